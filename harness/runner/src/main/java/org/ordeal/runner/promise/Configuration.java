@@ -1,6 +1,9 @@
 package org.ordeal.runner.promise;
 
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import org.ordeal.checks.explanation.FaultTimeline;
 
 /**
  * The settings that a promise depends on.
@@ -67,5 +70,39 @@ public record Configuration(String topology, String flush, Map<String, String> p
    */
   boolean forgetsWhenKilled() {
     return !sync() && on("transientStorePoolEnable") && !topology.equals("dledger");
+  }
+
+  /** Returns whether slaves use the memory pool as the master does: only in controller mode. */
+  boolean slavesPool() {
+    return topology.equals("controller");
+  }
+
+  /**
+   * Returns the longest time for which a broker leaves an acknowledged message unsynced, if the
+   * settings make it longer than Apache's default. The flush thread wakes once in an interval, and
+   * syncs less than a few pages only once in the thorough interval.
+   */
+  public Optional<Duration> longerFlushInterval() {
+    if (sync()) {
+      return Optional.empty();
+    }
+    long usual = FaultTimeline.FLUSH_INTERVAL.toMillis();
+    long millis =
+        firstWakeUpSince(
+            number("flushCommitLogThoroughInterval", (int) usual),
+            number("flushIntervalCommitLog", 500));
+    if (forgetsWhenKilled()) {
+      millis +=
+          firstWakeUpSince(
+              number("commitCommitLogThoroughInterval", 200),
+              number("commitIntervalCommitLog", 200));
+    }
+    return millis > usual ? Optional.of(Duration.ofMillis(millis)) : Optional.empty();
+  }
+
+  private static long firstWakeUpSince(long millis, long intervalMillis) {
+    return intervalMillis <= 0
+        ? millis
+        : Math.max(1, Math.ceilDiv(millis, intervalMillis)) * intervalMillis;
   }
 }

@@ -221,7 +221,7 @@ public final class Promises {
     }
     return switch (fault) {
       case KILL_ONE -> FaultImpact.POWER_ONE;
-      case KILL_ALL -> FaultImpact.POWER_MANY;
+      case KILL_ALL -> configuration.slavesPool() ? FaultImpact.POWER_MANY : FaultImpact.POWER_ONE;
       default -> fault;
     };
   }
@@ -266,13 +266,9 @@ public final class Promises {
     return most > 1 ? ofMany(alone) : alone;
   }
 
-  /**
-   * Returns whether any replica forgets by this impact. Slaves use the memory pool only in
-   * controller mode.
-   */
+  /** Returns whether any replica forgets by this impact. */
   private static boolean forgets(Configuration configuration, FaultImpact fault) {
-    boolean everyReplicaPools = configuration.topology().equals("controller");
-    return FORGETTING.contains(everyReplicaPools ? felt(configuration, fault) : fault);
+    return FORGETTING.contains(felt(configuration, fault));
   }
 
   /** Returns the impact of a fault that hits several replicas at about the same time. */

@@ -3,6 +3,7 @@ package org.ordeal.runner.promise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -343,6 +344,44 @@ class PromisesTest {
             .isEqualTo(!pool || topology.equals("sync-master"));
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "async, flushIntervalCommitLog, 500, 0",
+    "async, flushIntervalCommitLog, 0, 0",
+    "async, flushIntervalCommitLog, 9000, 18000",
+    "async, flushIntervalCommitLog, 60000, 60000",
+    "async, flushCommitLogThoroughInterval, 45000, 45000",
+    "async, commitIntervalCommitLog, 60000, 0",
+    "async, transientStorePoolEnable, true, 10200",
+    "sync, flushIntervalCommitLog, 60000, 0"
+  })
+  void shouldTakeTheFlushIntervalFromTheSettings(
+      String flush, String key, String value, long millis) {
+    assertThat(
+            new Configuration("single", flush, Map.of(key, value))
+                .longerFlushInterval()
+                .orElse(Duration.ZERO))
+        .hasMillis(millis);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kill, true", "power-loss, false"})
+  void shouldRelyOnThePageCacheOfAStaticSlave(String ofSlave, boolean keeps) {
+    Configuration pooled =
+        new Configuration(
+            "sync-master",
+            "async",
+            Map.of("inSyncReplicas", "2", "transientStorePoolEnable", "true"));
+    assertThat(Promises.of(pooled, FaultImpact.KILL_ALL).keeps()).isTrue();
+    assertThat(
+            documented(
+                    pooled,
+                    new Schedule.Entry(1, 1_000, "kill", "one", List.of("n0"), Map.of()),
+                    new Schedule.Entry(2, 1_000, ofSlave, "one", List.of("n1"), Map.of()))
+                .keeps())
+        .isEqualTo(keeps);
   }
 
   private static Schedule.Entry link(Map<String, Object> attributes) {
