@@ -259,7 +259,7 @@ public final class DelayCheck implements HistoryCheck {
         if (clocks.between(entry.getValue().time(), Long.MAX_VALUE)) {
           undecided++;
         } else if (drained && due + LATE_BOUND.toNanos() < lastDrainBegin) {
-          history.missing(
+          history.undelivered(
               AnomalyKind.NEVER_DELIVERED,
               entry.getValue().key(),
               "Message %s was acknowledged, its delay of %d ms was long over, and it is in no queue."

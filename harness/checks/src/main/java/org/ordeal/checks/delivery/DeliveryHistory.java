@@ -2,10 +2,13 @@ package org.ordeal.checks.delivery;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
@@ -15,6 +18,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -40,6 +44,10 @@ final class DeliveryHistory {
   /** By value: the last operation that gave a consumer a message which no drain has returned. */
   private final Map<String, Operation> received = new LinkedHashMap<>();
 
+  /** Values of missing messages that the live log of a node holds. */
+  private final Set<String> inLogs = new HashSet<>();
+
+  private long undeliveredInLogs;
   private @Nullable String cut;
 
   private DeliveryHistory(HistorySource source, CheckBudget budget, DeliveryAnomalies anomalies) {
@@ -97,6 +105,8 @@ final class DeliveryHistory {
           messages.forEach(message -> received(operation, message));
       case DeliveryOperations.CONSUME -> received(operation, messages);
       case LogOperations.DRAIN -> messages.forEach(this::returned);
+      case LogOperations.FOUND_IN_FILES ->
+          messages.forEach(value -> inLogs.add(String.valueOf(value)));
       default -> {}
     }
   }
@@ -177,6 +187,28 @@ final class DeliveryHistory {
     anomalies.explain(kind, replicas.faults().explain(kind, key, times.of(value)));
   }
 
+  /**
+   * Adds a message that never reached its queue. No fault explains one that a live log still holds.
+   */
+  void undelivered(
+      AnomalyKind kind,
+      @Nullable String key,
+      String summary,
+      String value,
+      @Nullable Operation... witnesses) {
+    if (inLogs.contains(value)) {
+      undeliveredInLogs++;
+      anomalies.add(
+          kind,
+          key,
+          summary + " It is still in a broker's log.",
+          Map.of("value", value),
+          witnesses);
+    } else {
+      missing(kind, key, summary, value, witnesses);
+    }
+  }
+
   /** Adds an operation of a consumer that was undone, with the faults that explain it. */
   void undone(
       AnomalyKind kind,
@@ -208,8 +240,12 @@ final class DeliveryHistory {
       undecided = "The time of %s was used up.".formatted(budget.time());
     }
     anomalies.addAll(replicas.differences(), replicas.anomalies(source));
+    Map<String, Long> counts = new HashMap<>(extra);
+    if (undeliveredInLogs > 0) {
+      counts.put(MessageCounts.STILL_IN_LOG, undeliveredInLogs);
+    }
     return anomalies.result(
-        check, undecided, passed, operations, startNanos, extra, replicas.faults());
+        check, undecided, passed, operations, startNanos, counts, replicas.faults());
   }
 
   /** Returns why not every replica was read to its end, as a sentence. */

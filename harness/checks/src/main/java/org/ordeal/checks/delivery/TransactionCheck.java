@@ -162,7 +162,7 @@ public final class TransactionCheck implements HistoryCheck {
         visible += seen.contains(value) ? 1 : 0;
         Operation decision = committed.get(value);
         if (drained && settled && decision != null && !seen.contains(value)) {
-          history.missing(
+          history.undelivered(
               AnomalyKind.COMMITTED_MISSING,
               entry.getValue().key(),
               "Message %s was acknowledged and committed, and is in no queue.".formatted(value),

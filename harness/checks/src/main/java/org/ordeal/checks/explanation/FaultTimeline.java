@@ -23,14 +23,14 @@ import org.ordeal.history.OperationType;
  * The faults of a history, and which of them explain that a message is gone.
  *
  * <p>A fault that drops unsynced data, or that ends a leadership, explains the loss of messages
- * acknowledged within {@link #FLUSH_INTERVAL} and the disk's write-back age before it, and of those
- * sent until the group had recovered: until the recovery that the fault runner reports, or for
- * {@link #SETTLING} after the fault was healed. Where syncs were held up before a fault, the window
- * begins that much earlier. Faults that damage synced data explain losses of what they damaged, of
- * any age, where they hit most replicas of a group (or hit one while others lacked the message):
- * what a single damaged node of three had, the others have too. A log is damaged from the first
- * damaged byte on, which the fault runner tells by the send of the message in front of it. They
- * explain none of a message that was sent, or still read, after the recovery.
+ * acknowledged within the brokers' flush interval and the disk's write-back age before it, and of
+ * those sent until the group had recovered: until the recovery that the fault runner reports, or
+ * for {@link #SETTLING} after the fault was healed. Where syncs were held up before a fault, the
+ * window begins that much earlier. Faults that damage synced data explain losses of what they
+ * damaged, of any age, where they hit most replicas of a group (or hit one while others lacked the
+ * message): what a single damaged node of three had, the others have too. A log is damaged from the
+ * first damaged byte on, which the fault runner tells by the send of the message in front of it.
+ * They explain none of a message that was sent, or still read, after the recovery.
  *
  * <p>Takes every event of the history in order. Not thread-safe.
  */
@@ -41,6 +41,9 @@ public final class FaultTimeline {
    * RocketMQ's {@code flushCommitLogThoroughInterval}.
    */
   public static final Duration FLUSH_INTERVAL = Duration.ofSeconds(10);
+
+  /** Key in the order to inject a fault: the brokers' own flush interval, where it is longer. */
+  public static final String FLUSH_INTERVAL_MILLIS = "flush_interval_ms";
 
   /** Age at which a kernel writes dirty pages back, where the fault does not name another. */
   public static final Duration WRITE_BACK_AGE = Duration.ofSeconds(30);
@@ -107,7 +110,7 @@ public final class FaultTimeline {
     int number = value.get("number") instanceof Number told ? told.intValue() : 0;
     Object fault = List.of(operation.f(), number);
     if (stage.equals("inject") && operation.type() == OperationType.INVOKE) {
-      FaultWindow window = window(operation, number, position, value.get("attributes"));
+      FaultWindow window = window(operation, number, position, value);
       windows.add(window);
       open.put(fault, window);
       hits(window, value);
@@ -148,9 +151,8 @@ public final class FaultTimeline {
     }
   }
 
-  private FaultWindow window(
-      Operation operation, int number, long position, @Nullable Object attributes) {
-    long age = unsyncedNanos(attributes);
+  private FaultWindow window(Operation operation, int number, long position, Map<?, ?> order) {
+    long age = flushNanos(order) + writeBackNanos(order.get("attributes"));
     long from = Math.max(0, operation.time() - age);
     for (int i = windows.size() - 1; i >= 0; i--) {
       FaultWindow earlier = windows.get(i);
@@ -172,8 +174,14 @@ public final class FaultTimeline {
     return after == null ? now : after.getValue();
   }
 
-  /** Returns the age up to which acknowledged data may be unsynced; half of all time for never. */
-  private static long unsyncedNanos(@Nullable Object attributes) {
+  private static long flushNanos(Map<?, ?> order) {
+    return order.get(FLUSH_INTERVAL_MILLIS) instanceof Number millis
+        ? Math.max(0, Math.min(millis.longValue(), Long.MAX_VALUE / 4_000_000)) * 1_000_000
+        : FLUSH_INTERVAL.toNanos();
+  }
+
+  /** Returns the age at which the disk writes data back; a quarter of all time for never. */
+  private static long writeBackNanos(@Nullable Object attributes) {
     long writeBack = WRITE_BACK_AGE.toNanos();
     if (attributes instanceof Map<?, ?> map) {
       writeBack = map.get("data_age_ms") instanceof Number ? 0 : writeBack;
@@ -187,7 +195,7 @@ public final class FaultTimeline {
         }
       }
     }
-    return FLUSH_INTERVAL.toNanos() + writeBack;
+    return writeBack;
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
@@ -138,5 +139,30 @@ class DeliveryHistoryTest {
     assertThat(check(check, directory, fault.replace("power-loss", "latency") + LINES + drained))
         .satisfies(result -> assertThat(result.verdict()).isEqualTo(Verdict.FAIL))
         .satisfies(result -> assertThat(result.explanations()).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0ms-a, 1", "another, 0"})
+  void shouldNotExplainAnUndeliveredMessageThatALogStillHolds(
+      String found, long inLog, @TempDir Path directory) throws IOException {
+    String fault =
+        """
+        {"process":"nemesis","type":"invoke","f":"power-loss","value":{"stage":"inject"}}
+        {"process":"nemesis","type":"info","f":"power-loss","value":{"stage":"healed"}}
+        """;
+    String search =
+        """
+        {"process":8,"type":"invoke","f":"found-in-files","key":"q","node":"n0"}
+        {"process":8,"type":"ok","f":"found-in-files","value":["%s"],"key":"q","node":"n0"}
+        """
+            .formatted(found);
+    String unconsumed = LINES.replaceAll(".*consume.*\n", "");
+    for (HistoryCheck check : List.of(new TransactionCheck(), new DelayCheck())) {
+      CheckResult result =
+          check(check, directory, unconsumed + fault + drained("n0", "[]", 0) + search);
+      assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
+      assertThat(result.counts().getOrDefault("still-in-log", 0L)).isEqualTo(inLog);
+      assertThat(result.explanations()).hasSize(inLog == 0 ? 1 : 0);
+    }
   }
 }

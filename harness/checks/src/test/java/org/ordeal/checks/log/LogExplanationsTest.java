@@ -300,6 +300,22 @@ class LogExplanationsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"10000, 0", "19000, 0", "60000, 1"})
+  void shouldExplainNoLossOlderThanTheBrokersOwnFlushInterval(long interval, long explained) {
+    CheckResult result =
+        new LogHistory()
+            .sent("a", 0)
+            .at(50_000)
+            .nemesis(
+                OperationType.INVOKE,
+                "power-loss",
+                Map.of("stage", "inject", "flush_interval_ms", interval))
+            .drain("n0")
+            .durability();
+    assertExplained(result, AnomalyKind.LOST, explained, 1);
+  }
+
+  @ParameterizedTest
   @CsvSource({"n0, 1", "n1, 0", "ns0, 1"})
   void shouldExplainNoLossByAFaultOfAnotherGroup(String hit, long explained) {
     CheckResult result =

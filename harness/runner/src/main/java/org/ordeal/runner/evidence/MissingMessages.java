@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -39,6 +40,7 @@ public record MissingMessages(Map<String, Acknowledgement> acknowledged) {
     Map<String, Operation> missing = new TreeMap<>();
     Set<String> consumed = new HashSet<>();
     Set<String> found = new HashSet<>();
+    Set<String> rolledBack = new HashSet<>();
     try (OperationStream operations = history.open()) {
       while (operations.hasNext()) {
         Operation operation = operations.next();
@@ -47,7 +49,9 @@ public record MissingMessages(Map<String, Acknowledgement> acknowledged) {
         }
         switch (operation.f()) {
           case LogOperations.SEND, LogOperations.APPEND -> {
-            String value = valueOf(operation.value());
+            // Delayed and transactional messages are acknowledged without an offset.
+            String value =
+                operation.value() instanceof String alone ? alone : valueOf(operation.value());
             if (value != null) {
               missing.put(value, operation);
             }
@@ -60,6 +64,12 @@ public record MissingMessages(Map<String, Acknowledgement> acknowledged) {
                         missing.remove(value);
                         consumed.remove(value);
                       });
+          case DeliveryOperations.END, DeliveryOperations.ANSWER -> {
+            if (operation.value() instanceof List<?> decision
+                && DeliveryOperations.ROLLBACK.equals(valueOf(decision))) {
+              rolledBack.add(String.valueOf(decision.getFirst()));
+            }
+          }
           case LogOperations.FOUND_IN_FILES -> {
             if (operation.value() instanceof List<?> values) {
               values.forEach(value -> found.add(String.valueOf(value)));
@@ -69,6 +79,7 @@ public record MissingMessages(Map<String, Acknowledgement> acknowledged) {
         }
       }
     }
+    missing.keySet().removeAll(rolledBack);
     Map<String, Acknowledgement> acknowledged = new TreeMap<>();
     missing.forEach(
         (value, send) ->

@@ -27,8 +27,8 @@ final class MessageTotals {
 
   /**
    * Returns the counts of the check that accounts for every message. Without it the largest count
-   * of any check stands: what consumers miss is lost, and where a check could not judge, the rest
-   * is undecided.
+   * of any check stands: what consumers miss is lost, or unreadable if a log holds it, and where a
+   * check could not judge, the rest is undecided.
    *
    * @param load counts of the load, where no check counted
    */
@@ -55,7 +55,11 @@ final class MessageTotals {
     long acknowledged = counts.getOrDefault("acknowledged", 0L);
     long missing =
         MISSING.stream().mapToLong(anomaly -> counts.getOrDefault(anomaly.id(), 0L)).sum();
-    long lost = counts.merge(AnomalyKind.LOST.id(), Math.min(missing, acknowledged), Math::max);
+    long inLog = counts.getOrDefault(MessageCounts.STILL_IN_LOG, 0L);
+    counts.merge(AnomalyKind.UNREADABLE.id(), inLog, Math::max);
+    long lost =
+        counts.merge(
+            AnomalyKind.LOST.id(), Math.max(0, Math.min(missing, acknowledged) - inLog), Math::max);
     if (checks.stream().anyMatch(check -> check.verdict() == Verdict.UNKNOWN)) {
       long known = lost + counts.getOrDefault(AnomalyKind.UNREADABLE.id(), 0L);
       counts.putIfAbsent(MessageCounts.UNDECIDED, Math.max(0, acknowledged - known));

@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +12,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -47,6 +50,7 @@ final class Nemesis {
   private final List<Thread> threads = new ArrayList<>();
   private final CountDownLatch stop = new CountDownLatch(1);
   private volatile long loadStartNanos;
+  private volatile @Nullable Duration flushInterval;
 
   Nemesis(
       FaultEnvironment environment,
@@ -342,12 +346,21 @@ final class Nemesis {
     }
   }
 
-  private static Map<String, Object> value(FaultAction action, String stage) {
+  /** Records the brokers' flush interval with each fault, since it bounds what one excuses. */
+  void recordFlushInterval(Duration interval) {
+    flushInterval = interval;
+  }
+
+  private Map<String, Object> value(FaultAction action, String stage) {
     Map<String, Object> value = new TreeMap<>();
     value.put("stage", stage);
     value.put("target", action.entry.target());
     value.put("nodes", action.nodes());
     value.put("number", (long) action.number);
+    Duration interval = flushInterval;
+    if (interval != null) {
+      value.put(FaultTimeline.FLUSH_INTERVAL_MILLIS, interval.toMillis());
+    }
     if (!action.entry.attributes().isEmpty()) {
       value.put("attributes", action.entry.attributes());
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.CheckBudget;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
@@ -170,6 +172,7 @@ public final class Run {
       RunEvents events = new RunEvents(cluster::nanos);
       Nemesis nemesis =
           new Nemesis(cluster, parts.catalogue(), plan.schedule(), journal, events, progress::say);
+      plan.configuration().longerFlushInterval().ifPresent(nemesis::recordFlushInterval);
       findings.begin(nemesis, journal, fleet, HostDisk.of(run.path()));
       if (!disksAreProven(cluster)) {
         return;
@@ -369,7 +372,13 @@ public final class Run {
     findings.drained(drainOnce(cluster, fleet, layout));
     findings.merge(run, plan, startMillis);
     WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), parts.checks());
-    if (!checks.miss(HistorySource.of(run.history()))) {
+    Collection<CheckResult> results =
+        checks.judge(HistorySource.of(run.history()), CheckBudget.standard()).values();
+    if (results.stream().noneMatch(WorkloadChecks::missesMessages)) {
+      if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
+        // No restart: it might deliver what was stuck, and hide that it was.
+        searchFiles(run, cluster, layout);
+      }
       return;
     }
     progress.say(

@@ -192,6 +192,11 @@ public record RunPlan(
     return settings;
   }
 
+  /** Returns the settings that the promise depends on. */
+  Configuration configuration() {
+    return new Configuration(request.topology(), request.flush(), settings(spec));
+  }
+
   private static ClusterSpec spec(RunRequest request, Workload workload) {
     LoadDefaults defaults = workload.defaults();
 

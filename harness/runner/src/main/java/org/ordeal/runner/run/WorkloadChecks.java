@@ -60,10 +60,10 @@ record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known) {
     }
   }
 
-  /** Returns whether acknowledged messages are missing, so that a second look is due. */
-  boolean miss(HistorySource history) {
-    return judge(history, CheckBudget.standard()).values().stream()
-        .anyMatch(WorkloadChecks::missesMessages);
+  /** Returns whether a check found delayed or committed messages that no consumer received. */
+  static boolean missesDeliveries(CheckResult result) {
+    return result.count(AnomalyKind.NEVER_DELIVERED) > 0
+        || result.count(AnomalyKind.COMMITTED_MISSING) > 0;
   }
 
   /** Returns whether a check found acknowledged messages that no drain returned. */

@@ -36,6 +36,15 @@ class MessageTotalsTest {
         .satisfies(counts -> assertThat(counts.acknowledged()).isEqualTo(90));
   }
 
+  @Test
+  void shouldCountAsUnreadableWhatALogStillHolds() {
+    MessageCounts counts =
+        totals("delay", Verdict.FAIL, Map.of("never-delivered", 5L, "still-in-log", 2L));
+    assertThat(counts.lost()).isEqualTo(3);
+    assertThat(counts.unreadable()).isEqualTo(2);
+    assertThat(counts.served()).isEqualTo(95);
+  }
+
   private static MessageCounts totals(String name, Verdict verdict, Map<String, Long> counts) {
     CheckResult check =
         new CheckResult(name, verdict, "because", 10, 0, counts, List.of(), Map.of());
