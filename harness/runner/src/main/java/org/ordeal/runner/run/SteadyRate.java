@@ -42,6 +42,11 @@ final class SteadyRate {
     return now > 0 && now <= GROWTH * rate(since(middle.nanos - PERIOD_NANOS), middle);
   }
 
+  /** Returns whether the samples span a whole period. */
+  boolean spansPeriod() {
+    return !samples.isEmpty() && samples.getLast().nanos - samples.getFirst().nanos >= PERIOD_NANOS;
+  }
+
   /** Operations a second in the last period; 0 before there are two samples. */
   double perSecond() {
     Sample last = samples.peekLast();

@@ -33,6 +33,9 @@ final class WarmUp {
   /** Fewer operations a second would prove nothing in a short run. */
   private static final int LEAST_PER_SECOND = 20;
 
+  /** Workloads with a lower rate of their own do not serve to measure throughput. */
+  private static final int HEAVY_PER_SECOND = 1_000;
+
   private final RunPlan plan;
   private final Fleet fleet;
   private final LongSupplier nanos;
@@ -68,6 +71,12 @@ final class WarmUp {
       return plan.ratePerSecond();
     }
     long rate = rateFor(carried, plan.ratePerSecond());
+    if (sufficesForLightLoad(carried, plan.ratePerSecond())) {
+      progress.say(
+          "the cluster carries at least %d operations a second on this machine; the load is %d (--rate sets it)"
+              .formatted(Math.round(carried), rate));
+      return rate;
+    }
     Documents.write(
         run.file("run.json"), RunDescription.measured(run.info(), Math.round(carried), rate));
     progress.say(
@@ -82,6 +91,14 @@ final class WarmUp {
    */
   static long rateFor(double carried, double most) {
     return Math.round(Math.min(most, Math.max(LEAST_PER_SECOND, carried * SHARE)));
+  }
+
+  /**
+   * Returns whether a light workload gets its full rate already, so that warming up further would
+   * not change the load.
+   */
+  static boolean sufficesForLightLoad(double carried, double most) {
+    return most < HEAVY_PER_SECOND && carried * SHARE >= most;
   }
 
   /** Returns operations a second that the warm cluster carried; 0 where it carried none. */
@@ -107,6 +124,9 @@ final class WarmUp {
       TimeUnit.MILLISECONDS.sleep(SAMPLE_MILLIS);
       long done = fleet.progress().ok();
       rate.add(nanos.getAsLong(), done);
+      if (rate.spansPeriod() && sufficesForLightLoad(rate.perSecond(), plan.ratePerSecond())) {
+        break;
+      }
     }
     fleet.stop(STOP_GRACE);
     return rate.perSecond();

@@ -58,4 +58,11 @@ class SteadyRateTest {
     assertThat(WarmUp.rateFor(0, 2_000)).isEqualTo(20);
     assertThat(WarmUp.rateFor(0, 5)).isEqualTo(5);
   }
+
+  @Test
+  void shouldEndTheWarmUpEarlyOnlyForALightLoadThatIsCarriedTwice() {
+    assertThat(WarmUp.sufficesForLightLoad(400, 200)).isTrue();
+    assertThat(WarmUp.sufficesForLightLoad(399, 200)).isFalse();
+    assertThat(WarmUp.sufficesForLightLoad(50_000, 2_000)).isFalse();
+  }
 }
