@@ -2,6 +2,7 @@ package org.ordeal.runner.cluster;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -79,6 +80,15 @@ public record NodeProgram(
         .map(Path::of)
         .map(Path::toAbsolutePath)
         .toList();
+  }
+
+  /** Returns the ahead-of-time cache of {@link #ownClassPath}, if the harness runs with one. */
+  public static Optional<Path> ownAotCache() {
+    String flag = "-XX:AOTCache=";
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(argument -> argument.startsWith(flag))
+        .map(argument -> Path.of(argument.substring(flag.length())).toAbsolutePath())
+        .findFirst();
   }
 
   /** Returns whether it is no Java program. */

@@ -39,6 +39,12 @@ record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long originNanos)
           "--sun-misc-unsafe-memory-access=allow",
           "-XX:+ExitOnOutOfMemoryError");
 
+  /**
+   * Up to this many processors, clients go without the optimizing compiler. In a run of half a
+   * minute it takes 40 % of a client's processor time, which the brokers then lack.
+   */
+  private static final int FEW_PROCESSORS = 4;
+
   @Override
   public NodeProgram program(PlannedNode client, Addresses addresses) {
     List<String> nameServers =
@@ -61,7 +67,8 @@ record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long originNanos)
         List.of("-c", directory.resolve(FILE).toString()),
         Map.of(),
         Map.of(FILE, Documents.text(config)),
-        null);
+        null,
+        NodeProgram.ownAotCache().orElse(null));
   }
 
   /** The Apache client keeps a log of its own below the home directory: that is not the user's. */
@@ -69,6 +76,9 @@ record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long originNanos)
     List<String> flags = new ArrayList<>(FLAGS);
     flags.add("-Duser.home=" + directory);
     flags.add("-Dordeal.log=console");
+    if (Runtime.getRuntime().availableProcessors() <= FEW_PROCESSORS) {
+      flags.add("-XX:TieredStopAtLevel=1");
+    }
     return flags;
   }
 

@@ -20,11 +20,16 @@ final class JvmFlags {
           "--sun-misc-unsafe-memory-access=allow");
 
   /**
-   * A third of a start would go into compilers. A broker interpreted for seconds would lose its
-   * leadership, so that it gets both of them.
+   * The optimizing compiler waits four times as long as usual, since it would take a third of a
+   * start. It cannot be left out: Apache's timer wheel needs it even when idle.
    */
   private static final List<String> BROKER =
-      List.of("-Xmx256m", "-XX:MaxDirectMemorySize=512m", "-XX:CompileThresholdScaling=4");
+      List.of(
+          "-Xmx256m",
+          "-XX:MaxDirectMemorySize=512m",
+          "-XX:Tier4InvocationThreshold=20000",
+          "-XX:Tier4MinInvocationThreshold=2400",
+          "-XX:Tier4CompileThreshold=60000");
 
   /** A NameServer answers few requests and hardly needs to be compiled. */
   private static final List<String> NAME_SERVER =
