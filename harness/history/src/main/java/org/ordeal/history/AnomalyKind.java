@@ -199,4 +199,17 @@ public enum AnomalyKind {
   static AnomalyKind read(String id) {
     return named(id).orElse(OTHER);
   }
+
+  /**
+   * Returns the name of a check's count of occurrences whose message is in no queue, but in a live
+   * log.
+   */
+  public String inLog() {
+    return id + "-in-log";
+  }
+
+  /** Returns the name of a check's count of occurrences whose message is still in its queue. */
+  public String inQueue() {
+    return id + "-in-queue";
+  }
 }

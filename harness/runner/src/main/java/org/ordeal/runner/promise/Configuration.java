@@ -79,25 +79,35 @@ public record Configuration(String topology, String flush, Map<String, String> p
 
   /**
    * Returns the longest time for which a broker leaves an acknowledged message unsynced, if the
-   * settings make it longer than Apache's default. The flush thread wakes once in an interval, and
-   * syncs less than a few pages only once in the thorough interval.
+   * settings make it longer than Apache's default.
+   *
+   * @param system such as {@code reference}; settings that it ignores do not count
    */
-  public Optional<Duration> longerFlushInterval() {
-    if (sync()) {
-      return Optional.empty();
+  public Optional<Duration> longerFlushInterval(String system) {
+    int interval = number("flushIntervalCommitLog", 500);
+    Duration longest =
+        Duration.ofMillis(Excuses.isReference(system) ? interval : apacheFlushMillis(interval));
+    return sync() || longest.compareTo(FaultTimeline.FLUSH_INTERVAL) <= 0
+        ? Optional.empty()
+        : Optional.of(longest);
+  }
+
+  /**
+   * Apache's flush thread wakes once in an interval, and syncs less than a few pages only once in
+   * the thorough interval. DLedger has a thread of its own, which heeds neither.
+   */
+  private long apacheFlushMillis(int intervalMillis) {
+    if (topology.equals("dledger")) {
+      return 0;
     }
-    long usual = FaultTimeline.FLUSH_INTERVAL.toMillis();
-    long millis =
-        firstWakeUpSince(
-            number("flushCommitLogThoroughInterval", (int) usual),
-            number("flushIntervalCommitLog", 500));
-    if (forgetsWhenKilled()) {
-      millis +=
-          firstWakeUpSince(
-              number("commitCommitLogThoroughInterval", 200),
-              number("commitIntervalCommitLog", 200));
-    }
-    return millis > usual ? Optional.of(Duration.ofMillis(millis)) : Optional.empty();
+    long pooled =
+        forgetsWhenKilled()
+            ? firstWakeUpSince(
+                number("commitCommitLogThoroughInterval", 200),
+                number("commitIntervalCommitLog", 200))
+            : 0;
+    return pooled
+        + firstWakeUpSince(number("flushCommitLogThoroughInterval", 10_000), intervalMillis);
   }
 
   private static long firstWakeUpSince(long millis, long intervalMillis) {

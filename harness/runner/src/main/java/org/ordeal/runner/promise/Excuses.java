@@ -118,7 +118,12 @@ public record Excuses(
   }
 
   private boolean promisesAll() {
-    return everything || system.equals("reference") || system.startsWith("mutant:");
+    return everything || isReference(system);
+  }
+
+  /** Returns whether a system is the reference broker or one of its mutants. */
+  static boolean isReference(String system) {
+    return system.equals("reference") || system.startsWith("mutant:");
   }
 
   private Optional<String> unpromised(
@@ -207,6 +212,7 @@ public record Excuses(
             .filter(e -> e.holdsWith(fault -> mayLoseTo(fault, faults)))
             .mapToLong(Explanation::count)
             .sum();
-    return explained >= all;
+    long waived = promise.waived() ? result.counts().getOrDefault(anomaly.inLog(), 0L) : 0;
+    return explained + waived >= all;
   }
 }

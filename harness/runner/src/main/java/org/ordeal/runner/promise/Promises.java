@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -259,7 +260,13 @@ public final class Promises {
                 ? impactOf(other) == FaultImpact.DISK_LOST
                 : forgets(configuration, impactOf(other));
         if (i != number && !missesBrokers(other) && adds && together(entry, other)) {
-          most = Math.max(most, union(entry, other, groups));
+          int forgetting = forgetting(configuration, entry, other, groups);
+          if (forgetting > 1
+              && alone == FaultImpact.KILL_ONE
+              && configuration.topology().equals("sync-master")) {
+            return FaultImpact.POWER_MANY; // KILL_ALL would rely on the slave's page cache.
+          }
+          most = Math.max(most, forgetting);
         }
       }
     }
@@ -345,13 +352,44 @@ public final class Promises {
         <= TOGETHER_MILLIS + Math.max(one.durationMillis(), other.durationMillis());
   }
 
-  private static int union(Schedule.Entry a, Schedule.Entry b, List<List<String>> groups) {
-    if (a.nodes().isEmpty() || b.nodes().isEmpty()) {
+  /** Returns how many replicas of one group forget by two faults, at most. */
+  private static int forgetting(
+      Configuration configuration, Schedule.Entry a, Schedule.Entry b, List<List<String>> groups) {
+    Optional<List<String>> byA = forgetters(configuration, a, groups);
+    Optional<List<String>> byB = forgetters(configuration, b, groups);
+    if (byA.filter(List::isEmpty).isPresent() || byB.filter(List::isEmpty).isPresent()) {
+      return 1;
+    }
+    if (byA.isEmpty() || byB.isEmpty()) {
       return 2; // who is hit is not known beforehand: it may be two different ones
     }
-    Set<String> nodes = new HashSet<>(a.nodes());
-    nodes.addAll(b.nodes());
+    Set<String> nodes = new HashSet<>(byA.get());
+    nodes.addAll(byB.get());
     return groups.stream().mapToInt(g -> inBoth(g, nodes)).max().orElse(nodes.size());
+  }
+
+  /**
+   * Returns the nodes that forget by a fault, if they are known beforehand. In {@code sync-master}
+   * the first of a group is its master for good, and only that one forgets when it is killed.
+   */
+  private static Optional<List<String>> forgetters(
+      Configuration configuration, Schedule.Entry entry, List<List<String>> groups) {
+    boolean named = !entry.nodes().isEmpty();
+    if (configuration.topology().equals("sync-master")) {
+      List<String> masters = groups.stream().map(List::getFirst).toList();
+      if (impactOf(entry) == FaultImpact.KILL_ONE) {
+        return Optional.of(
+            masters.stream()
+                .filter(
+                    master ->
+                        named ? entry.nodes().contains(master) : !entry.target().equals("follower"))
+                .toList());
+      }
+      if (!named && entry.target().equals("leader")) {
+        return Optional.of(masters);
+      }
+    }
+    return named ? Optional.of(entry.nodes()) : Optional.empty();
   }
 
   /** Returns how many replicas of one group an entry hits at once, at most. */

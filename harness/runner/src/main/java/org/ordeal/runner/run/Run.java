@@ -172,7 +172,9 @@ public final class Run {
       RunEvents events = new RunEvents(cluster::nanos);
       Nemesis nemesis =
           new Nemesis(cluster, parts.catalogue(), plan.schedule(), journal, events, progress::say);
-      plan.configuration().longerFlushInterval().ifPresent(nemesis::recordFlushInterval);
+      plan.configuration()
+          .longerFlushInterval(parts.system().name())
+          .ifPresent(nemesis::recordFlushInterval);
       findings.begin(nemesis, journal, fleet, HostDisk.of(run.path()));
       if (!disksAreProven(cluster)) {
         return;

@@ -189,4 +189,27 @@ class ExcusesTest {
           .isEqualTo(node.equals("ctl0"));
     }
   }
+
+  @Test
+  void shouldExcuseWhatALogStillHoldsOnlyWhereLossesAreWaived() {
+    AnomalyKind kind = AnomalyKind.COMMITTED_MISSING;
+    CheckResult stuck =
+        new CheckResult(
+            "transactions",
+            Verdict.FAIL,
+            "Stuck.",
+            1,
+            0,
+            Map.of(kind.id(), 2L, kind.inLog(), 2L),
+            List.of(),
+            Map.of());
+    for (String require : List.of("documented", "none")) {
+      Promise promise = Promises.required(require, new Promise(false, "It may lose."));
+      assertThat(
+              Excuses.of("reference", "single", promise, require)
+                  .of(stuck, Set.of(kind), List.of())
+                  .isPresent())
+          .isEqualTo(require.equals("none"));
+    }
+  }
 }

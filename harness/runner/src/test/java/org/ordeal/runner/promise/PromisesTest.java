@@ -348,6 +348,33 @@ class PromisesTest {
 
   @ParameterizedTest
   @CsvSource({
+    "reference, single, flushCommitLogThoroughInterval, false",
+    "reference, dledger, flushIntervalCommitLog, true",
+    "rocketmq:5.5.0, dledger, flushIntervalCommitLog, false"
+  })
+  void shouldWidenNoExcuseByASettingThatTheBrokerIgnores(
+      String system, String topology, String key, boolean longer) {
+    assertThat(
+            new Configuration(topology, "async", Map.of(key, "60000"))
+                .longerFlushInterval(system)
+                .isPresent())
+        .isEqualTo(longer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"leader, true", "follower, false"})
+  void shouldKnowThatAStaticMasterIsTheSameNodeEachTime(String second, boolean keeps) {
+    assertThat(
+            documented(
+                    new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2")),
+                    new Schedule.Entry(1, 1_000, "power-loss", "leader", List.of(), Map.of()),
+                    new Schedule.Entry(5_000, 1_000, "power-loss", second, List.of(), Map.of()))
+                .keeps())
+        .isEqualTo(keeps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "async, flushIntervalCommitLog, 500, 0",
     "async, flushIntervalCommitLog, 0, 0",
     "async, flushIntervalCommitLog, 9000, 18000",
@@ -361,14 +388,20 @@ class PromisesTest {
       String flush, String key, String value, long millis) {
     assertThat(
             new Configuration("single", flush, Map.of(key, value))
-                .longerFlushInterval()
+                .longerFlushInterval("rocketmq:5.5.0")
                 .orElse(Duration.ZERO))
         .hasMillis(millis);
   }
 
   @ParameterizedTest
-  @CsvSource({"kill, true", "power-loss, false"})
-  void shouldRelyOnThePageCacheOfAStaticSlave(String ofSlave, boolean keeps) {
+  @CsvSource({
+    "kill, kill, true",
+    "power-loss, kill, true",
+    "power-loss, restart, true",
+    "kill, power-loss, false",
+    "kill, disk-loss, false"
+  })
+  void shouldRelyOnThePageCacheOfAStaticSlave(String ofMaster, String ofSlave, boolean keeps) {
     Configuration pooled =
         new Configuration(
             "sync-master",
@@ -378,7 +411,7 @@ class PromisesTest {
     assertThat(
             documented(
                     pooled,
-                    new Schedule.Entry(1, 1_000, "kill", "one", List.of("n0"), Map.of()),
+                    new Schedule.Entry(1, 1_000, ofMaster, "one", List.of("n0"), Map.of()),
                     new Schedule.Entry(2, 1_000, ofSlave, "one", List.of("n1"), Map.of()))
                 .keeps())
         .isEqualTo(keeps);
