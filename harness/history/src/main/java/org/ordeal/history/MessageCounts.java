@@ -45,12 +45,6 @@ public record MessageCounts(
   public static final String UNDECIDED = "undecided";
 
   /**
-   * Name of a check's count of messages that never reached their queue, though a live log holds
-   * them.
-   */
-  public static final String STILL_IN_LOG = "still-in-log";
-
-  /**
    * Makes the counts that a check reports.
    *
    * @param counts the counts of a {@link CheckResult}, by name; one that is absent is 0

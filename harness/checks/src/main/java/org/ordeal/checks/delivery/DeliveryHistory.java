@@ -18,7 +18,6 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
-import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -47,7 +46,9 @@ final class DeliveryHistory {
   /** Values of missing messages that the live log of a node holds. */
   private final Set<String> inLogs = new HashSet<>();
 
-  private long undeliveredInLogs;
+  /** Counts of missing messages by where they still are. */
+  private final Map<String, Long> whereabouts = new HashMap<>();
+
   private @Nullable String cut;
 
   private DeliveryHistory(HistorySource source, CheckBudget budget, DeliveryAnomalies anomalies) {
@@ -135,7 +136,7 @@ final class DeliveryHistory {
   private void addGone() {
     received.forEach(
         (value, read) ->
-            missing(
+            undelivered(
                 AnomalyKind.CONSUMED_THEN_LOST,
                 read.key(),
                 "Message %s was received by a consumer and is in no queue.".formatted(value),
@@ -184,12 +185,14 @@ final class DeliveryHistory {
       String value,
       @Nullable Operation... witnesses) {
     anomalies.add(kind, key, summary, Map.of("value", value), witnesses);
-    anomalies.explain(kind, replicas.faults().explain(kind, key, times.of(value)));
+    Disappearance gone = times.of(value);
+    anomalies.explain(kind, replicas.faults().explain(kind, key, gone));
+    if (gone.presentAt() >= 0 && !received.containsKey(value)) {
+      whereabouts.merge(kind.inQueue(), 1L, Long::sum);
+    }
   }
 
-  /**
-   * Adds a message that never reached its queue. No fault explains one that a live log still holds.
-   */
+  /** Adds a message that is in no queue. No fault explains one that a live log still holds. */
   void undelivered(
       AnomalyKind kind,
       @Nullable String key,
@@ -197,7 +200,7 @@ final class DeliveryHistory {
       String value,
       @Nullable Operation... witnesses) {
     if (inLogs.contains(value)) {
-      undeliveredInLogs++;
+      whereabouts.merge(kind.inLog(), 1L, Long::sum);
       anomalies.add(
           kind,
           key,
@@ -231,6 +234,9 @@ final class DeliveryHistory {
   CheckResult result(
       String check, @Nullable String doubt, String passed, long operations, Map<String, Long> extra)
       throws IOException {
+    if (doubt != null) {
+      inLogs.clear(); // The broker may be about to deliver them again.
+    }
     if (drained()) {
       addGone();
     }
@@ -241,9 +247,7 @@ final class DeliveryHistory {
     }
     anomalies.addAll(replicas.differences(), replicas.anomalies(source));
     Map<String, Long> counts = new HashMap<>(extra);
-    if (undeliveredInLogs > 0) {
-      counts.put(MessageCounts.STILL_IN_LOG, undeliveredInLogs);
-    }
+    counts.putAll(whereabouts);
     return anomalies.result(
         check, undecided, passed, operations, startNanos, counts, replicas.faults());
   }

@@ -141,6 +141,18 @@ class DeliveryHistoryTest {
         .satisfies(result -> assertThat(result.explanations()).isEmpty());
   }
 
+  @Test
+  void shouldCountUnconsumedMessagesThatAreStillInTheirQueue(@TempDir Path directory)
+      throws IOException {
+    String unconsumed = LINES.replaceAll(".*consume.*\n", "");
+    HistoryCheck check = new OrderedDeliveryCheck();
+    assertThat(check(check, directory, unconsumed + drained("n0", "[[0,\"0ms-a\"]]", 1)).counts())
+        .containsEntry("never-delivered-in-queue", 1L);
+    assertThat(check(check, directory, unconsumed + drained("n0", "[]", 0)).counts())
+        .containsEntry("never-delivered", 1L)
+        .doesNotContainKey("never-delivered-in-queue");
+  }
+
   @ParameterizedTest
   @CsvSource({"0ms-a, 1", "another, 0"})
   void shouldNotExplainAnUndeliveredMessageThatALogStillHolds(
@@ -158,11 +170,14 @@ class DeliveryHistoryTest {
             .formatted(found);
     String unconsumed = LINES.replaceAll(".*consume.*\n", "");
     for (HistoryCheck check : List.of(new TransactionCheck(), new DelayCheck())) {
-      CheckResult result =
-          check(check, directory, unconsumed + fault + drained("n0", "[]", 0) + search);
-      assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
-      assertThat(result.counts().getOrDefault("still-in-log", 0L)).isEqualTo(inLog);
-      assertThat(result.explanations()).hasSize(inLog == 0 ? 1 : 0);
+      for (String polls : List.of("", POLLED)) {
+        CheckResult result =
+            check(check, directory, unconsumed + polls + fault + drained("n0", "[]", 0) + search);
+        assertThat(result.anomalies()).hasSize(1);
+        assertThat(result.counts().getOrDefault(result.anomalies().get(0).kind().inLog(), 0L))
+            .isEqualTo(inLog);
+        assertThat(result.explanations()).hasSize(inLog == 0 ? 1 : 0);
+      }
     }
   }
 }

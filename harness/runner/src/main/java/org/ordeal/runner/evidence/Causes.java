@@ -114,7 +114,7 @@ public final class Causes {
         failures.add(new Failure(check.check() + ": " + sentence(check.reason()), Map.of()));
       }
     }
-    failures.addAll(0, missing(found, explained, explanations));
+    failures.addAll(0, missing(found, explained, explanations, failed));
     found.forEach(
         (kind, count) -> {
           Anomaly example = examples.get(kind);
@@ -122,7 +122,8 @@ public final class Causes {
             String sentence =
                 example == null
                     ? "%s was found %d times: %s".formatted(kind.id(), count, kind.meaning())
-                    : sentence(example, count);
+                    : cause(example, explanations, most(failed, kind.inLog()) > 0)
+                        + sentence(example, count);
             failures.add(new Failure(sentence, Map.of(kind, count)));
           }
         });
@@ -138,7 +139,8 @@ public final class Causes {
   private List<Failure> missing(
       Map<AnomalyKind, Long> found,
       Map<AnomalyKind, Long> explained,
-      List<Explanation> explanations) {
+      List<Explanation> explanations,
+      Collection<CheckResult> failed) {
     Losses losses = new Losses(faults, missing, explanations);
     List<Failure> failures = new ArrayList<>();
     for (AnomalyKind kind : List.of(AnomalyKind.LOST, AnomalyKind.UNREADABLE)) {
@@ -160,12 +162,15 @@ public final class Causes {
     found.replaceAll(
         (kind, count) -> {
           long byFaults = explained.getOrDefault(kind, 0L);
+          long alsoGone = Math.min(gone, count - most(failed, kind.inQueue()));
           long following =
               DETAILS_OF_LOSS.contains(kind)
                   ? count
                   : Math.min(
                       count,
-                      ONE_FOR_EACH_MISSING.contains(kind) ? Math.max(byFaults, gone) : byFaults);
+                      ONE_FOR_EACH_MISSING.contains(kind)
+                          ? Math.max(byFaults, alsoGone)
+                          : byFaults);
           if (following > 0) {
             all.put(kind, following);
           }
@@ -173,6 +178,27 @@ public final class Causes {
         });
     failures.set(0, new Failure(first.sentence(), all, List.of(), first.acknowledged()));
     return failures;
+  }
+
+  private static long most(Collection<CheckResult> checks, String count) {
+    return checks.stream()
+        .mapToLong(check -> check.counts().getOrDefault(count, 0L))
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Returns the sentence of the fault that took a message which is missing in the end, or nothing.
+   */
+  private String cause(Anomaly example, List<Explanation> explanations, boolean inLog) {
+    if (!SHOWN_IN_THE_END.contains(example.kind()) || example.operations().isEmpty()) {
+      return "";
+    }
+    return new Losses(faults, missing, explanations)
+        .cause(
+            inLog ? AnomalyKind.UNREADABLE : example.kind(), example.operations().getFirst().time())
+        .map(fault -> FaultWords.sentence(fault) + " ")
+        .orElse("");
   }
 
   private static long explained(CheckResult check, AnomalyKind kind) {

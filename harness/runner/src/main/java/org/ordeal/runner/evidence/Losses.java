@@ -36,12 +36,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
    * @param found number of such messages that the checks found, at least 1
    */
   List<Failure> of(AnomalyKind kind, long found) {
-    List<Explanation.Candidate> candidates =
-        explanations.stream()
-            .filter(explanation -> explanation.anomaly() == kind)
-            .flatMap(explanation -> explanation.faults().stream())
-            .distinct()
-            .toList();
+    List<Explanation.Candidate> candidates = candidates(kind);
     List<Acknowledgement> gone =
         missing.acknowledged().values().stream()
             .filter(message -> message.inFiles() == (kind == AnomalyKind.UNREADABLE))
@@ -73,6 +68,22 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
                   sentence(kind, cause, count, messages), Map.of(kind, count), List.of(), span));
         });
     return failures;
+  }
+
+  private List<Explanation.Candidate> candidates(AnomalyKind kind) {
+    return explanations.stream()
+        .filter(explanation -> explanation.anomaly() == kind)
+        .flatMap(explanation -> explanation.faults().stream())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns the fault that took a message which was there at a time, in nanoseconds since the start
+   * of the run.
+   */
+  Optional<FaultRecord> cause(AnomalyKind kind, long nanos) {
+    return cause(kind, new Acknowledgement(nanos, null, false, false), candidates(kind));
   }
 
   /**

@@ -154,9 +154,15 @@ record KnownFindings(List<KnownFinding> findings, LocalDate today) {
       return faults.containsAll(faultsOf(run));
     }
     List<CheckResult> failed = failed(run);
+    // Nothing explains what a log still holds, so that is known only in a run without other faults.
+    boolean alone = faults.containsAll(faultsOf(run));
     return failed.stream().anyMatch(check -> found(check, kind) > 0)
         && failed.stream()
-            .allMatch(check -> explained(check, kind, named(faults, run)) >= found(check, kind));
+            .allMatch(
+                check ->
+                    explained(check, kind, named(faults, run))
+                            + (alone ? check.counts().getOrDefault(kind.inLog(), 0L) : 0)
+                        >= found(check, kind));
   }
 
   private static List<CheckResult> failed(StoredRun run) {

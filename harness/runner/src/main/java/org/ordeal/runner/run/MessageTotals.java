@@ -55,12 +55,14 @@ final class MessageTotals {
     long acknowledged = counts.getOrDefault("acknowledged", 0L);
     long missing =
         MISSING.stream().mapToLong(anomaly -> counts.getOrDefault(anomaly.id(), 0L)).sum();
-    long inLog = counts.getOrDefault(MessageCounts.STILL_IN_LOG, 0L);
+    long inLog =
+        MISSING.stream().mapToLong(anomaly -> counts.getOrDefault(anomaly.inLog(), 0L)).sum();
     counts.merge(AnomalyKind.UNREADABLE.id(), inLog, Math::max);
     long lost =
         counts.merge(
             AnomalyKind.LOST.id(), Math.max(0, Math.min(missing, acknowledged) - inLog), Math::max);
-    if (checks.stream().anyMatch(check -> check.verdict() == Verdict.UNKNOWN)) {
+    if (checks.stream()
+        .anyMatch(check -> check.verdict() == Verdict.UNKNOWN || check.doubt() != null)) {
       long known = lost + counts.getOrDefault(AnomalyKind.UNREADABLE.id(), 0L);
       counts.putIfAbsent(MessageCounts.UNDECIDED, Math.max(0, acknowledged - known));
     }

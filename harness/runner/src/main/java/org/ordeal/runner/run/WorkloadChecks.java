@@ -60,10 +60,11 @@ record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known) {
     }
   }
 
-  /** Returns whether a check found delayed or committed messages that no consumer received. */
+  /** Returns whether a check found delayed or committed messages that may be in no queue. */
   static boolean missesDeliveries(CheckResult result) {
     return result.count(AnomalyKind.NEVER_DELIVERED) > 0
-        || result.count(AnomalyKind.COMMITTED_MISSING) > 0;
+        || result.count(AnomalyKind.COMMITTED_MISSING) > 0
+        || result.count(AnomalyKind.CONSUMED_THEN_LOST) > 0;
   }
 
   /** Returns whether a check found acknowledged messages that no drain returned. */

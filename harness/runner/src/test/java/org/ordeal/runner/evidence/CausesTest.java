@@ -273,4 +273,20 @@ class CausesTest {
         .extracting(Failure::acknowledged)
         .containsExactly(new Failure.Span(28_001_000_000L, 30_501_000_000L));
   }
+
+  @Test
+  void shouldNameTheFaultThatTookACommittedMessage() {
+    Causes causes = new Causes(List.of(CUT), new MissingMessages(Map.of()));
+    AnomalyKind kind = AnomalyKind.COMMITTED_MISSING;
+    Map<String, Long> one = Map.of(kind.id(), 1L);
+    for (CheckResult check :
+        List.of(
+            check(one, List.of(explained(kind, 1)), kind),
+            check(Map.of(kind.id(), 1L, kind.inLog(), 1L), List.of(), kind))) {
+      assertThat(causes.of(List.of(check)).getFirst().sentence())
+          .startsWith("The power of n0 was cut at 31.2 s. When the queues");
+    }
+    assertThat(causes.of(List.of(check(one, List.of(), kind))).getFirst().sentence())
+        .startsWith("When the queues");
+  }
 }

@@ -31,7 +31,7 @@ class KnownFindingsTest {
               fault: power-loss
               reason: nobody syncs before the acknowledgement
               expires: 2027-01-31
-            - anomaly: [divergence, unrecovered]
+            - anomaly: [divergence, committed-missing, unrecovered]
               system: rocketmq:5.5.0
               fault: kill
               reason: repaired in the next release
@@ -213,6 +213,27 @@ class KnownFindingsTest {
     assertThat(refusal(TODAY)).contains("Not among the known findings: lost.");
   }
 
+  @Test
+  void shouldCloseOnMissingDeliveriesOfMessagesThatWereNotLost() throws IOException {
+    CheckResult pops =
+        check("pops", Map.of("never-delivered", 2L, "never-delivered-in-queue", 2L), List.of());
+    run().faults("power-loss").failed(lost(3, "power-loss", 3), pops).writeTo(directory);
+    assertThat(refusal(TODAY)).contains("Not among the known findings: never-delivered.");
+  }
+
+  @Test
+  void shouldTakeWhatALogStillHoldsOnlyFromRunsWithoutOtherFaults() throws IOException {
+    CheckResult stuck =
+        check(
+            "transactions",
+            Map.of("committed-missing", 2L, "committed-missing-in-log", 2L),
+            List.of());
+    run().seed(1).faults("kill").failed(stuck).writeTo(directory);
+    assertThat(decide(TODAY).open()).isTrue();
+    run().seed(2).faults("kill", "bit-flip").failed(stuck).writeTo(directory);
+    assertThat(refusal(TODAY)).contains("Not among the known findings: committed-missing.");
+  }
+
   private static FakeRun run() {
     return new FakeRun().system("rocketmq:5.5.0", "aa", "2026-12-01T00:00:00Z");
   }
@@ -233,7 +254,7 @@ class KnownFindingsTest {
       String name, Map<String, Long> counts, List<Explanation> explanations) {
     List<Anomaly> anomalies =
         counts.keySet().stream()
-            .map(kind -> AnomalyKind.named(kind).orElseThrow())
+            .flatMap(kind -> AnomalyKind.named(kind).stream())
             .map(kind -> new Anomaly(kind, "t-0", kind.meaning(), List.of(), Map.of()))
             .toList();
     return new CheckResult(

@@ -39,10 +39,28 @@ class MessageTotalsTest {
   @Test
   void shouldCountAsUnreadableWhatALogStillHolds() {
     MessageCounts counts =
-        totals("delay", Verdict.FAIL, Map.of("never-delivered", 5L, "still-in-log", 2L));
+        totals("delay", Verdict.FAIL, Map.of("never-delivered", 5L, "never-delivered-in-log", 2L));
     assertThat(counts.lost()).isEqualTo(3);
     assertThat(counts.unreadable()).isEqualTo(2);
     assertThat(counts.served()).isEqualTo(95);
+  }
+
+  @Test
+  void shouldNotCallServedWhatAFailedCheckCouldNotJudge() {
+    CheckResult check =
+        new CheckResult(
+            "delay",
+            Verdict.FAIL,
+            "early",
+            10,
+            0,
+            Map.of("early-delivery", 1L),
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            "Not drained.");
+    assertThat(MessageTotals.of(Map.of("delay", check), LOAD).undecided()).isEqualTo(100);
   }
 
   private static MessageCounts totals(String name, Verdict verdict, Map<String, Long> counts) {
