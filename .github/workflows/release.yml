@@ -28,9 +28,9 @@ jobs:
       - name: Images, for docker load
         shell: bash
         run: |
-          ./ordeal images
-          docker images --format '{{.Repository}}:{{.Tag}}' "ordeal/*:$VERSION" | xargs docker save |
-            gzip >"harness/distribution/target/images-$VERSION.tar.gz"
+          cd harness/distribution/target
+          ../src/save-images "ordeal-$VERSION.tar.gz" .
+          gzip -n ./*.tar
       - name: Publish
         env:
           GH_TOKEN: ${{ github.token }}

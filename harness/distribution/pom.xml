@@ -106,6 +106,28 @@
               </execution>
             </executions>
           </plugin>
+          <plugin>
+            <!-- The release makes its own container images, in target/images. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.5.1</version>
+            <executions>
+              <execution>
+                <id>images</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/save-images</executable>
+                  <arguments>
+                    <argument>${project.build.directory}/ordeal-${project.version}.tar.gz</argument>
+                    <argument>${project.build.directory}/images</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
         </plugins>
       </build>
     </profile>

@@ -1,10 +1,12 @@
 package org.ordeal.runner.cli;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.runner.container.ImageShelf;
 import org.ordeal.runner.container.ImageShelf.Shelved;
 import org.ordeal.runner.failure.ExitCode;
@@ -38,12 +40,24 @@ final class ImagesCommand implements Callable<Integer> {
       paramLabel = "TAG")
   String tag = Version.ordeal();
 
+  @Option(
+      names = "--save",
+      paramLabel = "DIR",
+      description = "Write archives for 'docker load' there instead; needs no engine.")
+  @Nullable Path save;
+
   @Spec CommandSpec spec;
 
   @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
+    if (save != null) {
+      List<String> archives = ImageShelf.save(tag, save).stream().map(Path::toString).toList();
+      out.println(
+          json ? Documents.text(Map.of("archives", archives)) : String.join("\n", archives));
+      return ExitCode.PASS.number();
+    }
     ImageShelf shelf = ImageShelf.open(err::println);
     List<Shelved> shelved = shelf.fill(tag);
     if (json) {

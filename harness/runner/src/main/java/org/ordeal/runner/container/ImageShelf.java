@@ -4,12 +4,17 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -81,21 +86,50 @@ public final class ImageShelf {
    * @throws EnvironmentException where the machine lacks something that an image is made of
    */
   public List<Shelved> fill(String tag) {
-    List<Path> broker = ReferenceProvider.classPath();
-    List<Path> harness = NodeProgram.ownClassPath();
     List<Shelved> shelved = new ArrayList<>();
-    shelved.add(
-        shelve(
-            "reference broker and NameServer",
-            () -> images.broker("ordeal/broker:" + tag, broker)));
-    shelved.add(
-        shelve(
-            "harness with the reference broker",
-            () -> images.harness("ordeal/harness:" + tag, harness, broker)));
-    shelved.add(shelve("fault disk", () -> images.disk("ordeal/disk:" + tag, diskClassPath())));
-    NodeImages.server()
-        .ifPresent(server -> shelved.add(shelve("Toxiproxy", () -> images.toxiproxy(server))));
+    recipes(images, tag).forEach((purpose, recipe) -> shelved.add(shelve(purpose, recipe)));
     return List.copyOf(shelved);
+  }
+
+  /**
+   * Writes each image as an archive that {@code docker load} reads. Needs no engine.
+   *
+   * @param tag as for {@link #fill}
+   * @return the archives, named after the images
+   * @throws EnvironmentException where an image cannot be made or written
+   */
+  public static List<Path> save(String tag, Path directory) {
+    List<Path> archives = new ArrayList<>();
+    try {
+      Files.createDirectories(directory);
+      for (Recipe recipe : recipes(new Images(ContainerRuntime.cache()), tag).values()) {
+        ContainerImage image = recipe.make();
+        Path archive = directory.resolve(image.name().replaceAll("[/:]", "-") + ".tar");
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(archive))) {
+          image.writeArchive(out);
+        }
+        archives.add(archive);
+      }
+    } catch (IOException e) {
+      throw new EnvironmentException(
+          "The images could not be saved in %s: %s.".formatted(directory, e), e);
+    }
+    return List.copyOf(archives);
+  }
+
+  /** Returns the recipes by the purpose of their images. */
+  private static Map<String, Recipe> recipes(Images images, String tag) {
+    List<Path> broker = ReferenceProvider.classPath();
+    Map<String, Recipe> recipes = new LinkedHashMap<>();
+    recipes.put(
+        "reference broker and NameServer", () -> images.broker("ordeal/broker:" + tag, broker));
+    recipes.put(
+        "harness with the reference broker",
+        () -> images.harness("ordeal/harness:" + tag, NodeProgram.ownClassPath(), broker));
+    recipes.put("fault disk", () -> images.disk("ordeal/disk:" + tag, diskClassPath()));
+    NodeImages.server()
+        .ifPresent(server -> recipes.put("Toxiproxy", () -> images.toxiproxy(server)));
+    return recipes;
   }
 
   /** Returns a sentence where the engine has no Toxiproxy and none could be made. */
