@@ -103,7 +103,8 @@ final class RunPage {
     Badges.icon(html, results.verdict());
     html.text(headline(results.verdict(), results.messages())).close("h1");
     if (results.failures().isEmpty()) {
-      reason(html, results.reason());
+      // The promise stands right below.
+      reason(html, results.reason().replace(". " + info.promise(), "."));
     } else {
       failures(html, results.failures(), results.reason());
     }
