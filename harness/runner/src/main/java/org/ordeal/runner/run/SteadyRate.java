@@ -16,6 +16,9 @@ final class SteadyRate {
   /** Growth from one period to the next that still counts as steady. */
   private static final double GROWTH = 1.15;
 
+  /** Fewer operations have run in the interpreter, however steady their rate seems. */
+  private static final int COMPILED_AFTER = 1_000;
+
   private record Sample(long nanos, long done) {}
 
   private final Deque<Sample> samples = new ArrayDeque<>();
@@ -39,7 +42,9 @@ final class SteadyRate {
     }
     Sample middle = since(last.nanos - PERIOD_NANOS);
     double now = rate(middle, last);
-    return now > 0 && now <= GROWTH * rate(since(middle.nanos - PERIOD_NANOS), middle);
+    return last.done >= COMPILED_AFTER
+        && now > 0
+        && now <= GROWTH * rate(since(middle.nanos - PERIOD_NANOS), middle);
   }
 
   /** Returns whether the samples span a whole period. */

@@ -65,4 +65,12 @@ class SteadyRateTest {
     assertThat(WarmUp.sufficesForLightLoad(399, 200)).isFalse();
     assertThat(WarmUp.sufficesForLightLoad(50_000, 2_000)).isFalse();
   }
+
+  @Test
+  void shouldNotTakeTheFirstFewOperationsOfAColdClusterForSteady() {
+    for (int second = 0; second <= 40; second++) {
+      rate.add(second * 1_000_000_000L, second * 25L);
+      assertThat(rate.steady()).isEqualTo(second == 40);
+    }
+  }
 }
