@@ -134,12 +134,12 @@ final class RunPage {
                         .append(anomaly.id())
                         .append(' ')
                         .append(Figures.count(count)));
-        html.element("p", counts.toString(), "class", "muted");
+        html.element("p", "Anomalies with this cause: " + counts, "class", "muted");
       }
     }
     String told = String.join(" ", failures.stream().map(Failure::sentence).toList());
     if (reason.length() > told.length() && reason.startsWith(told)) {
-      html.open("details", "class", "card").element("summary", "All that is known of why");
+      html.open("details", "class", "card").element("summary", "More details");
       html.element("p", reason.substring(told.length()).strip(), "class", "mono");
       html.close("details");
     }
@@ -154,7 +154,7 @@ final class RunPage {
     int end = reason.lastIndexOf(". ", MOST_REASON);
     String first = end > 0 ? reason.substring(0, end + 1) : reason.substring(0, MOST_REASON);
     html.element("p", first, "class", "reason");
-    html.open("details", "class", "card").element("summary", "All that is known of why");
+    html.open("details", "class", "card").element("summary", "More details");
     html.element("p", reason.substring(first.length()).strip(), "class", "mono");
     html.close("details");
   }
@@ -209,7 +209,10 @@ final class RunPage {
     html.open("section", "aria-labelledby", "counts");
     html.element("h2", "Messages", "id", "counts");
     html.element(
-        "p", "Each acknowledged message is in exactly one of five classes.", "class", "lead");
+        "p",
+        "Each acknowledged message is in exactly one of the five classes that follow the total.",
+        "class",
+        "lead");
     html.open("ul", "class", "tiles");
     tile(html, "Acknowledged", counts.acknowledged(), "", "answered SEND_OK");
     tile(html, "Served by all", Math.max(0, counts.served()), "", "returned by every replica");

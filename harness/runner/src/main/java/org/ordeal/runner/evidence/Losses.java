@@ -122,17 +122,20 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
 
   /** Returns what kept other replicas from helping meanwhile: "while n2 was frozen", or nothing. */
   private String meanwhile(FaultRecord cause) {
-    List<String> others =
+    List<FaultRecord> others =
         faults.stream()
             .filter(FaultRecord::took)
             .filter(fault -> !destroys(fault) && destroys(cause))
             .filter(fault -> FaultEffect.of(fault.fault()).takes(LossCause.UNREPLICATED))
             .filter(fault -> Collections.disjoint(fault.nodes(), cause.nodes()))
             .filter(fault -> fault.startNanos() <= end(cause) && cause.startNanos() <= end(fault))
-            .map(FaultWords::state)
-            .distinct()
             .toList();
-    return others.isEmpty() ? "" : " while " + String.join(" and ", others);
+    if (others.isEmpty()) {
+      return "";
+    }
+    boolean before = others.stream().allMatch(fault -> fault.startNanos() <= cause.startNanos());
+    return (before ? " while " : "; during that fault ")
+        + String.join(" and ", others.stream().map(FaultWords::state).distinct().toList());
   }
 
   /** Returns the faults in order of their start. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -192,8 +194,10 @@ class CausesTest {
   }
 
   /** Two of three replicas lose power while the third is frozen: the cut is the cause. */
-  @Test
-  void shouldNameThePowerLossBeforeThePauseThatKeptTheThirdReplicaAway() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"30, ' while'", "32, ; during that fault"})
+  void shouldNameThePowerLossBeforeThePauseThatKeptTheThirdReplicaAway(long pausedAt, String words)
+      throws Exception {
     FaultRecord cut =
         new FaultRecord(
             "power-loss",
@@ -206,7 +210,14 @@ class CausesTest {
             List.of());
     FaultRecord pause =
         new FaultRecord(
-            "pause", "one", List.of("n2"), Map.of(), 30 * SECOND, 60 * SECOND, true, List.of());
+            "pause",
+            "one",
+            List.of("n2"),
+            Map.of(),
+            pausedAt * SECOND,
+            60 * SECOND,
+            true,
+            List.of());
     Explanation explanation =
         new Explanation(
             AnomalyKind.LOST,
@@ -221,7 +232,9 @@ class CausesTest {
                 .of(List.of(check)))
         .extracting(Failure::sentence)
         .containsExactly(
-            "The power of n0 and n1 was cut at 31.0 s while n2 was frozen. 2 messages that n0 had"
+            "The power of n0 and n1 was cut at 31.0 s"
+                + words
+                + " n2 was frozen. 2 messages that n0 had"
                 + " acknowledged between 28.0 and 30.5 s are gone.");
   }
 
