@@ -2,6 +2,7 @@ package org.ordeal.broker;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,9 @@ final class Groups {
       int retryMaxTimes) {
     static final Settings DEFAULT = new Settings(true, true, true, 1, 16);
   }
+
+  /** Groups of RocketMQ's own tools, which exist from the start. */
+  static final List<String> BUILT_IN = List.of("SELF_TEST_C_GROUP", "TOOLS_CONSUMER");
 
   private record Read(String json, Settings settings) {}
 
@@ -51,9 +55,7 @@ final class Groups {
   }
 
   private static boolean isSystem(String group) {
-    return group.startsWith("CID_RMQ_SYS_")
-        || group.equals("TOOLS_CONSUMER")
-        || group.equals("SELF_TEST_C_GROUP");
+    return group.startsWith("CID_RMQ_SYS_") || BUILT_IN.contains(group);
   }
 
   private static Settings parse(String json) {

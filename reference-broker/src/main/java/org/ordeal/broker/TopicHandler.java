@@ -309,6 +309,7 @@ final class TopicHandler {
         Topics.json(node.replica().subscriptionGroupVersion(), node.replica().role().term()));
     body.putObject("forbiddenTable");
     var table = body.putObject("subscriptionGroupTable");
+    Groups.BUILT_IN.forEach(group -> table.set(group, Groups.json(group)));
     for (var each : new TreeMap<>(node.replica().subscriptionGroups()).values()) {
       table.set(each.groupName(), Bodies.readAny(each.json().getBytes(StandardCharsets.UTF_8)));
     }

@@ -191,4 +191,14 @@ class AdminApiTest {
       consumer.shutdown();
     }
   }
+
+  /** Apache's dashboard takes an empty list for an error. */
+  @Test
+  void shouldListTheGroupsOfTheTools() throws Exception {
+    assertThat(
+            admin
+                .getAllSubscriptionGroup("127.0.0.1:" + leader().address().getPort(), 10_000)
+                .getSubscriptionGroupTable())
+        .containsKeys("SELF_TEST_C_GROUP", "TOOLS_CONSUMER");
+  }
 }
