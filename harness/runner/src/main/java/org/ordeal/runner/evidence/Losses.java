@@ -99,6 +99,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
           .filter(fault -> fault.took() && end(fault) >= message.nanos())
           .min(
               Comparator.comparing((FaultRecord fault) -> !destroys(fault))
+                  .thenComparing(fault -> FaultEffect.of(fault.fault()) == FaultEffect.HARMLESS)
                   .thenComparingLong(FaultRecord::startNanos));
     }
     List<FaultRecord> possible =

@@ -302,4 +302,18 @@ class CausesTest {
     assertThat(causes.of(List.of(check(one, List.of(), kind))).getFirst().sentence())
         .startsWith("When the queues");
   }
+
+  @Test
+  void shouldNameThePauseAndNotTheLatencyBeforeIt() throws Exception {
+    List<FaultRecord> faults =
+        List.of(
+            new FaultRecord(
+                "latency", "one", List.of("n0"), Map.of(), 4 * SECOND, 9 * SECOND, true, List.of()),
+            new FaultRecord(
+                "pause", "one", List.of("n0"), Map.of(), 6 * SECOND, 9 * SECOND, true, List.of()));
+    Histories history =
+        new Histories().sent(5, 0).add(50, "found-in-files", null, OperationType.OK, List.of("m0"));
+    assertThat(sentences(history, 1, faults, AnomalyKind.UNREADABLE).getFirst())
+        .startsWith("n0 was frozen");
+  }
 }
