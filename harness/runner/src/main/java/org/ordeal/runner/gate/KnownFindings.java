@@ -150,12 +150,17 @@ record KnownFindings(List<KnownFinding> findings, LocalDate today) {
   }
 
   private static boolean covers(AnomalyKind kind, Set<String> faults, StoredRun run) {
-    if (kind.causes().isEmpty() || run.results().faults().isEmpty()) {
-      return faults.containsAll(faultsOf(run));
+    List<FaultRecord> injected = run.results().faults();
+    // What no fault explains, such as a message still in a log, is known only where no other fault
+    // acted.
+    boolean alone =
+        faults.containsAll(faultsOf(run))
+            && (injected.isEmpty() || injected.stream().anyMatch(run.excuses()::disturbsBrokers));
+    if (kind.causes().isEmpty() || injected.isEmpty()) {
+      return alone;
     }
     List<CheckResult> failed = failed(run);
-    // Nothing explains what a log still holds, so that is known only in a run without other faults.
-    boolean alone = faults.containsAll(faultsOf(run));
+
     return failed.stream().anyMatch(check -> found(check, kind) > 0)
         && failed.stream()
             .allMatch(

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -232,6 +234,16 @@ class KnownFindingsTest {
     assertThat(decide(TODAY).open()).isTrue();
     run().seed(2).faults("kill", "bit-flip").failed(stuck).writeTo(directory);
     assertThat(refusal(TODAY)).contains("Not among the known findings: committed-missing.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"committed-missing", "divergence"})
+  void shouldCloseOnWhatNothingExplainsWhereTheKnownFaultHitNoBroker(String anomaly)
+      throws IOException {
+    CheckResult found =
+        check("transactions", Map.of(anomaly, 2L, anomaly + "-in-log", 2L), List.of());
+    run().faults("kill").hitting("c0").failed(found).writeTo(directory);
+    assertThat(refusal(TODAY)).contains("Not among the known findings: " + anomaly);
   }
 
   private static FakeRun run() {
