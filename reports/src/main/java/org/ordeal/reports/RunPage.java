@@ -91,7 +91,7 @@ final class RunPage {
   private void header(Html html) throws IOException {
     RunInfo info = run.info();
     Results results = run.results();
-    boolean permittedLoss = results.verdict() == Verdict.PASS && results.messages().lost() > 0;
+    boolean permittedLoss = results.verdict() == Verdict.PASS && missing(results.messages()) > 0;
     html.open(
         "header", "class", "verdict " + (permittedLoss ? "loss" : Figures.tone(results.verdict())));
     html.open("div", "class", "inner");
@@ -159,13 +159,22 @@ final class RunPage {
     html.close("details");
   }
 
+  private static long missing(MessageCounts counts) {
+    return counts.lost() + counts.unreadable();
+  }
+
   static String headline(Verdict verdict, MessageCounts counts) {
+    long missing = missing(counts);
+    String fate =
+        counts.unreadable() == 0
+            ? "lost"
+            : counts.lost() == 0 ? "unreadable" : "lost or unreadable";
     String loss =
-        "%s of %s acknowledged messages lost"
-            .formatted(Figures.count(counts.lost()), Figures.count(counts.acknowledged()));
+        "%s of %s acknowledged messages %s"
+            .formatted(Figures.count(missing), Figures.count(counts.acknowledged()), fate);
     return switch (verdict) {
-      case PASS -> counts.lost() > 0 ? loss + ", as the promise permits" : "The promise held";
-      case FAIL -> "A promise was broken" + (counts.lost() > 0 ? ": " + loss : "");
+      case PASS -> missing > 0 ? loss + ", as the promise permits" : "The promise held";
+      case FAIL -> "A promise was broken" + (missing > 0 ? ": " + loss : "");
       case UNKNOWN -> "This run proves nothing";
     };
   }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Verdict;
 
 @Timeout(300)
@@ -235,5 +237,18 @@ final class ReportPageTest {
     assertThat(page).contains("<div class=\"loss\"><b>messages lost");
     assertThat(FileLinks.relative("javascript:alert(1)//\"x")).startsWith("./javascript:");
     assertThat(FileLinks.relative("//elsewhere/x")).startsWith("./");
+  }
+
+  @Test
+  void shouldNameUnreadableMessagesInTheHeadline() {
+    assertThat(
+            RunPage.headline(
+                Verdict.PASS, MessageCounts.of(Map.of("acknowledged", 9L, "unreadable", 2L))))
+        .startsWith("2 of 9 acknowledged messages unreadable");
+    assertThat(
+            RunPage.headline(
+                Verdict.FAIL,
+                MessageCounts.of(Map.of("acknowledged", 9L, "unreadable", 2L, "lost", 1L))))
+        .endsWith("3 of 9 acknowledged messages lost or unreadable");
   }
 }
