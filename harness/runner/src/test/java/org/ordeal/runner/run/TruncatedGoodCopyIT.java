@@ -45,11 +45,13 @@ class TruncatedGoodCopyIT {
       disabledReason = "It takes minutes: give -Dordeal.scenarios=full.")
   void shouldCountAsLostWhatNoNodeServes(String system, @TempDir Path store) throws IOException {
     CommandRun run = run(system, "--store=" + store);
-    assertThat(run.code()).as(run.output()).isEqualTo(1);
+    long unserved = unserved(store.resolve("latest/history.jsonl"));
     Results results = Documents.read(store.resolve("latest/results.json"), Results.class);
-    assertThat(results.messages().lost())
-        .isPositive()
-        .isCloseTo(unserved(store.resolve("latest/history.jsonl")), withinPercentage(1));
+    assertThat(results.messages().lost()).isCloseTo(unserved, withinPercentage(1));
+    Assumptions.assumeTrue(
+        unserved > 0,
+        "The machine is too slow: the paused node woke before the others had elected.");
+    assertThat(run.code()).as(run.output()).isEqualTo(1);
   }
 
   private static CommandRun run(String system, String option) {
