@@ -153,6 +153,24 @@ class DeliveryHistoryTest {
         .doesNotContainKey("never-delivered-in-queue");
   }
 
+  /** The broker may yet deliver it again, so it is not unreadable; the doubt prevents a pass. */
+  @Test
+  void shouldDoubtAMessageInTheLogOfABrokerThatNeverSettled(@TempDir Path directory)
+      throws IOException {
+    String search =
+        """
+        {"process":8,"type":"invoke","f":"found-in-files","key":"q","node":"n0"}
+        {"process":8,"type":"ok","f":"found-in-files","value":["0ms-a"],"key":"q","node":"n0"}
+        """;
+    String unsettled = LINES.replaceAll(".*settle.*\n", "");
+    CheckResult result =
+        check(new TransactionCheck(), directory, unsettled + drained("n0", "[]", 0) + search);
+    assertThat(result.counts())
+        .containsEntry("consumed-then-lost", 1L)
+        .doesNotContainKey("consumed-then-lost-in-log");
+    assertThat(result.doubt()).contains("open transactions");
+  }
+
   @ParameterizedTest
   @CsvSource({"0ms-a, 1", "another, 0"})
   void shouldNotExplainAnUndeliveredMessageThatALogStillHolds(
