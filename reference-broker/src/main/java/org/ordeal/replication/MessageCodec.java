@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -188,7 +189,12 @@ final class MessageCodec {
 
   private static int crc(ByteBuffer buffer, int start, int size) {
     var crc = new CRC32C();
-    crc.update(buffer.slice(start, size));
+    if (buffer.hasArray()) {
+      Objects.checkFromIndexSize(start, size, buffer.limit());
+      crc.update(buffer.array(), buffer.arrayOffset() + start, size);
+    } else {
+      crc.update(buffer.slice(start, size));
+    }
     return (int) crc.getValue();
   }
 

@@ -108,6 +108,8 @@ final class MessageReader {
         }
         next++;
       }
+      // With a filter, reading on moves the next offset past what does not match.
+      full |= wanted.size() >= maxMessages && filter.equals(Replica.TagFilter.ALL);
     }
     var status = wanted.isEmpty() ? Fetch.Status.NO_MATCHED_MESSAGE : Fetch.Status.FOUND;
     return new Fetch(
@@ -157,7 +159,7 @@ final class MessageReader {
               .formatted(unit.position));
     }
     MessageCodec.fillOffsets(run, at, unit.offset, unit.position);
-    target.put(run.slice(at, unit.size));
+    target.put(run.array(), run.arrayOffset() + at, unit.size);
   }
 
   /** See {@link Replica#messageAt}. */

@@ -32,6 +32,9 @@ public final class ConsumeQueue implements Closeable {
   /** Bytes of a unit on disk. */
   public static final int UNIT_BYTES = 24;
 
+  /** The checksum of a unit covers its offset, position, size and tag. */
+  private static final int CHECKED_BYTES = 28;
+
   /** Units in a file. */
   static final int CHUNK_UNITS = 1 << 18;
 
@@ -230,9 +233,17 @@ public final class ConsumeQueue implements Closeable {
   }
 
   private static int crc(long offset, long position, int size, long tag) {
+    return crc(
+        ByteBuffer.allocate(CHECKED_BYTES)
+            .putLong(offset)
+            .putLong(position)
+            .putInt(size)
+            .putLong(tag));
+  }
+
+  private static int crc(ByteBuffer checked) {
     var crc = new CRC32C();
-    crc.update(
-        ByteBuffer.allocate(28).putLong(offset).putLong(position).putInt(size).putLong(tag).flip());
+    crc.update(checked.array(), checked.arrayOffset(), CHECKED_BYTES);
     return (int) crc.getValue();
   }
 
@@ -268,11 +279,15 @@ public final class ConsumeQueue implements Closeable {
     chunk.file.read(bytes, (offset - chunk.first) * UNIT_BYTES);
     bytes.flip();
     var units = new Units(offset, count, new long[count], new int[count], new long[count]);
+    var checked = ByteBuffer.allocate(CHECKED_BYTES);
     for (var i = 0; i < count; i++) {
+      checked
+          .putLong(0, offset + i)
+          .put(Long.BYTES, bytes.array(), i * UNIT_BYTES, CHECKED_BYTES - Long.BYTES);
       units.position[i] = bytes.getLong();
       units.size[i] = bytes.getInt();
       units.tag[i] = bytes.getLong();
-      if (bytes.getInt() != crc(offset + i, units.position[i], units.size[i], units.tag[i])) {
+      if (bytes.getInt() != crc(checked)) {
         throw new IOException(
             "The unit of offset %d in %s is damaged.".formatted(offset + i, chunk.path));
       }
