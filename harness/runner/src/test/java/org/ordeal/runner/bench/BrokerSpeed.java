@@ -54,9 +54,6 @@ public final class BrokerSpeed {
    */
   private static final String PULLED = "SpeedPull";
 
-  private static final int PULL_SLICES = 2;
-  private static final int WARM_UP_SHARE = 5;
-
   private final List<SystemUnderTest> systems;
   private final Path directory;
   private final Path hosts;
@@ -146,12 +143,13 @@ public final class BrokerSpeed {
         for (Side side : sides) {
           fill(side);
         }
-        alternate(sides, side -> pull(side, messages / WARM_UP_SHARE), 1);
+        // The client is common to both: whoever came first would pay for its compilation.
+        alternate(sides, side -> pull(side, messages), 1);
         row(
             topology,
             flush,
             "pull %,d".formatted(messages),
-            alternate(sides, side -> pull(side, messages), PULL_SLICES));
+            alternate(sides, side -> pull(side, messages), SLICES));
       }
     } finally {
       for (Side side : sides) {
