@@ -85,7 +85,7 @@ final class MessageHandler {
               var message = StoredMessage.decode(in);
               var tags = message.properties().get(MessageProperties.TAGS);
               list.addObject()
-                  .put("eval", true)
+                  .put("eval", false) // No filter was evaluated.
                   .put("physicOffset", message.commitLogOffset())
                   .put("physicSize", size)
                   .put("tagsCode", tags == null ? 0 : tags.hashCode());

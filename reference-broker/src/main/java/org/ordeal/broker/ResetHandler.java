@@ -1,6 +1,5 @@
 package org.ordeal.broker;
 
-import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.Command;
@@ -230,31 +230,35 @@ final class ResetHandler {
     return "{}";
   }
 
-  /** Offsets that consumers should start from after messages were filtered elsewhere (308). */
+  /**
+   * Answers with the lowest offset of each queue among a topic's groups but {@code filterGroups}
+   * (308); with {@link Long#MAX_VALUE} where {@code compareGroup} is behind all of them.
+   */
   void correction(Exchange exchange) throws BadRequestException {
     var fields = exchange.fields();
     var topic = fields.required("topic");
     var compare = fields.required("compareGroup");
-    var groups = List.of(fields.text("filterGroups", "").split(","));
+    var excluded = List.of(fields.text("filterGroups", "").split(","));
     node.read(
         exchange,
         () -> {
-          var corrected = Bodies.object();
+          var lowest = new TreeMap<Integer, Long>();
           for (var each : node.replica().consumerOffsets()) {
-            if (each.topic().equals(topic) && groups.contains(each.group())) {
-              long other = node.replica().consumerOffset(compare, topic, each.queueId());
-              var key = Integer.toString(each.queueId());
-              long least = Math.min(each.offset(), other < 0 ? each.offset() : other);
-              var known = corrected.path(key);
-              corrected.put(
-                  key,
-                  known instanceof IntNode || known.isNumber()
-                      ? Math.min(known.asLong(), least)
-                      : least);
+            if (each.topic().equals(topic)
+                && !excluded.contains(each.group())
+                && each.offset() >= node.replica().minOffset(topic, each.queueId())) {
+              lowest.merge(each.queueId(), each.offset(), Math::min);
             }
           }
           var body = Bodies.object();
-          body.set("correctionOffsets", corrected);
+          var corrected = body.putObject("correctionOffsets");
+          lowest.forEach(
+              (queueId, offset) -> {
+                long compared = node.replica().consumerOffset(compare, topic, queueId);
+                corrected.put(
+                    queueId.toString(),
+                    compared >= 0 && compared < offset ? Long.MAX_VALUE : offset);
+              });
           return Command.success(Bodies.write(body));
         });
   }
