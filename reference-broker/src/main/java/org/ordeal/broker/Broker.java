@@ -268,15 +268,19 @@ public final class Broker implements AutoCloseable {
       case GroupHandler.ADD_MEMBER -> group.add(exchange);
       case GroupHandler.REMOVE_MEMBER -> group.remove(exchange);
       case GroupHandler.SHOW_GROUP -> group.show(exchange);
-      default ->
-          exchange.reply(
-              Command.answer(
-                  ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
-                  AppendResponses.NOT_STORED
-                      + "request type "
-                      + exchange.request().code()
-                      + " not supported"));
+      default -> exchange.reply(unsupported(exchange.request().code()));
     }
+  }
+
+  private static Command unsupported(int code) {
+    return AppendResponses.refused(
+        ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
+        "request type %d not supported%s"
+            .formatted(
+                code,
+                RequestCode.isAccessControl(code)
+                    ? ": this broker has no access control (ACL)"
+                    : ""));
   }
 
   public InetSocketAddress address() {

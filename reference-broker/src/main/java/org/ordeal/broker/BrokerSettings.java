@@ -125,6 +125,7 @@ record BrokerSettings(
             ? members.get(0).id()
             : self(file, members);
     rejectRoles(file);
+    rejectAccessControl(file);
     var flush =
         file.choice("flushDiskType", FlushDiskType.ASYNC_FLUSH) == FlushDiskType.SYNC_FLUSH
             ? ReplicaConfig.Flush.SYNC
@@ -238,6 +239,15 @@ record BrokerSettings(
           "enableControllerMode",
           "asks for the controller of Apache RocketMQ 5, which this broker does not have:"
               + " brokers here elect their leader among themselves (enableDLegerCommitLog)");
+    }
+  }
+
+  /** A broker that ignored these keys would be open to all while its operator thinks it closed. */
+  private static void rejectAccessControl(PropertyFile file) {
+    for (var key : List.of("aclEnable", "authenticationEnabled", "authorizationEnabled")) {
+      if (file.flag(key, false)) {
+        file.error(key, "asks for access control (ACL), which this broker does not have");
+      }
     }
   }
 

@@ -96,4 +96,9 @@ public final class RequestCode {
   public static final int ACK_MESSAGE = 200_051;
   public static final int CHANGE_MESSAGE_INVISIBLETIME = 200_053;
   public static final int BATCH_ACK_MESSAGE = 200_151;
+
+  /** Returns whether a request manages access: 50 to 54 in ACL 1.0, 3001 to 3010 in ACL 2.0. */
+  public static boolean isAccessControl(int code) {
+    return (code >= 50 && code <= 54) || (code >= 3001 && code <= 3010);
+  }
 }

@@ -1,11 +1,14 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -17,7 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.Command;
 import org.ordeal.remoting.RequestCode;
+import org.ordeal.remoting.ResponseCode;
 import org.ordeal.replication.TopicConfig;
+import org.ordeal.settings.PropertyFile;
 
 /** Answers that clients and tools rely on, asked for one by one. */
 @SuppressWarnings("NullAway.Init") // set before all
@@ -236,5 +241,25 @@ class LikeApacheTest {
   private static com.fasterxml.jackson.databind.JsonNode body(Command answer) throws Exception {
     assertThat(answer.code()).as(String.valueOf(answer.remark())).isZero();
     return Bodies.read(answer.body());
+  }
+
+  @Test
+  void shouldSayThatItHasNoAccessControl() throws Exception {
+    for (int code : new int[] {50, 3001, 3010}) {
+      var answer = requests.ask(broker, Command.request(code));
+      assertThat(answer.code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
+      assertThat(answer.remark()).contains("no access control");
+    }
+    assertThat(requests.ask(broker, Command.request(9_999)).remark()).doesNotContain("access");
+  }
+
+  @Test
+  void shouldNotStartOpenWhereItsFileAsksForAccessControl(@TempDir Path directory)
+      throws Exception {
+    for (var key : List.of("aclEnable", "authenticationEnabled", "authorizationEnabled")) {
+      var file = PropertyFile.read(Files.writeString(directory.resolve(key), key + "=true"));
+      assertThatThrownBy(() -> BrokerSettings.from(file, null))
+          .hasMessageContaining("asks for access control");
+    }
   }
 }
