@@ -39,10 +39,13 @@ public final class ConformancePage {
             switch (verdict) {
               case PASS -> "Answers like Apache RocketMQ";
               case FAIL -> "Answers differ";
-              case UNKNOWN -> "Not everything could be compared";
+              case UNKNOWN ->
+                  report.with(Outcome.UNSTEADY).isEmpty()
+                      ? "Not everything could be compared"
+                      : "Answers differ now and then";
             })
         .close("h1");
-    html.element("p", report.headline(), "class", "reason");
+    html.element("p", report.headline() + " " + report.versions(), "class", "reason");
     html.open("dl", "class", "facts");
     RunPage.fact(html, "Started", report.startedAt());
     RunPage.fact(html, "Took", Figures.duration(report.seconds() * 1e9));

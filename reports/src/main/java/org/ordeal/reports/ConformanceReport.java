@@ -1,6 +1,8 @@
 package org.ordeal.reports;
 
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.ordeal.history.Verdict;
 
 /**
@@ -76,8 +78,8 @@ public record ConformanceReport(String system, String startedAt, double seconds,
     /** Returns whether nothing speaks against the system. */
     public boolean passed() {
       return switch (comparison.outcome()) {
-        case SAME, CHOSEN, UNSTEADY -> true;
-        case DIFFERENT, UNRECORDED -> false;
+        case SAME, CHOSEN -> true;
+        case UNSTEADY, DIFFERENT, UNRECORDED -> false;
       };
     }
   }
@@ -127,17 +129,27 @@ public record ConformanceReport(String system, String startedAt, double seconds,
     return cases.stream().filter(each -> each.comparison().outcome() == outcome).toList();
   }
 
-  /** Returns how many cases are answered like that version throughout. */
-  public long like(String version) {
-    return cases.stream().filter(each -> each.comparison().like().contains(version)).count();
+  /** Returns for each version how many cases are answered like it, as sentences. */
+  public String versions() {
+    return with(Outcome.SAME).stream()
+        .flatMap(each -> each.comparison().like().stream())
+        .collect(Collectors.groupingBy(version -> version, TreeMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .map(like -> "Like %s in %d.".formatted(like.getKey(), like.getValue()))
+        .collect(Collectors.joining(" "));
   }
 
-  /** Returns a pass where no case differs; unknown where nothing was compared. */
+  /**
+   * Returns a pass where no case has ever differed; unknown where one is unsteady or unrecorded.
+   */
   public Verdict verdict() {
     if (!with(Outcome.DIFFERENT).isEmpty()) {
       return Verdict.FAIL;
     }
-    return with(Outcome.UNRECORDED).isEmpty() && !cases.isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
+    return cases.stream().allMatch(Case::passed) && !cases.isEmpty()
+        ? Verdict.PASS
+        : Verdict.UNKNOWN;
   }
 
   /** Returns the result in one sentence. */

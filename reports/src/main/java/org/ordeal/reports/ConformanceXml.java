@@ -31,7 +31,11 @@ public final class ConformanceXml {
             attribute(xml, "name", "ordeal.conformance." + report.system().replace('.', '_'));
             attribute(xml, "tests", Integer.toString(report.cases().size()));
             attribute(xml, "failures", Integer.toString(report.with(Outcome.DIFFERENT).size()));
-            attribute(xml, "errors", Integer.toString(report.with(Outcome.UNRECORDED).size()));
+            attribute(
+                xml,
+                "errors",
+                Integer.toString(
+                    report.with(Outcome.UNRECORDED).size() + report.with(Outcome.UNSTEADY).size()));
             attribute(xml, "time", seconds(report.seconds()));
             for (Case each : report.cases()) {
               testCase(xml, each);
@@ -54,10 +58,6 @@ public final class ConformanceXml {
       boolean differs = each.comparison().outcome() == Outcome.DIFFERENT;
       xml.writeStartElement(differs ? "failure" : "error");
       attribute(xml, "message", each.shows());
-      details(xml, each);
-      xml.writeEndElement();
-    } else if (each.comparison().outcome() == Outcome.UNSTEADY) {
-      xml.writeStartElement("system-out");
       details(xml, each);
       xml.writeEndElement();
     }

@@ -46,10 +46,11 @@ class ConformanceReportTest {
   }
 
   @Test
-  void shouldPassWithAnUnsteadyCaseAndSaySo() {
+  void shouldNotPassWithAnUnsteadyCase() {
     ConformanceReport report = report(Outcome.UNSTEADY);
 
-    assertThat(report.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(report.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(report.versions()).isEqualTo("Like 5.1.0 in 1.");
     assertThat(report.headline())
         .isEqualTo("broker answers like Apache RocketMQ in 1 of 2 cases, and is unsteady in 1.");
   }
@@ -62,13 +63,17 @@ class ConformanceReportTest {
   }
 
   @Test
-  void shouldTellTheDifferenceOfAnUnsteadyCaseInXmlWithoutAFailure() throws Exception {
+  void shouldTellTheDifferenceOfAnUnsteadyCaseInXmlAsAnError() throws Exception {
     String xml =
         Files.readString(
             ConformanceXml.write(report(Outcome.UNSTEADY), directory.resolve("junit.xml")));
 
     assertThat(xml)
-        .contains("failures=\"0\"", "<system-out>" + TRIES, DIFFERENCE)
+        .contains(
+            "failures=\"0\"",
+            "errors=\"1\"",
+            "<error message=\"Another case.\">" + TRIES,
+            DIFFERENCE)
         .doesNotContain("<failure");
   }
 
@@ -80,6 +85,6 @@ class ConformanceReportTest {
 
     assertThat(xml)
         .contains("failures=\"1\"", "<failure message=\"Another case.\">" + TRIES, DIFFERENCE)
-        .doesNotContain("<system-out>");
+        .doesNotContain("<error");
   }
 }

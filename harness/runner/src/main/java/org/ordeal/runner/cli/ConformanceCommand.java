@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
       "Compares a broker's answers with those of Apache RocketMQ.",
       "Sends raw requests of the remoting protocol to one broker and its NameServer. Each answer must"
           + " be like the recorded one of 5.1.0 or 5.5.0.",
-      "Exit code: 0 all alike, or unsteady at worst; 1 a difference; 2 a case without recorded"
+      "Exit code: 0 all alike; 1 a difference; 2 a case that differs in some tries, or has no recorded"
           + " answers; 64 wrong usage; 75 no broker."
     },
     footerHeading = "%nExamples:%n",
@@ -138,10 +138,7 @@ final class ConformanceCommand implements Callable<Integer> {
     }
     ConformanceSuite suite = suite();
     Instant begun = Instant.now();
-    Path directory =
-        store
-            .resolve("conformance")
-            .resolve(begun.truncatedTo(ChronoUnit.MILLIS).toString().replaceAll("[-:Z]", ""));
+    Path directory = directory(begun);
     String name = system == null ? nameServer == null ? "reference" : "" : system;
     ConformanceReport report =
         on(
@@ -157,6 +154,12 @@ final class ConformanceCommand implements Callable<Integer> {
             });
     write(report, directory);
     return ExitCode.of(report.verdict()).number();
+  }
+
+  private Path directory(Instant begun) {
+    return store
+        .resolve("conformance")
+        .resolve(begun.truncatedTo(ChronoUnit.MILLIS).toString().replaceAll("[-:Z]", ""));
   }
 
   private ConformanceSuite suite() {
@@ -191,7 +194,7 @@ final class ConformanceCommand implements Callable<Integer> {
       problems.addAll(
           on(
               name,
-              store.resolve("conformance").resolve("record"),
+              directory(Instant.now()),
               target -> {
                 try {
                   return suite.record(
@@ -249,7 +252,7 @@ final class ConformanceCommand implements Callable<Integer> {
       Path page = ConformancePage.write(report, directory.resolve("report.html"));
       PrintWriter summary = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
       summary.println();
-      summary.println(report.headline());
+      summary.println(report.headline() + " " + report.versions());
       summary.println("report " + page);
     } catch (IOException e) {
       throw new EnvironmentException(

@@ -132,18 +132,25 @@ final class AnswerView {
       Map<String, Object> kept = new LinkedHashMap<>();
       map.forEach(
           (name, entry) -> {
-            if (String.valueOf(name).contains(about)) {
+            if (mentions(String.valueOf(name), about)) {
               kept.put(String.valueOf(name), entry);
-            } else if (String.valueOf(entry).contains(about)) {
+            } else if (mentions(String.valueOf(entry), about)) {
               kept.put(String.valueOf(name), pruned(entry, about));
             }
           });
       return kept;
     }
     if (value instanceof List<?> list) {
-      return list.stream().filter(entry -> String.valueOf(entry).contains(about)).toList();
+      return list.stream().filter(entry -> mentions(String.valueOf(entry), about)).toList();
     }
     return value;
+  }
+
+  /** Returns whether a text has another, but not within a word: a random name may contain "g0". */
+  static boolean mentions(String text, String about) {
+    String edge = "(?:(?<!\\p{Alnum})|(?!\\p{Alnum}))";
+    return text.contains(about)
+        && Pattern.compile(edge + Pattern.quote(about) + edge).matcher(text).find();
   }
 
   private void flat(String path, Object value) {
@@ -159,9 +166,12 @@ final class AnswerView {
           values.put(path, "[]");
         }
         List<Object> ordered = new ArrayList<>(list);
+        // Numbers decide last: queues that differ in their ids only come in any order.
         ordered.sort(
             Comparator.comparing(
-                entry -> VARYING.matcher(names.apply(String.valueOf(entry))).replaceAll("#")));
+                entry -> names.apply(String.valueOf(entry)),
+                Comparator.comparing((String text) -> VARYING.matcher(text).replaceAll("#"))
+                    .thenComparing(Comparator.naturalOrder())));
         for (int i = 0; i < ordered.size(); i++) {
           flat(path + "[" + i + "]", ordered.get(i));
         }
@@ -190,7 +200,7 @@ final class AnswerView {
     List<String> lines =
         text.lines()
             .map(String::strip)
-            .filter(line -> !line.isEmpty() && line.contains(about))
+            .filter(line -> !line.isEmpty() && mentions(line, about))
             .toList();
     for (int i = 0; i < lines.size(); i++) {
       String[] words = lines.get(i).split("\\s+");

@@ -114,8 +114,11 @@ final class CaseRun implements AutoCloseable {
           break;
         }
       }
+      long first = System.nanoTime();
       for (Step step : problem.isEmpty() ? conformanceCase.steps() : List.<Step>of()) {
-        entries.add(take(step, entries.size()));
+        Transcript.Entry entry = take(step, entries.size());
+        boolean early = (System.nanoTime() - first) / 1_000_000 < step.options().notBeforeMillis();
+        entries.add(early ? entry.came(Transcript.Timing.TOO_EARLY) : entry);
       }
     } catch (IOException e) {
       problem = "%s cannot be reached: %s.".formatted(target.broker(), e);
@@ -131,7 +134,11 @@ final class CaseRun implements AutoCloseable {
       Seen seen = once(step);
       Transcript.Entry entry =
           new Transcript.Entry(
-              step, seen.observation(), seen.kind(), names.resolve(step.options().about()), false);
+              step,
+              seen.observation(),
+              seen.kind(),
+              names.resolve(step.options().about()),
+              Transcript.Timing.IN_TIME);
       Map<String, String> values = entry.values(UnaryOperator.identity());
       boolean held =
           step.options().until().entrySet().stream()
@@ -148,7 +155,7 @@ final class CaseRun implements AutoCloseable {
       if (held || System.nanoTime() > deadline) {
         awaitVisible(step, values, deadline);
         names.remember(step.options().label(), values);
-        return held ? entry : entry.late();
+        return held ? entry : entry.came(Transcript.Timing.NEVER);
       }
       Thread.sleep(REPEAT_MILLIS);
     }

@@ -31,7 +31,7 @@ public final class ConformanceSuite {
   /** Bound of every wait: only a broken system reaches it. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** The same for cases that are run again, so that all tries together take less than 3 minutes. */
+  /** The same for cases that are run again, so that one silent case costs less than 3 minutes. */
   private static final Duration PATIENCE_AGAIN = Duration.ofSeconds(30);
 
   private final RequestTemplates templates = new RequestTemplates();
@@ -185,7 +185,7 @@ public final class ConformanceSuite {
   public List<String> record(
       Target target, String version, int passes, Path directory, Consumer<String> progress)
       throws IOException, InterruptedException {
-    Recording recording = new Recording(areas, version);
+    Recording recording = new Recording(areas, version, directory);
     for (int pass = 1; pass <= passes; pass++) {
       transcripts(target, cases(), PATIENCE, recording::add);
       progress.accept("pass %d of %d of %s is recorded".formatted(pass, passes, version));

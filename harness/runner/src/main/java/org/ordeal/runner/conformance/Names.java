@@ -22,7 +22,7 @@ final class Names {
    */
   private static final long AGE_MILLIS = 3_600_000;
 
-  private static final String WORD = "[A-Za-z0-9_]";
+  private static final String WORD = "[A-Za-z0-9]";
 
   private final Map<String, String> values = new LinkedHashMap<>();
   private final Map<String, String> secret = new LinkedHashMap<>();

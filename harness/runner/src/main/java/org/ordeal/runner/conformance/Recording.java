@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ordeal.reports.ConformanceReport.Outcome;
 import org.ordeal.runner.conformance.CaseFiles.Area;
 
 /**
@@ -21,10 +22,15 @@ final class Recording {
   private final Map<String, List<Answers>> passes = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
 
-  Recording(List<Area> areas, String version) {
+  /** Makes one that compares the reference broker with the answers in a directory. */
+  Recording(List<Area> areas, String version, Path directory) throws IOException {
     this.areas = areas;
     this.version = version;
-    this.apache = Judge.of(areas, "");
+    Map<String, RecordedAnswers> recorded = new HashMap<>();
+    for (Area area : areas) {
+      recorded.put(area.name(), RecordedAnswers.read(directory, area.name()));
+    }
+    this.apache = new Judge(recorded, Map.of());
   }
 
   /** Adds one pass of a case. */
@@ -32,15 +38,19 @@ final class Recording {
     String id = transcript.conformanceCase().id();
     if (!transcript.problem().isEmpty()) {
       problems.add(id + ": " + transcript.problem());
-    } else if (transcript.entries().stream().anyMatch(Recording::waitedInVain)) {
-      problems.add(id + ": a step waited in vain for an answer.");
+    } else if (transcript.entries().stream().anyMatch(Recording::mistimed)) {
+      problems.add(id + ": an answer came too early or not at all.");
+    } else if (version.equals(Judge.REFERENCE)
+        && apache.judge(transcript).comparison().outcome() == Outcome.UNRECORDED) {
+      problems.add(id + ": record the answers of Apache RocketMQ into this directory first.");
     } else if (!version.equals(Judge.REFERENCE) || !apache.judge(transcript).passed()) {
       passes.computeIfAbsent(id, each -> new ArrayList<>()).add(transcript.answers());
     }
   }
 
-  private static boolean waitedInVain(Transcript.Entry entry) {
-    return entry.inVain() || entry.observation().outcome() == Observation.Outcome.SILENT;
+  private static boolean mistimed(Transcript.Entry entry) {
+    return entry.timing() != Transcript.Timing.IN_TIME
+        || entry.observation().outcome() == Observation.Outcome.SILENT;
   }
 
   /**

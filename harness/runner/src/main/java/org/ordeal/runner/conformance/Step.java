@@ -14,7 +14,7 @@ import java.util.Map;
 record Step(String call, Map<String, Object> arguments, Options options) {
 
   private static final List<String> OPTIONS =
-      List.of("as", "client", "until", "begin", "about", "ignore");
+      List.of("as", "client", "until", "begin", "about", "ignore", "notBefore", "racy");
 
   Step {
     arguments = Map.copyOf(new LinkedHashMap<>(arguments));
@@ -29,6 +29,8 @@ record Step(String call, Map<String, Object> arguments, Options options) {
    * @param begin whether a later step awaits the answer
    * @param about a text; of lists and tables, only entries that contain it are compared
    * @param ignore names of values that are not compared, as regular expressions
+   * @param notBeforeMillis least time from the first step of the case to the answer
+   * @param racy whether Apache RocketMQ itself gives another answer now and then
    */
   record Options(
       String label,
@@ -36,7 +38,9 @@ record Step(String call, Map<String, Object> arguments, Options options) {
       Map<String, String> until,
       boolean begin,
       String about,
-      List<String> ignore) {
+      List<String> ignore,
+      int notBeforeMillis,
+      boolean racy) {
 
     Options {
       until = Map.copyOf(until);
@@ -72,6 +76,8 @@ record Step(String call, Map<String, Object> arguments, Options options) {
         String.valueOf(given.getOrDefault("about", "")),
         given.get("ignore") instanceof List<?> names
             ? names.stream().map(String::valueOf).toList()
-            : List.of());
+            : List.of(),
+        (Integer) given.getOrDefault("notBefore", 0),
+        Boolean.TRUE.equals(given.get("racy")));
   }
 }

@@ -27,6 +27,13 @@ record Transcript(
     entries = List.copyOf(entries);
   }
 
+  /** Time of an answer, compared with what its step expects. */
+  enum Timing {
+    IN_TIME,
+    TOO_EARLY,
+    NEVER
+  }
+
   /**
    * Result of one step.
    *
@@ -34,20 +41,20 @@ record Transcript(
    * @param observation what came
    * @param kind kind of the answer's body
    * @param about text that compared entries contain; empty for all
-   * @param inVain whether the step waited for an answer that never came
+   * @param timing when the awaited answer came
    */
-  record Entry(Step step, Observation observation, BodyKind kind, String about, boolean inVain) {
+  record Entry(Step step, Observation observation, BodyKind kind, String about, Timing timing) {
 
-    /** Returns the same as the result of a step that has waited in vain. */
-    Entry late() {
-      return new Entry(step, observation, kind, about, true);
+    /** Returns the same result with another timing. */
+    Entry came(Timing other) {
+      return new Entry(step, observation, kind, about, other);
     }
 
     /** Returns the names and values that are compared. */
     Map<String, String> values(UnaryOperator<String> hide) {
       Map<String, String> values = new TreeMap<>(AnswerView.of(observation, kind, about, hide));
-      if (inVain) {
-        values.put("awaited", "in vain");
+      if (timing != Timing.IN_TIME) {
+        values.put("awaited", timing == Timing.NEVER ? "in vain" : "too early");
       }
       for (String ignored : step.options().ignore()) {
         values.keySet().removeIf(path -> path.matches(ignored));

@@ -96,10 +96,10 @@ final class Tries {
   private static Try summary(Try deciding, Try different, int all, int differed) {
     Case result = deciding.result();
     Comparison comparison = result.comparison();
-    Outcome outcome =
-        comparison.outcome() == Outcome.SAME || comparison.outcome() == Outcome.CHOSEN
-            ? Outcome.UNSTEADY
-            : comparison.outcome();
+    boolean racy =
+        deciding.transcript().conformanceCase().steps().stream()
+            .anyMatch(step -> step.options().racy());
+    Outcome outcome = result.passed() && !racy ? Outcome.UNSTEADY : comparison.outcome();
     String note = different.result().comparison().note();
     return new Try(
         deciding.transcript(),

@@ -4,7 +4,7 @@
 differences:
   "nameserver/route-field-missing": &field >
     A field that is missing or no number is refused with 29 and a sentence that names it. Apache RocketMQ answers 1 with a Java exception, or takes a default.
-  "reply/*-field-missing-*": &region Only the answer to a send names the region.
+  "reply/*-field-missing-*": Only the answer to a send names the region.
   "*/*field-missing-*": *field
   "*/number-*": *field
   "errors/no-fields-*": *field
@@ -14,6 +14,11 @@ differences:
   "nameserver/route-name-": *field
   "sending/topic-name-empty": *field
   "timers/level-x": *field
+  "clients/assignment*": &assignment >
+    Assignment of queues by the broker is not implemented, and is refused with 3. Clients share the queues among themselves, as they do by default.
+  "clients/request-mode": *assignment
+  "errors/json-body-assignment": *assignment
+  "errors/json-body-requestMode": *assignment
   "clients/heartbeat-body-*": &body >
     A body that is missing or is not what the request needs is refused with 29 and a sentence. Apache RocketMQ answers 1 with a Java exception, or does nothing.
   "clients/consume-directly-offline": *body
@@ -28,9 +33,10 @@ differences:
   "nameserver/register": *keys
   "nameserver/register-slave": *keys
   "offsets/all": *keys
+  "offsets/correction*": *keys
   "nameserver/setting-*": Settings are not changed while the NameServer runs.
   "message/property-empty": A property without a value is kept.
-  "*/dead-letter*": A dead letter names its first topic and id also when the broker made it.
+  "*/dead-letter*": A dead letter names its first topic and id also when the broker made it, and has no `DELAY=0`, which clients read like no delay.
   "sending/body-empty": &illegal >
     What cannot be stored is refused with 13 and a sentence. Apache RocketMQ answers 1 with a Java exception.
   "sending/batch-cut": *illegal
@@ -47,26 +53,18 @@ differences:
   "pulling/expression-unknown": &selector >
     A subscription that cannot be read is refused. Apache RocketMQ delivers all messages, as if there were no condition.
   "selectors/refused-*": *selector
-  "clients/client-settings-unknown": An unknown type of expression is answered with the same code in all requests.
   "offsets/commit-value--1": A negative offset is refused.
   "offsets/clone-all-topics": Without a topic, the offsets in all topics are copied. Apache RocketMQ copies none.
   "offsets/reset-online": The offsets are reset in the broker, as by 5.5.0, and the consumers are told, as by 5.1.0.
-  "offsets/reset-queue-beyond": An operator may reset a queue to any offset.
   "offsets/time-span": Times are numbers; the tools make texts of them.
-  "offsets/correction": Only the groups that are named are compared.
   "topics/queues-*": &nonsense A number of queues below 1 and a permission above 7 are refused.
   "topics/permission-*": *nonsense
   "topics/attribute-removed": An attribute that a new topic does not have may be removed.
   "topics/system-topics": The system topics are those that the reference broker has.
-  "topics/all-groups": The number of all groups is left out.
   "clients/heartbeat-unknown-group": A heartbeat is answered as by 5.1.0, and the group that it creates is shown as by 5.5.0.
   "clients/consume-directly": The request to the client has only the fields that it reads.
-  "clients/assignment*": &assignment Clients share the queues among themselves; the broker assigns none.
-  "clients/request-mode": *assignment
   "transactions/half-by-flag": Only the property makes a half message.
-  "transactions/asked*": The producer is asked with the message as it was sent. Apache's broker stores it anew for each question.
-  "timers/recall*": *region
-  "reply/*": *region
+  "transactions/asked*": The producer is asked with the message as it was sent. Apache's broker stores it anew for each question, so there a committed message keeps `TRANSACTION_CHECK_TIMES`.
   "pop/pop-most-0": A pop for no messages returns one.
-  "pop/pop-in-order": Ordered pops are not served.
+  "pop/pop-in-order": Ordered pops are not implemented, and are refused with 3.
   "pop/ack-receipt*": A receipt that names no pop is refused with a sentence, or has no effect.

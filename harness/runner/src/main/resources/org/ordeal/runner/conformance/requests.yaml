@@ -163,6 +163,9 @@ deleteTopic:
 topicStats:
   code: 202
   fields: {topic: $topic}
+statistics:
+  code: 315
+  fields: {statsName: TOPIC_PUT_NUMS, statsKey: $topic}
 allTopics: {code: 21}
 systemTopics: {code: 305}
 group:

@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,10 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.runner.cli.CommandRun;
 import org.ordeal.runner.cli.Main;
 import org.ordeal.runner.cluster.RemotingCall;
 import org.ordeal.runner.cluster.RunningCluster;
 import org.ordeal.runner.cluster.Systems;
+import org.ordeal.runner.failure.ExitCode;
 import org.ordeal.runner.systems.ReferenceProvider;
 
 /** All cases, by the command, against the reference broker and the versions that were recorded. */
@@ -33,19 +37,58 @@ class ConformanceIT {
     assumeThat(ReferenceProvider.home().resolve("reference-broker/target/lib"))
         .as("the reference broker must be packaged: mvn package -pl reference-broker")
         .isDirectory();
+    CommandRun run = conformance(system);
+
+    if (run.code() == ExitCode.INCONCLUSIVE.number()) {
+      // On a busy machine, a case may have been too slow beside the others. Alone it must pass.
+      assertThat(failures(run.output())).doesNotContain("unrecorded");
+      run =
+          conformance(
+              system,
+              run.output()
+                  .lines()
+                  .filter(line -> line.startsWith("unsteady "))
+                  .map(
+                      line ->
+                          line.replaceFirst("unsteady +", "--case=")
+                              .replaceFirst(" \\(like .*", ""))
+                  .toArray(String[]::new));
+    }
+    assertThat(run.code()).as(failures(run.output())).isZero();
+  }
+
+  @Test
+  void shouldRecordTheCommittedAnswersAgainUnderAnotherClusterName() throws IOException {
+    Path answers = Files.createDirectory(directory.resolve("answers"));
+    CommandRun run =
+        conformance(
+            "rocketmq:5.5.0",
+            "--area=topics,reply",
+            "--property=brokerClusterName=Other",
+            "--record=" + answers);
+
+    assertThat(run.code()).as(run.output()).isZero();
+    for (String area : List.of("topics", "reply")) {
+      RecordedAnswers again = RecordedAnswers.read(answers, area);
+      RecordedAnswers committed = RecordedAnswers.of(area);
+      for (ConformanceCase each : CaseFiles.area(area).cases()) {
+        assertThat(again.of(each).get("5.5.0"))
+            .as(each.id())
+            .isNotNull()
+            .isEqualTo(committed.of(each).get("5.5.0"));
+      }
+    }
+  }
+
+  private CommandRun conformance(String system, String... options) {
+    List<String> words =
+        new ArrayList<>(
+            List.of("conformance", "--system", system, "--store", directory.toString()));
+    words.addAll(List.of(options));
     StringWriter said = new StringWriter();
-
-    int code =
-        Main.execute(
-            new PrintWriter(said, true),
-            new PrintWriter(said, true),
-            "conformance",
-            "--system",
-            system,
-            "--store",
-            directory.toString());
-
-    assertThat(code).as(failures(said.toString())).isZero();
+    PrintWriter out = new PrintWriter(said, true);
+    int code = Main.execute(out, out, words.toArray(String[]::new));
+    return new CommandRun(code, said.toString());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -32,6 +33,7 @@ class ConformanceSuiteTest {
 
   private final List<Transcript> transcripts = new ArrayList<>();
   private Judge judge;
+  private Transcript early;
 
   @BeforeAll
   void run(@TempDir Path directory) throws Exception {
@@ -45,6 +47,11 @@ class ConformanceSuiteTest {
         Targets.launch(Systems.resolve("reference", line -> {}), Map.of(), directory, line -> {})) {
       Target target = Targets.of(cluster);
       judge = suite.judge(target);
+      Step slow = Step.read(Map.of("clusterInfo", Map.of(), "notBefore", 3_600_000));
+      suite.run(
+          target,
+          List.of(new ConformanceCase("none", "slow", "", List.of(), List.of(slow))),
+          decided -> early = decided.transcript());
       suite.run(target, suite.cases(), decided -> transcripts.add(decided.transcript()));
     }
   }
@@ -68,6 +75,35 @@ class ConformanceSuiteTest {
                                 .toList()))
             .toList();
     assertThat(different).isEmpty();
+  }
+
+  @Test
+  void shouldSeeThatAnAnswerCameTooEarly() {
+    assertThat(early.answers().steps().getFirst()).containsEntry("awaited", "too early");
+  }
+
+  /** An excuse that outlives its difference would let the mended bug come back. */
+  @Test
+  void shouldKeepNoExcuseThatIsNotNeeded() {
+    Map<String, RecordedAnswers> areas = new HashMap<>();
+    List<String> chosen = new ArrayList<>();
+    for (Transcript transcript : transcripts) {
+      ConformanceCase each = transcript.conformanceCase();
+      if (areas
+          .computeIfAbsent(each.area(), RecordedAnswers::of)
+          .of(each)
+          .containsKey(Judge.REFERENCE)) {
+        assertThat(judge.judge(transcript).comparison().outcome())
+            .as(each.id())
+            .isEqualTo(Outcome.CHOSEN);
+        chosen.add(each.id());
+      }
+    }
+    for (String pattern : Judge.chosen().keySet()) {
+      assertThat(chosen.removeIf(id -> Judge.reason(Map.of(pattern, ""), id).isPresent()))
+          .as("a case is left for %s", pattern)
+          .isTrue();
+    }
   }
 
   @ParameterizedTest
@@ -165,7 +201,7 @@ class ConformanceSuiteTest {
                                 entry.observation().command().map(change).orElse(null)),
                             entry.kind(),
                             entry.about(),
-                            entry.inVain())
+                            entry.timing())
                         : entry)
             .toList();
     return new Transcript(

@@ -45,7 +45,7 @@ class JudgeTest {
                   new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0])),
               BodyKind.NONE,
               "",
-              false));
+              Transcript.Timing.IN_TIME));
     }
     Names names = new Names(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c"), "abcdef", 0);
     return new Judge(RECORDED, chosen)
@@ -67,5 +67,13 @@ class JudgeTest {
     assertThat(judged(chosen, 29, 17)).isEqualTo(Outcome.CHOSEN);
     assertThat(judged(chosen, 29, 0)).isEqualTo(Outcome.DIFFERENT);
     assertThat(judged(Map.of(), 29, 17)).isEqualTo(Outcome.DIFFERENT);
+  }
+
+  @Test
+  void shouldNotFindABrokersNameWithinARandomOne() {
+    assertThat(AnswerView.mentions("topic[T_xg0y_0001]", "g0")).isFalse();
+    assertThat(AnswerView.mentions("brokerName=g0,", "g0")).isTrue();
+    assertThat(AnswerView.mentions("Topic:a", ":")).isTrue();
+    assertThat(AnswerView.mentions("any", "")).isTrue();
   }
 }

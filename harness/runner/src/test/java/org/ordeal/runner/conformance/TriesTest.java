@@ -31,7 +31,8 @@ class TriesTest {
     return results(Map.of("case", codes)).getFirst();
   }
 
-  private static List<Case> results(Map<String, int[]> codes) throws InterruptedException {
+  private static List<Case> results(Map<String, int[]> codes, Step... steps)
+      throws InterruptedException {
     Map<String, Integer> tries = new HashMap<>();
     List<Case> results = new ArrayList<>();
     new Tries(
@@ -46,7 +47,8 @@ class TriesTest {
             })
         .run(
             codes.keySet().stream()
-                .map(name -> new ConformanceCase("area", name, "A case.", List.of(), List.of()))
+                .map(
+                    name -> new ConformanceCase("area", name, "A case.", List.of(), List.of(steps)))
                 .toList(),
             decided -> results.add(decided.result()));
     codes.forEach((name, all) -> assertThat(tries).containsEntry(name, all.length));
@@ -64,7 +66,7 @@ class TriesTest {
                 new Observation(Observation.Outcome.ANSWERED, answer),
                 BodyKind.NONE,
                 "",
-                false)),
+                Transcript.Timing.IN_TIME)),
         "",
         0);
   }
@@ -98,7 +100,7 @@ class TriesTest {
   void shouldReportACaseAsUnsteadyWhereMostTriesAreTheSame() throws Exception {
     Case result = result(1, 2, 0, 0, 0);
 
-    assertThat(verdict(result)).isEqualTo(Verdict.PASS);
+    assertThat(verdict(result)).isEqualTo(Verdict.UNKNOWN);
     assertThat(result.text())
         .isEqualTo(
             """
@@ -120,5 +122,15 @@ class TriesTest {
     assertThat(results(Map.of("case", new int[] {1, 0, 0, 0}, "unknown", new int[] {0})))
         .extracting(Case::id)
         .containsExactly("area/unknown", "area/case");
+  }
+
+  @Test
+  void shouldForgiveARaceThatApacheHasTooButNoLastingDifference() throws Exception {
+    Step racy = Step.read(Map.of("ask", Map.of(), "racy", true));
+
+    assertThat(verdict(results(Map.of("case", new int[] {1, 0, 0, 0}), racy).getFirst()))
+        .isEqualTo(Verdict.PASS);
+    assertThat(verdict(results(Map.of("case", new int[] {1, 1, 1}), racy).getFirst()))
+        .isEqualTo(Verdict.FAIL);
   }
 }

@@ -106,20 +106,22 @@ cases:
     given: [topic, {send: {properties: {TAGS: a, KEYS: k}}}]
     steps:
     - mqadmin: queryMsgByOffset -n $nameserver -t $topic -b $broker -i 0 -o 0
-      about: "Topic:"
+      about: ":"
+      ignore: ["line.*\\.0[2-9]", "line.*\\.[1-9].*"]
   printMsg:
     shows: The messages of a topic are printed.
     given: [topic, send]
     steps:
     - mqadmin: printMsg -n $nameserver -t $topic -d true
       about: "BODY:"
-      ignore: ["line.*(storeTime|bornHost).*"]
+      ignore: ["line.*\\.05"] # the stored size, which grows with the name of the cluster
   queryCq:
     shows: The entries of a consume queue are printed.
-    given: [topic, send]
+    given: [topic, {send: {properties: {TAGS: a}}}]
     steps:
     - mqadmin: queryCq -n $nameserver -t $topic -q 0 -i 0 -c 1 -b $address
-      about: "======"
+      about: tagsCode
+      ignore: ["line.*\\.0[01]"] # position and size
   cloneGroupOffset:
     shows: The offsets of a group are copied.
     given: [topic, group, {group: {body: {groupName: $group-2}}}, send, {commit: {}}]
@@ -199,7 +201,7 @@ cases:
     steps:
     - mqadmin: consumeMessage -n $nameserver -t $topic -b $broker -i 0 -o 1 -c 1
       about: "BODY"
-      ignore: ["line.*\\.([1-9].|0[1-9])"]
+      ignore: ["line.*\\.05"]
   getBrokerConfig:
     shows: The settings of a broker are printed.
     steps:

@@ -234,6 +234,12 @@ cases:
     given: [topic, group, send, {commit: {}}]
     steps:
     - correction
+  correction-filtered:
+    shows: The offsets of the groups in `filterGroups` do not count among the lowest.
+    given: [topic, group, {group: {body: {groupName: $group-2}}}, send, send, {commit: {offset: 2}}, {commit: {consumerGroup: $group-2}}]
+    steps:
+    - correction
+    - correction: {filterGroups: $group-2}
   field-missing:
     shows: A commit needs the field @value.
     each: [consumerGroup, topic, queue, offset]

@@ -122,6 +122,7 @@ cases:
     - pop: {queue: 0, invisibleTime: 1000}
     - pop: {queue: -1, invisibleTime: 30000}
       until: {messages: "1"}
+      notBefore: 900
       ignore: ["fields.*", "message.*(POP_CK|timestamp|Timestamp|1ST_POP_TIME|Offset|queueId)"]
   ack:
     shows: An acknowledged message does not come again, and the others do.
@@ -134,12 +135,15 @@ cases:
       until: {messages: "1"}
       ignore: ["fields.*", "message.*(POP_CK|timestamp|Timestamp|1ST_POP_TIME|Offset|queueId)"]
   ack-several:
-    shows: Several messages are acknowledged with one request.
-    given: [topic, group, send, send]
+    shows: Several messages are acknowledged with one request, and only the others come again.
+    given: [topic, group, send, send, {send: {body: again}}]
     steps:
-    - pop: {queue: 0}
+    - pop: {queue: 0, invisibleTime: 5000}
       as: popped
-    - ackSeveral: {body: {brokerName: $broker, acks: [{c: $group, t: $topic, r: "0", so: 0, q: 0, rq: $popped.fields.reviveQid, pt: $popped.fields.popTime, it: 30000, b: Aw==}]}}
+    - ackSeveral: {body: {brokerName: $broker, acks: [{c: $group, t: $topic, r: "0", so: 0, q: 0, rq: $popped.fields.reviveQid, pt: $popped.fields.popTime, it: 5000, b: Aw==}]}}
+    - pop: {queue: -1, most: 1}
+      until: {messages: "1"}
+      ignore: ["fields.*", "message.*(ORIGIN_GROUP|POP_CK|timestamp|Timestamp|1ST_POP_TIME|Offset|queueId)"]
   ack-several-none:
     shows: An acknowledgement of nothing is refused.
     steps:
@@ -164,12 +168,16 @@ cases:
     steps:
     - ack: {"@value": null}
   invisible:
-    shows: A consumer can hide a message for longer.
-    given: [topic, group, send]
+    shows: A consumer can hide a message for longer; the others come again at their time.
+    given: [topic, group, {send: {body: hidden}}, {send: {body: again}}]
     steps:
-    - pop: {queue: 0}
+    - pop: {queue: 0, invisibleTime: 5000}
       as: popped
-    - changeInvisible: {offset: 0, extraInfo: "$popped.receipt", invisibleTime: 60000}
+    - changeInvisible: {offset: 0, extraInfo: "$popped.receipt", invisibleTime: 300000}
+    - pop: {queue: -1}
+      until: {messages: "1"}
+      ignore: ["fields.*", "message.*(POP_CK|timestamp|Timestamp|1ST_POP_TIME|Offset|queueId)"]
+      notBefore: 4900
   invisible-shorter:
     shows: A message whose time is shortened comes again earlier.
     given: [topic, group, send]

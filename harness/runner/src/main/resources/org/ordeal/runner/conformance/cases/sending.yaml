@@ -228,3 +228,15 @@ cases:
     steps:
     - send: {sysFlag: "@value"}
     - pull
+  counted:
+    shows: The statistics of a topic count its messages within a minute.
+    given: [topic, send, send]
+    steps:
+    - statistics: {}
+      until: {body.statsMinute.sum: "2"}
+      ignore: ["body.stats(Hour|Day).*"]
+  counted-nothing:
+    shows: A topic without messages has no statistics.
+    given: [topic]
+    steps:
+    - statistics

@@ -20,6 +20,7 @@ cases:
     - maxOffset
     - pull: {}
       until: {messages: "1"}
+      notBefore: 4900
   timer:
     shows: A message with @property is delivered at its time.
     each:
@@ -33,6 +34,7 @@ cases:
     - maxOffset
     - pull: {}
       until: {messages: "1"}
+      notBefore: 3900
       ignore: ["message.*TIMER_(OUT|ENQUEUE|DEQUEUE|ROLL).*"]
   timer-order:
     shows: Of two delayed messages, the one with the earlier time comes first.

@@ -13,6 +13,14 @@ cases:
     steps:
     - topic: {read: 4, write: 4}
     - route
+    - topic: {name: $topic-2}
+    - route: {topic: $topic-2}
+    - topic: {name: $topic-3}
+    - route: {topic: $topic-3}
+    - topic: {name: $topic-4}
+    - route: {topic: $topic-4}
+    - topic: {name: $topic-5}
+    - route: {topic: $topic-5}
   show:
     shows: A topic is shown as it was created.
     given: [{topic: {read: 8, write: 4, perm: 4}}]

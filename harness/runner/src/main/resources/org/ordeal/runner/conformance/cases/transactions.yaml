@@ -30,7 +30,11 @@ cases:
     - send: {properties: {TRAN_MSG: "true", PGROUP: producer}}
       as: half
     - endTransaction: {decision: 12, tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
-    - maxOffset
+    - send: {body: committed, properties: {TRAN_MSG: "true", PGROUP: producer}}
+      as: later
+    - endTransaction: {tranStateTableOffset: $later.fields.queueOffset, commitLogOffset: $later.position}
+    - pull: {}
+      until: {messages: "1"}
   commit-one-way:
     shows: Clients end transactions one-way.
     given: [topic, group]
