@@ -29,6 +29,14 @@ interface Effect {
    */
   Judgement judge(int streams, Link.Probe before, Link.Probe during);
 
+  /** Judges a probe that must take some time; a node that was as slow before proves nothing. */
+  private static Judgement slowed(double leastMillis, Link.Probe before, Link.Probe during) {
+    if (during.millis() < leastMillis) {
+      return Judgement.CONTRADICTED;
+    }
+    return during.millis() > before.millis() ? Judgement.SHOWN : Judgement.OPEN;
+  }
+
   /** Result of a probe. */
   enum Judgement {
     /** The effect was seen. */
@@ -86,9 +94,7 @@ interface Effect {
         return Judgement.OPEN;
       }
       double least = TOLERANCE * streams * Math.max(0, latencyMillis - jitterMillis);
-      return during.millis() >= least && during.millis() > before.millis()
-          ? Judgement.SHOWN
-          : Judgement.CONTRADICTED;
+      return slowed(least, before, during);
     }
   }
 
@@ -121,9 +127,7 @@ interface Effect {
       if (!during.answered()) {
         return Judgement.OPEN;
       }
-      return during.millis() >= TOLERANCE * expectedMillis() && during.millis() > before.millis()
-          ? Judgement.SHOWN
-          : Judgement.CONTRADICTED;
+      return slowed(TOLERANCE * expectedMillis(), before, during);
     }
 
     private double expectedMillis() {
