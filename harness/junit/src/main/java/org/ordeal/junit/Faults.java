@@ -33,6 +33,21 @@ public @interface Faults {
   /** Client nodes; 0 for the workload's own. */
   int clients() default 0;
 
+  /** Topics, 1 to 16; 0 for the workload's own. */
+  int topics() default 0;
+
+  /** Queues of each topic in each group, 1 to 16; 0 for the workload's own. */
+  int queues() default 0;
+
+  /** Length of a message's body; 0 for the workload's own. */
+  int messageBytes() default 0;
+
+  /**
+   * Time that the cluster may take to recover, such as {@code 90s}; empty for that of {@code ordeal
+   * run}.
+   */
+  String recovery() default "";
+
   /** Seed; 0 draws one, which the output tells. Property {@code ordeal.seed}. */
   long seed() default 0;
 

@@ -43,6 +43,12 @@ final class Options {
     options.add("--require=" + faults.require());
     addPositive(options, "--rate=", faults.rate());
     addPositive(options, "--clients=", faults.clients());
+    addPositive(options, "--topics=", faults.topics());
+    addPositive(options, "--queues=", faults.queues());
+    addPositive(options, "--message-size=", faults.messageBytes());
+    if (!faults.recovery().isEmpty()) {
+      options.add("--recovery=" + faults.recovery());
+    }
     addPositive(options, "--seed=", Long.parseLong(property("ordeal.seed", "" + faults.seed())));
     return options;
   }

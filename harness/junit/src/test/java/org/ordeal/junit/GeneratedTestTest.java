@@ -42,7 +42,7 @@ class GeneratedTestTest {
           Duration.ofSeconds(20),
           null,
           null,
-          LoadShape.DEFAULT,
+          new LoadShape(null, 2, 4096),
           "process",
           Map.of("brokerRole", "SYNC_MASTER"),
           "keeps",
@@ -67,12 +67,15 @@ class GeneratedTestTest {
     assertThat(faults.schedule()).endsWith("repro.json");
     assertThat(faults.clients()).isEqualTo(1);
     assertThat(faults.require()).isEqualTo("keeps");
-    assertThat(method.getAnnotation(RepeatedTest.class).value()).isEqualTo(2);
+    assertThat(method.getAnnotation(RepeatedTest.class).value()).isEqualTo(6);
+    assertThat(Options.of(faults))
+        .contains("--queues=2", "--message-size=4096", "--recovery=60000ms");
   }
 
   @Test
-  void shouldRunOnceWhereEachRunFails(@TempDir Path classes) throws Exception {
-    Class<?> test = compiled(JunitTest.source(request, candidate, new Frequency(10, 10)), classes);
+  void shouldRunOnceWhereVeryManyRunsAllFailed(@TempDir Path classes) throws Exception {
+    Class<?> test =
+        compiled(JunitTest.source(request, candidate, new Frequency(100, 100)), classes);
 
     assertThat(Arrays.stream(test.getDeclaredMethods()).filter(m -> !m.isSynthetic()))
         .singleElement()

@@ -93,9 +93,9 @@ final class ReproduceCommand implements Callable<Integer> {
   @Option(
       names = "--store",
       paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Where the run directories go. Default: ${DEFAULT-VALUE}.")
-  private Path store;
+      description =
+          "Where the run directories go. Default: repro-runs in the failed run's directory; store for published bugs.")
+  private @Nullable Path store;
 
   @Spec private CommandSpec spec;
 
@@ -120,7 +120,9 @@ final class ReproduceCommand implements Callable<Integer> {
       throw new UsageException("--runs must be at least 1.");
     }
     return new Runs(console)
-        .interruptible(new KnownBugRuns(bugs, system, runs, store, console)::run)
+        .interruptible(
+            new KnownBugRuns(bugs, system, runs, store == null ? Path.of("store") : store, console)
+                ::run)
         .number();
   }
 
@@ -134,7 +136,11 @@ final class ReproduceCommand implements Callable<Integer> {
     }
     RunInfo info = stored.info();
     RunRequest request =
-        StoredRequest.of(info, ScheduleFile.read(stored.executed()), info.command(), store);
+        StoredRequest.of(
+            info,
+            ScheduleFile.read(stored.executed()),
+            info.command(),
+            store == null ? stored.file("repro-runs") : store);
     ClusterRuntime runtime = Runtimes.named(info.runtime());
     RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
     runtime
@@ -178,7 +184,7 @@ final class ReproduceCommand implements Callable<Integer> {
       console.say("The search was interrupted; the same command continues it.");
       return ExitCode.INCONCLUSIVE;
     }
-    if (!found.reproduced()) {
+    if (found.original().failures() == 0) {
       console.result(
           "The failure did not occur again in %d runs (95 %%: less than %.2f), %d more were inconclusive."
               .formatted(found.fresh().runs(), found.fresh().high(), found.inconclusive()));
@@ -194,7 +200,7 @@ final class ReproduceCommand implements Callable<Integer> {
               .formatted(stored.path(), unwritable.getMessage()),
           unwritable);
     }
-    return ExitCode.PASS;
+    return found.reproduced() ? ExitCode.PASS : ExitCode.INCONCLUSIVE;
   }
 
   private static List<String> brokers(RunPlan plan) {

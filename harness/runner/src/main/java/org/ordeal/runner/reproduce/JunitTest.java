@@ -3,6 +3,7 @@ package org.ordeal.runner.reproduce;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.runner.run.RunRequest;
 
 /** Source of a JUnit test that repeats a run, for the annotations of {@code harness/junit}. */
@@ -20,10 +21,10 @@ public final class JunitTest {
    *
    * @param request cluster and workload
    * @param candidate their size
-   * @param frequency how often it fails; a rare failure needs several repetitions
+   * @param frequency how often it fails; the lower end of its interval decides the repetitions
    */
   public static String source(RunRequest request, Candidate candidate, Frequency frequency) {
-    int repetitions = repetitions(frequency.share());
+    int repetitions = repetitions(frequency.low());
     return """
     import org.junit.jupiter.api.%1$s;
     import org.ordeal.junit.Cluster;
@@ -47,6 +48,7 @@ public final class JunitTest {
           schedule = "src/test/resources/repro.json",
           clients = %12$d,
           rate = %13$d,
+          recovery = "%15$dms",%16$s
           require = %14$s)
       void shouldKeepItsPromises(TestRun run) {
         run.assertPassed();
@@ -67,13 +69,21 @@ public final class JunitTest {
             literal(request.workload()),
             candidate.clients(),
             candidate.rate(),
-            literal(request.require()));
+            literal(request.require()),
+            request.recovery().toMillis(),
+            attribute("topics", request.shape().topics())
+                + attribute("queues", request.shape().queues())
+                + attribute("messageBytes", request.shape().messageBytes()));
+  }
+
+  private static String attribute(String name, @Nullable Integer value) {
+    return value == null ? "" : "\n      " + name + " = " + value + ",";
   }
 
   /** Returns how many runs it takes to see a failure of this frequency almost certainly. */
   static int repetitions(double share) {
-    if (share >= 1) {
-      return 1;
+    if (share <= 0) {
+      return MOST_REPETITIONS;
     }
     double runs = Math.ceil(Math.log(MISSED) / Math.log1p(-share));
     return (int) Math.clamp(runs, 1, MOST_REPETITIONS);

@@ -46,6 +46,8 @@ public final class RecordedTrials implements Reproducer.Trial {
         new ArrayList<>(
             Files.exists(file) ? List.of(Documents.read(file, Entry[].class)) : List.of());
     this.unused = new ArrayList<>(entries.stream().filter(e -> e.build().equals(build)).toList());
+    // Their cause may be gone, and three of them in a row would end every later search.
+    unused.removeIf(entry -> entry.attempt().result() == Reproducer.Result.INCONCLUSIVE);
   }
 
   /** Returns how many recorded results the search has not asked for yet. */

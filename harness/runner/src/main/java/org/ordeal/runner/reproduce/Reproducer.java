@@ -34,6 +34,7 @@ public final class Reproducer {
   private static final int MOST_MEASURING = 40;
   private static final int FRESH_RUNS = 20;
   private static final int LEAST_FRESH_RUNS = 3;
+  private static final int CONFIRMING_RUNS = 4;
 
   /** The part of the time after which the search ends, so that some is left for fresh runs. */
   private static final double SEARCH_SHARE = 0.7;
@@ -84,7 +85,7 @@ public final class Reproducer {
   private final Function<Candidate, List<Candidate>> variants;
   private final double budgetSeconds;
   private final Consumer<String> say;
-  private boolean outOfTime;
+  private boolean incomplete;
 
   /**
    * @param variants finds changed runs that may fail more often
@@ -117,11 +118,11 @@ public final class Reproducer {
           trials.secondsPerRun(),
           trials.runs(),
           trials.inconclusive(),
-          !outOfTime);
+          !incomplete);
     }
     Known best = moreFrequent(new Known(original, measured));
     best = fewerFaults(best);
-    best = smaller(best);
+    best = confirmed(smaller(best), best);
     double before = trials.seconds();
     int runsBefore = trials.runs();
     Frequency fresh = fresh(best.candidate());
@@ -132,7 +133,7 @@ public final class Reproducer {
         (trials.seconds() - before) / Math.max(1, trials.runs() - runsBefore),
         trials.runs(),
         trials.inconclusive(),
-        !outOfTime);
+        !incomplete);
   }
 
   // ---- frequency ------------------------------------------------------------------------------
@@ -164,7 +165,7 @@ public final class Reproducer {
   /** Returns whether there is time for another run; the search is incomplete if there is not. */
   private boolean timeToSearch() {
     boolean time = timeFor(1);
-    outOfTime |= !time;
+    incomplete |= !time;
     return time;
   }
 
@@ -183,7 +184,16 @@ public final class Reproducer {
   private Known moreFrequent(Known original) throws InterruptedException {
     List<Candidate> candidates =
         original.frequency().share() < FREQUENT ? variants.apply(original.candidate()) : List.of();
-    if (candidates.isEmpty() || !timeFor(runsOfRounds() + MOST_MEASURING)) {
+    if (candidates.isEmpty()) {
+      return original;
+    }
+    int needed = runsOfRounds() + MOST_MEASURING;
+    if (!timeFor(needed)) {
+      say.accept(
+          "Variants that may fail more often are left out; they need --time %.0fm."
+              .formatted(
+                  Math.ceil(
+                      (trials.seconds() + needed * trials.secondsPerRun()) / SEARCH_SHARE / 60)));
       return original;
     }
     List<Known> field =
@@ -237,7 +247,10 @@ public final class Reproducer {
       Candidate without = without(best.candidate(), position);
       switch (trials.run(without)) {
         case HELD -> quiet.set(position, quiet.get(position) + 1);
-        case INCONCLUSIVE -> quiet.set(position, Integer.MAX_VALUE);
+        case INCONCLUSIVE -> {
+          quiet.set(position, Integer.MAX_VALUE);
+          incomplete = true;
+        }
         case FAILED -> {
           Frequency seen = new Frequency(1, quiet.remove(/* index */ position) + 1);
           best = new Known(without, best.frequency().plus(seen));
@@ -272,6 +285,22 @@ public final class Reproducer {
     return seen.failures() == 0
         ? Optional.empty()
         : Optional.of(new Known(changed, before.frequency().plus(seen)));
+  }
+
+  /**
+   * Returns the smaller run unless it fails clearly less often: its last steps may have been luck.
+   */
+  private Known confirmed(Known smaller, Known before) throws InterruptedException {
+    if (smaller.candidate().equals(before.candidate())) {
+      return before;
+    }
+    int expected = (int) Math.max(1, CONFIRMING_RUNS * before.frequency().share());
+    Frequency seen =
+        trials.repeat(
+            smaller.candidate(),
+            s -> s.failures() < expected && s.runs() - s.failures() <= CONFIRMING_RUNS - expected);
+    tell("the smaller run", seen);
+    return seen.failures() >= expected ? smaller : before;
   }
 
   private Known smaller(Known start) throws InterruptedException {

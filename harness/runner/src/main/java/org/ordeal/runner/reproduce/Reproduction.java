@@ -9,7 +9,7 @@ package org.ordeal.runner.reproduce;
  * @param secondsPerRun mean duration of these
  * @param runs all runs of the search
  * @param inconclusive those of them that proved nothing
- * @param complete whether the search ended before its time was over
+ * @param complete whether the search decided every step, in time and by conclusive runs
  */
 public record Reproduction(
     Candidate candidate,

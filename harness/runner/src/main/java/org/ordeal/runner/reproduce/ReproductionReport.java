@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.runner.run.RunRequest;
 import org.ordeal.runner.store.Documents;
 
@@ -79,7 +80,7 @@ public record ReproductionReport(RunRequest request, Signature signature, Reprod
             result.original().runs(),
             result.runs(),
             result.inconclusive(),
-            result.complete() ? "" : ", and ended with its time: more may be left out",
+            result.complete() ? "" : ", and did not decide every step: more may be left out",
             command(directory),
             SCHEDULE,
             JunitTest.source(request, result.candidate(), result.fresh()));
@@ -97,6 +98,9 @@ public record ReproductionReport(RunRequest request, Signature signature, Reprod
     option(words, "--nameservers", request.nameServers());
     option(words, "--clients", smallest.clients());
     option(words, "--rate", smallest.rate());
+    option(words, "--topics", request.shape().topics());
+    option(words, "--queues", request.shape().queues());
+    option(words, "--message-size", request.shape().messageBytes());
     option(words, "--runtime", request.runtime());
     option(words, "--require", request.require());
     option(words, "--recovery", request.recovery().toMillis() + "ms");
@@ -107,7 +111,10 @@ public record ReproductionReport(RunRequest request, Signature signature, Reprod
     return String.join(" ", words);
   }
 
-  private static void option(List<String> words, String name, Object value) {
+  private static void option(List<String> words, String name, @Nullable Object value) {
+    if (value == null) {
+      return;
+    }
     String text = String.valueOf(value);
     words.add(name);
     words.add(text.matches("[\\w./:=,+-]+") ? text : "'" + text.replace("'", "'\\''") + "'");

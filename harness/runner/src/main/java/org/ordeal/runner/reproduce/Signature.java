@@ -32,7 +32,11 @@ public record Signature(String worst) {
     if (repeat.verdict() == Verdict.UNKNOWN) {
       return Result.INCONCLUSIVE;
     }
-    return names(repeat).contains(worst) ? Result.FAILED : Result.HELD;
+    if (names(repeat).contains(worst)) {
+      return Result.FAILED;
+    }
+    // It failed in another way, which may have kept the checks from seeing this one.
+    return repeat.doubts().isEmpty() ? Result.HELD : Result.INCONCLUSIVE;
   }
 
   private static Set<String> names(Results results) {

@@ -78,7 +78,8 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
   /** Delays the syncs of the nodes that lose power, until they do. */
   private static Schedule slowSyncs(Schedule schedule, Schedule.Entry cut) {
     long from = Math.max(0, cut.atMillis() - SLOW_BEFORE_MILLIS);
-    List<Schedule.Entry> faults = new ArrayList<>(byClock(schedule).faults());
+    List<Schedule.Entry> faults =
+        new ArrayList<>(schedule.faults().stream().map(entry -> entry.when(null)).toList());
     faults.add(
         faults.size() - 1,
         new Schedule.Entry(
@@ -87,7 +88,9 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
             SLOW_SYNCS,
             cut.target(),
             cut.nodes(),
-            Map.of()));
+            Map.of(),
+            null,
+            cut.roles()));
     return with(schedule, faults);
   }
 

@@ -58,7 +58,7 @@ class ReproduceCommandTest {
               Duration.ofSeconds(20),
               300,
               1,
-              LoadShape.DEFAULT,
+              new LoadShape(null, 2, 4096),
               "process",
               Map.of("maxMessageSize", "65536"),
               "keeps",
@@ -100,6 +100,7 @@ class ReproduceCommandTest {
     String page = Files.readString(report.write(directory));
     String command =
         page.lines().filter(line -> line.startsWith("ordeal run ")).findFirst().orElseThrow();
+    assertThat(command).contains("--queues 2 --message-size 4096").doesNotContain("--topics");
     String[] words = (command + " --dry-run").split(" ");
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

@@ -115,10 +115,10 @@ class ReproducerTest {
   void shouldContinueWithWhatWasRecorded(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("runs.json");
     Candidate original = FakeTrial.original(4);
-    FakeTrial uninterrupted = new FakeTrial(Set.of("fault1"), 0.5, 0.1, 5);
+    FakeTrial uninterrupted = new FakeTrial(Set.of("fault1"), 0.5, 0, 5);
     Reproduction expected = search(uninterrupted, original, ENOUGH);
 
-    FakeTrial trial = new FakeTrial(Set.of("fault1"), 0.5, 0.1, 5);
+    FakeTrial trial = new FakeTrial(Set.of("fault1"), 0.5, 0, 5);
     Reproducer.Trial stopping =
         candidate -> {
           if (trial.runs.size() == 17) {
@@ -145,6 +145,32 @@ class ReproducerTest {
 
     assertThat(repaired.run(original).result()).isEqualTo(Result.HELD);
     assertThat(new RecordedTrials(file, "old", c -> new Attempt(Result.HELD, 1)).unused()).isOne();
+  }
+
+  @Test
+  void shouldRunAgainWhatWasInconclusive(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("runs.json");
+    Candidate original = FakeTrial.original(1);
+    var _ =
+        search(
+            new RecordedTrials(file, "build", new FakeTrial(Set.of(), 1, 1, 1)), original, ENOUGH);
+
+    RecordedTrials later =
+        new RecordedTrials(file, "build", new FakeTrial(Set.of("fault0"), 1, 0, 1));
+
+    assertThat(search(later, original, ENOUGH).reproduced()).isTrue();
+  }
+
+  @Test
+  void shouldNotPayForASmallerRunWithARarerFailure() throws Exception {
+    Candidate original = FakeTrial.original(1);
+    int rarer = 0;
+    for (int seed = 0; seed < SEARCHES; seed++) {
+      FakeTrial trial =
+          new FakeTrial(Set.of("fault0"), run -> run.rate() < original.rate() ? 0.5 : 1, 0, seed);
+      rarer += search(trial, original, ENOUGH).candidate().rate() < original.rate() ? 1 : 0;
+    }
+    assertThat(rarer).isLessThan(SEARCHES / 20);
   }
 
   private static Reproduction search(Reproducer.Trial trial, Candidate original, Duration time)

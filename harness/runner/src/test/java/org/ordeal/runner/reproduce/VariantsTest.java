@@ -77,6 +77,7 @@ class VariantsTest {
         .satisfies(
             slow -> {
               assertThat(slow.nodes()).isEqualTo(last.nodes());
+              assertThat(slow.roles()).containsExactly(Role.LEADER);
               assertThat(slow.atMillis()).isLessThan(last.atMillis());
             });
   }
