@@ -10,6 +10,7 @@ import org.ordeal.runner.cluster.ClusterRuntime;
 import org.ordeal.runner.cluster.Runtimes;
 import org.ordeal.runner.cluster.Systems;
 import org.ordeal.runner.cluster.Topology;
+import org.ordeal.runner.failure.EnvironmentException;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.SmokeSchedule;
 import org.ordeal.runner.run.LoadShape;
@@ -53,6 +54,12 @@ final class SmokeCommand implements Callable<Integer> {
       description = "Where run directories go. Default: ${DEFAULT-VALUE}.")
   private Path store;
 
+  @Option(
+      names = "--no-disk-faults",
+      description =
+          "Leave out the power loss and the stalled disk, which need FUSE. A pass then says nothing about the flush mode.")
+  private boolean withoutDisks;
+
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
   private boolean json;
 
@@ -63,13 +70,15 @@ final class SmokeCommand implements Callable<Integer> {
     Systems.check(tested.system);
     Console console = Console.of(spec, json);
     FuseSupport disks = FuseSupport.probe();
-    if (!disks.available()) {
-      console.say("No power loss and no stalled disk in this run: " + disks.reason());
+    if (!withoutDisks && !disks.available()) {
+      throw new EnvironmentException(
+          "A power loss and a stalled disk cannot be injected here; --no-disk-faults tests without them. "
+              + disks.reason());
     }
     ClusterRuntime runtime = Runtimes.named("process");
     RunPlan plan =
         RunPlan.of(
-            request(SmokeSchedule.of(seed, replicated(), disks.available())),
+            request(SmokeSchedule.of(seed, replicated(), !withoutDisks)),
             Workloads.all(),
             FaultCatalogue.ofClassPath(),
             runtime);
