@@ -59,7 +59,7 @@ final class DetectCommand implements Callable<Integer> {
   @Option(
       names = "--blind",
       description =
-          "Draw the faults from the seed, as 'ordeal run' does. Default: use the schedule that was"
+          "Draw the faults from the seed, as 'ordeal run --faults mixed' does. Default: use the schedule that was"
               + " written for the bug.")
   private boolean blind;
 

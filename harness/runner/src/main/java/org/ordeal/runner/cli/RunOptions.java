@@ -46,7 +46,7 @@ final class RunOptions {
       split = ",",
       defaultValue = "none",
       description =
-          "Faults to inject, such as kill:leader,partition:one-way, or none; @ sets attributes, as"
+          "Faults to inject, such as kill:leader,partition:one-way; mixed for patterns that are known to break brokers; or none; @ sets attributes, as"
               + " in power-loss:all@keep=0.5@metadata=strict. See 'ordeal list faults'. Default:"
               + " ${DEFAULT-VALUE}.")
   List<String> faults;

@@ -10,7 +10,6 @@ import org.ordeal.history.Verdict;
 import org.ordeal.runner.cluster.ClusterRuntime;
 import org.ordeal.runner.cluster.SystemUnderTest;
 import org.ordeal.runner.cluster.Systems;
-import org.ordeal.runner.cluster.Topology;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.FaultRequest;
 import org.ordeal.runner.run.Interruption;
@@ -30,15 +29,8 @@ import org.ordeal.workloads.Workloads;
 public record MutantRuns(Path store, ClusterRuntime runtime, Interruption interruption)
     implements Benchmark.Runs {
 
-  /** Faults of a user who knows nothing of the bug; the seeds take these sets in turn. */
-  private static final List<List<String>> USUAL =
-      List.of(
-          List.of("kill", "partition", "pause", "power-loss"),
-          List.of("power-loss:all", "slow-fsync"),
-          List.of("disk-error", "partition", "kill"));
-
   private static final Duration BLIND_TIME = Duration.ofSeconds(30);
-  private static final Duration RECOVERY = Duration.ofSeconds(90);
+  private static final Duration RECOVERY = Duration.ofSeconds(60);
 
   @Override
   public Trial run(Subject subject, Mode mode, long seed, String build)
@@ -82,13 +74,6 @@ public record MutantRuns(Path store, ClusterRuntime runtime, Interruption interr
     }
   }
 
-  private static List<String> usual(Subject.Scenario scenario, long seed) {
-    boolean alone = scenario.topology().equals(Topology.SINGLE.label());
-    return USUAL.get(Math.floorMod(seed - 1, USUAL.size())).stream()
-        .filter(fault -> !alone || !fault.equals("partition"))
-        .toList();
-  }
-
   RunRequest request(Subject subject, Mode mode, long seed) {
     Subject.Scenario scenario = subject.scenario();
     boolean directed = mode == Mode.DIRECTED;
@@ -101,7 +86,7 @@ public record MutantRuns(Path store, ClusterRuntime runtime, Interruption interr
         null,
         1,
         scenario.nameServers(),
-        FaultRequest.parse(directed ? List.of() : usual(scenario, seed)),
+        directed ? List.of() : List.of(FaultRequest.MIXED),
         directed ? scenario.schedule(seed) : null,
         directed ? Duration.ofSeconds(scenario.seconds()) : BLIND_TIME,
         scenario.rate(),

@@ -16,6 +16,9 @@ import org.ordeal.runner.failure.UsageException;
  */
 public record FaultRequest(String fault, @Nullable String target, Map<String, Object> attributes) {
 
+  /** Stands for patterns of faults that the planner chooses. */
+  public static final FaultRequest MIXED = new FaultRequest("mixed", null);
+
   public FaultRequest {
     attributes = Map.copyOf(attributes);
   }

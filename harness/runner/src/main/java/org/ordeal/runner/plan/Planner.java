@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.Selection;
 import org.ordeal.faults.Target;
 import org.ordeal.history.Schedule;
 import org.ordeal.runner.failure.EnvironmentException;
@@ -28,7 +30,7 @@ public final class Planner {
   private static final long LONGEST_FAULT = 15_000;
 
   /** A disk writes metadata back after about 5 s: before that, a cut takes topics away too. */
-  private static final long WRITE_BACK = 7_000;
+  static final long WRITE_BACK = 7_000;
 
   /**
    * Faults that only weaken: another fault may begin and end while one of these is in force, and
@@ -72,14 +74,31 @@ public final class Planner {
    *     take, or a time too short for any
    */
   public Schedule plan(long seed, long durationMillis, List<FaultRequest> requests) {
-    List<Chosen> chosen = requests.stream().map(this::choose).toList();
-    if (chosen.isEmpty()) {
+    boolean mixed =
+        requests.stream().anyMatch(each -> each.fault().equals(FaultRequest.MIXED.fault()));
+    if (mixed && !requests.equals(List.of(FaultRequest.MIXED))) {
+      throw new UsageException(
+          "--faults mixed chooses faults and targets itself: give it alone, or name the faults.");
+    }
+    List<Chosen> chosen = mixed ? List.of() : requests.stream().map(this::choose).toList();
+    if (requests.isEmpty()) {
       return new Schedule(seed, durationMillis, List.of());
     }
     if (durationMillis < LEAST_WITH_FAULTS) {
       throw new UsageException(
           "A load of %d ms leaves no room for faults with quiet time before and after; give --time at least %d ms, or --faults none."
               .formatted(durationMillis, LEAST_WITH_FAULTS));
+    }
+    if (mixed) {
+      if (Selection.groups(members).size() > 1) {
+        throw new UsageException(
+            "--faults mixed aims at the members of one group: give --groups 1, or name the faults.");
+      }
+      int brokers = Selection.of(members, NodeKind.BROKER).size();
+      Schedule schedule =
+          new MixedSchedule(seed, before(durationMillis, chosen), durationMillis).draw(brokers);
+      check(schedule);
+      return schedule;
     }
     SeededRandom random = new SeededRandom(seed);
     List<Act> acts = acts(random.split("order"), chosen, durationMillis);

@@ -1,0 +1,87 @@
+package org.ordeal.runner.plan;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Short sequences of faults that are known to break replicated logs. Most bugs of replication need
+ * two faults at once, which faults that are drawn one by one hardly ever give. None of them damages
+ * or takes a disk: a group that syncs on a majority must keep every message.
+ */
+enum FaultPattern {
+  /** The leader is cut off until the others have elected. */
+  ISOLATED_LEADER(2),
+  /** The leader dies. */
+  KILLED_LEADER(1),
+  /** All brokers lose power, and everything that was not synced. */
+  POWER_LOSS(1),
+  /** The followers forget and elect while the leader, which has everything, is stopped. */
+  FORGETFUL_FOLLOWERS(2),
+  /** All brokers restart while the old leader has entries that were never committed. */
+  UNCOMMITTED_TAIL(2),
+  /** A follower that lags comes back as the leader dies, and is the first to ask for votes. */
+  LAGGING_CANDIDATE(3),
+  /** A sync fails, and the machine is rebooted. */
+  FAILED_SYNC(1),
+  /** All brokers lose power, and parts of unsynced pages survive. */
+  TORN_WRITES(1),
+  /** The leader is cut off while many of its entries are on their way. */
+  CUT_IN_FLIGHT(2),
+  /** Leaders stall one after the other, so that a process leads for a second time. */
+  FLAPPING_LEADER(3);
+
+  /**
+   * One fault of a pattern.
+   *
+   * @param fault as on the command line
+   * @param delayMillis time since the start of the step before
+   * @param millis how long it is in force
+   */
+  record Step(String fault, long delayMillis, long millis) {}
+
+  private final int leastBrokers;
+
+  FaultPattern(int leastBrokers) {
+    this.leastBrokers = leastBrokers;
+  }
+
+  /** Returns whether a group of so many brokers can have it. */
+  boolean fits(int brokers) {
+    return brokers >= leastBrokers;
+  }
+
+  /** Draws the steps, in rounds: the cluster recovers before each round. */
+  List<List<Step>> rounds(RandomGenerator random) {
+    long away = random.nextLong(5_000, 8_000);
+    long down = random.nextLong(500, 2_000);
+    long soon = random.nextLong(50, 300);
+    return switch (this) {
+      case ISOLATED_LEADER -> round(new Step("partition:leader", 0, away));
+      case KILLED_LEADER -> round(new Step("kill:leader", 0, 1_000 + down));
+      case POWER_LOSS -> round(new Step("power-loss:all", 0, down));
+      case FORGETFUL_FOLLOWERS ->
+          round(
+              new Step("pause:leader", 0, 3_000 + away), new Step("power-loss:others", soon, 500));
+      case UNCOMMITTED_TAIL ->
+          round(new Step("partition:leader", 0, away), new Step("kill:all", away / 2, down));
+      case LAGGING_CANDIDATE ->
+          round(
+              new Step("pause:follower", 0, 4_000),
+              new Step("kill:leader", 3_500, away),
+              new Step("pause:others", 0, 1_000 + down));
+      case FAILED_SYNC -> round(new Step("disk-error:leader", 0, 1_000 + down));
+      case TORN_WRITES -> round(new Step("power-loss:all@keep=0.5@torn=1", 0, down));
+      case CUT_IN_FLIGHT ->
+          round(
+              new Step("latency:leader@latency_ms=150@jitter_ms=20", 0, 3_500),
+              new Step("partition:leader", 1_500 + soon, away / 2));
+      case FLAPPING_LEADER ->
+          Collections.nCopies(3, List.of(new Step("pause:leader", 0, away / 2)));
+    };
+  }
+
+  private static List<List<Step>> round(Step... steps) {
+    return List.of(List.of(steps));
+  }
+}
