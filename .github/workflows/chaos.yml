@@ -73,18 +73,21 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: directed, options: "--seeds 3" }
+          - { name: directed, options: "--seeds 10" }
           - { name: blind, options: "--blind --seeds 10" }
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: "25", cache: maven }
-      # 1 (a bug survived) and 2 (inconclusive) are results, which the table shows.
+      - if: matrix.name == 'directed'
+        run: mvn -B verify -Pdetection
+      # A bug may survive blind runs. It may not survive its own schedule, and no alarm may be false.
       - run: |
           code=0
           ./ordeal detect ${{ matrix.options }} || code=$?
           cat store/detection/detection-*.md >> "$GITHUB_STEP_SUMMARY"
-          [ "$code" -le 2 ]
+          if grep -q '| false alarm |' store/detection/detection-*.md; then exit 1; fi
+          [ "$code" -le "${{ matrix.name == 'blind' && 2 || 0 }}" ]
       - uses: actions/upload-artifact@v4
         if: always()
         with:
