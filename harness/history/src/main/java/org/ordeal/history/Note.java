@@ -23,6 +23,9 @@ public record Note(Kind kind, String sentence) {
     SATURATED,
     /** A setting that the harness added, or that no version of the system is known to have. */
     @JsonProperty("setting")
-    SETTING
+    SETTING,
+    /** The cluster had served other runs before. */
+    @JsonProperty("reused-cluster")
+    REUSED_CLUSTER
   }
 }

@@ -181,6 +181,11 @@ public record Schedule(long seed, long durationMillis, List<Entry> faults) {
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) long acknowledgements,
       long delayMillis) {
 
+    /** Returns whether the moment is the cluster's recovery from another fault. */
+    public boolean followsRecovery() {
+      return event == Event.HEALED && acknowledgements > 0;
+    }
+
     /** The same moment relative to another entry. */
     public Trigger ofEntry(int other) {
       return new Trigger(event, other, group, acknowledgements, delayMillis);

@@ -69,6 +69,25 @@ public record ClientConfig(
         controlAddress);
   }
 
+  /**
+   * Returns the configuration for the next run on the same brokers. Its process numbers, and so its
+   * values, are new: a message of the run before cannot be taken for one that is missing.
+   *
+   * @param nodes client nodes of the cluster
+   * @throws ArithmeticException if the process numbers are used up
+   */
+  public ClientConfig forNextRun(int nodes, long nextOriginNanos) {
+    int used = Math.multiplyExact(nodes, PROCESSES_PER_NODE);
+    return new ClientConfig(
+        name,
+        nameServers,
+        directory,
+        Math.addExact(firstProcess, used),
+        Math.addExact(endProcess, used),
+        nextOriginNanos,
+        controlAddress);
+  }
+
   /** Writes the file that {@link #read} reads. */
   public void write(Path file) throws IOException {
     Files.writeString(

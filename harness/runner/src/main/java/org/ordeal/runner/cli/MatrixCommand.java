@@ -28,6 +28,7 @@ import org.ordeal.runner.matrix.MatrixPlan;
 import org.ordeal.runner.matrix.MatrixRun;
 import org.ordeal.runner.matrix.MatrixSettings;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.run.ClusterPool;
 import org.ordeal.runner.store.Documents;
 import org.ordeal.runner.systems.Digests;
 import picocli.CommandLine.Command;
@@ -170,6 +171,12 @@ final class MatrixCommand implements Callable<Integer> {
   private @Nullable Integer parallel;
 
   @Option(
+      names = "--fresh",
+      description =
+          "Start a new cluster for every run. Default: the next seed of a cell goes on with a cluster that showed no anomaly.")
+  private boolean fresh;
+
+  @Option(
       names = "--merge",
       paramLabel = "DIR",
       split = ",",
@@ -231,14 +238,23 @@ final class MatrixCommand implements Callable<Integer> {
             });
     SystemUnderTest sut = Systems.resolve(system, console::say);
     String harness = Digests.ofClassPath(System.getProperty("java.class.path"));
-    MatrixPlan plan = plan(sut.name(), trials.configuration(sut, harness), cells, share);
+    MatrixPlan plan =
+        plan(
+            sut.name(),
+            trials.configuration(sut, harness) + (fresh ? ", fresh clusters" : ""),
+            cells,
+            share);
     return new Runs(console)
         .interruptible(
-            interruption ->
-                session.run(
-                    trials.of(sut, plan, interruption),
+            interruption -> {
+              try (ClusterPool pool =
+                  fresh ? ClusterPool.none() : ClusterPool.in(directory.resolve("clusters"))) {
+                return session.run(
+                    trials.on(pool, sut, plan, interruption),
                     plan,
-                    parallel != null ? Math.max(1, parallel) : clusters()))
+                    parallel != null ? Math.max(1, parallel) : clusters());
+              }
+            })
         .number();
   }
 

@@ -15,6 +15,7 @@ import org.ordeal.runner.cluster.ClusterRuntime;
 import org.ordeal.runner.cluster.SystemUnderTest;
 import org.ordeal.runner.cluster.Topology;
 import org.ordeal.runner.failure.ImpossibleException;
+import org.ordeal.runner.failure.UsageException;
 import org.ordeal.runner.matrix.Matrix;
 import org.ordeal.runner.matrix.MatrixCell;
 import org.ordeal.runner.matrix.MatrixEntry;
@@ -24,6 +25,7 @@ import org.ordeal.runner.plan.DiskFaultSpacing;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.FaultRequest;
 import org.ordeal.runner.plan.LaggingReplicas;
+import org.ordeal.runner.run.ClusterPool;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.LoadShape;
 import org.ordeal.runner.run.Progress;
@@ -78,12 +80,13 @@ record MatrixTrials(
    * Carries out runs of a matrix; one that cannot be gives an entry without a verdict. Once it was
    * asked to stop none is begun, and one that had come to a verdict by then keeps it.
    */
-  Matrix.Trial of(SystemUnderTest sut, MatrixPlan matrix, Interruption interruption) {
+  Matrix.Trial on(
+      ClusterPool pool, SystemUnderTest sut, MatrixPlan matrix, Interruption interruption) {
     return of(
         sut,
         matrix,
         interruption,
-        plan -> Run.of(plan, clusters, sut, Progress.silent(), interruption).execute());
+        plan -> Run.of(plan, clusters, sut, Progress.silent(), interruption).execute(pool));
   }
 
   /** The same, with the runs carried out by somebody else. */
@@ -143,6 +146,10 @@ record MatrixTrials(
     }
     RunRequest request = request(cell, seed);
     RunPlan plan = RunPlan.of(request, Workloads.all(), catalogue, clusters);
+    if (request.faults().contains(FaultRequest.MIXED)) {
+      throw new UsageException(
+          "mixed is no column of a matrix, since its promise differs from seed to seed: use 'ordeal run --faults mixed'.");
+    }
     Schedule schedule = DiskFaultSpacing.of(plan.schedule());
     if (plan.spec().topology() == Topology.DLEDGER) {
       List<String> brokers =

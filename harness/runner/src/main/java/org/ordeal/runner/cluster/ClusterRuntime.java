@@ -96,5 +96,11 @@ public interface ClusterRuntime {
         Consumer<String> progress) {
       this(system, spec, clients, directory, originNanos, disks, false, null, progress);
     }
+
+    /** Returns the same launch in another directory. */
+    public Launch in(Path other) {
+      return new Launch(
+          system, spec, clients, other, originNanos, disks, clocks, upgrade, progress);
+    }
   }
 }

@@ -45,6 +45,9 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
     return List.of();
   }
 
+  /** Makes {@link #nanos} count from another {@link System#nanoTime}, for the next run. */
+  void restartClock(long originNanos);
+
   /** Names of the groups. */
   List<String> groups();
 

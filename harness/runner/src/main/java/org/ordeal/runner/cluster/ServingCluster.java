@@ -38,6 +38,7 @@ public abstract class ServingCluster implements RunningCluster {
   private final Launch launch;
   private final @Nullable Disks disks;
   private final NodeHolds holds = new NodeHolds();
+  private volatile long originNanos;
 
   /**
    * A cluster that was, or is being, launched so.
@@ -47,6 +48,7 @@ public abstract class ServingCluster implements RunningCluster {
   protected ServingCluster(Launch launch, @Nullable Disks disks) {
     this.launch = launch;
     this.disks = disks;
+    this.originNanos = launch.originNanos();
   }
 
   /** The requirements of faults that clusters of this machine can meet, whatever runs them. */
@@ -124,7 +126,12 @@ public abstract class ServingCluster implements RunningCluster {
 
   @Override
   public long nanos() {
-    return System.nanoTime() - launch.originNanos();
+    return System.nanoTime() - originNanos;
+  }
+
+  @Override
+  public void restartClock(long otherOriginNanos) {
+    originNanos = otherOriginNanos;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.ordeal.runner.matrix;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +58,11 @@ public final class Matrix {
     MatrixPlan plan = directory.add(wanted);
     Set<MatrixRun> asked = new HashSet<>(wanted.runs());
     BlockingQueue<MatrixRun> tasks = new LinkedBlockingQueue<>();
-    for (MatrixRun run : plan.share()) {
+    // The seeds of a cell follow each other, since they can have a cluster in common.
+    List<MatrixCell> cells = plan.runs().stream().map(MatrixRun::cell).distinct().toList();
+    List<MatrixRun> share = new ArrayList<>(plan.share());
+    share.sort(Comparator.comparingInt(run -> cells.indexOf(run.cell())));
+    for (MatrixRun run : share) {
       if (asked.contains(run) && !done(run, plan)) {
         tasks.add(run);
       }

@@ -12,8 +12,8 @@ import org.ordeal.history.Schedule;
  */
 public final class SmokeSchedule {
 
-  /** Length of the load, in milliseconds: room for each fault and for an election after it. */
-  static final long LOAD_MILLIS = 45_000;
+  /** Least length of the load, in milliseconds; it goes on until the last fault is healed. */
+  static final long LOAD_MILLIS = 25_000;
 
   /** Time without a fault at the beginning, in milliseconds. */
   private static final long QUIET_MILLIS = 3_000;

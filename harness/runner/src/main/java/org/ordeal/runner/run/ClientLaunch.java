@@ -26,7 +26,7 @@ import org.ordeal.workloads.client.ClientConfig;
 record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long originNanos)
     implements ClientPrograms {
 
-  private static final String FILE = "client.json";
+  static final String FILE = "client.json";
 
   /** Enough for some ten thousand operations a second; a client that is short of memory lies. */
   private static final List<String> FLAGS =

@@ -20,6 +20,9 @@ final class FaultAction {
   /** Open until it is in force, or was found not to be possible, or will not be begun. */
   final CountDownLatch tried = new CountDownLatch(1);
 
+  /** Open until its own thread has nothing more to do. */
+  final CountDownLatch finished = new CountDownLatch(1);
+
   volatile boolean begun;
   volatile long begunNanos;
   volatile long healBegunNanos;
@@ -37,6 +40,10 @@ final class FaultAction {
     this.number = number;
     this.entry = entry;
     this.seed = seed;
+  }
+
+  boolean isFinished() {
+    return finished.getCount() == 0;
   }
 
   boolean inForce() {

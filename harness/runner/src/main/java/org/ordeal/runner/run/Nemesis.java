@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -135,6 +136,11 @@ final class Nemesis {
     return actions.stream().anyMatch(action -> action.inForce() && !action.lifted);
   }
 
+  /** Returns whether the load must go on for the faults that are left, see {@link Overtime}. */
+  boolean needsOvertime(Duration recovery) {
+    return Overtime.needed(actions, environment.nanos(), recovery);
+  }
+
   /** Faults in force now, in words. */
   String inForce() {
     return String.join(
@@ -168,10 +174,16 @@ final class Nemesis {
             .toList();
     Map<Integer, Integer> positions = new HashMap<>();
     done.forEach(action -> positions.put(action.number, positions.size()));
-    return new Schedule(
-        schedule.seed(),
-        schedule.durationMillis(),
-        done.stream().map(action -> executed(action, positions)).toList());
+    List<Schedule.Entry> entries =
+        done.stream().map(action -> executed(action, positions)).toList();
+    long last =
+        Overtime.mostMillis(schedule) == 0
+            ? 0
+            : entries.stream()
+                .mapToLong(entry -> entry.atMillis() + entry.durationMillis())
+                .max()
+                .orElse(0);
+    return new Schedule(schedule.seed(), Math.max(schedule.durationMillis(), last), entries);
   }
 
   private Schedule.Entry executed(FaultAction action, Map<Integer, Integer> positions) {
@@ -218,6 +230,8 @@ final class Nemesis {
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
+    } finally {
+      action.finished.countDown();
     }
   }
 
@@ -225,12 +239,19 @@ final class Nemesis {
   private boolean awaitStart(FaultAction action) throws InterruptedException {
     Trigger when = action.entry.when();
     if (when != null) {
-      long endOfLoad = loadStartNanos + schedule.durationMillis() * 1_000_000;
-      boolean came = events.await(when, endOfLoad);
+      long longest = schedule.durationMillis() + Overtime.mostMillis(schedule);
+      boolean came = events.await(when, loadStartNanos + longest * 1_000_000);
+      if (came && when.followsRecovery()) {
+        for (FaultAction other : actions) {
+          if (other.healBegunNanos != 0) {
+            other.finished.await();
+          }
+        }
+      }
       if (!came && stop.getCount() > 0) {
         action.trouble = "%s did not happen before the load ended.".formatted(when.words());
       }
-      return came;
+      return came && stop.getCount() > 0;
     }
     if (awaitStop(loadStartNanos + action.entry.atMillis() * 1_000_000)) {
       return false;
@@ -241,13 +262,20 @@ final class Nemesis {
   }
 
   /** Returns whether an entry begins while another is in force, which must then wait for it. */
-  private static boolean within(FaultAction inner, FaultAction outer) {
+  private boolean within(FaultAction inner, FaultAction outer) {
     Trigger when = inner.entry.when();
     if (when != null) {
-      return when.event() == Event.IN_FORCE
-          && when.number() == outer.number
-          && when.acknowledgements() == 0
-          && when.delayMillis() < outer.entry.durationMillis();
+      long delay = 0;
+      while (when != null && when.event() == Event.IN_FORCE && when.acknowledgements() == 0) {
+        delay += when.delayMillis();
+        if (when.number() == outer.number) {
+          return delay < outer.entry.durationMillis();
+        }
+        FaultAction between = actions.get(when.number());
+        // One that was refused never starts what waits for it.
+        when = between.trouble == null ? between.entry.when() : null;
+      }
+      return false;
     }
     long at = outer.entry.atMillis();
     return outer.entry.when() == null
@@ -276,18 +304,19 @@ final class Nemesis {
     say.accept("inject " + action.words());
     try {
       Fault fault = catalogue.named(entry.fault());
-      Injection injection =
-          fault.inject(
-              environment,
-              new Order(
-                  "f" + action.number,
-                  entry.target(),
-                  binding.bind(entry),
-                  entry.attributes(),
-                  action.seed,
-                  hitByOthers(action)));
+      Order order =
+          new Order(
+              "f" + action.number,
+              entry.target(),
+              binding.bind(entry),
+              entry.attributes(),
+              action.seed,
+              hitByOthers(action));
+      // Asked now: a restart or a transfer returns only when another node leads.
+      Set<String> leaders = binding.leaders();
+      Injection injection = fault.inject(environment, order);
       action.injection = injection;
-      action.roles = binding.roles(entry, injection.nodes());
+      action.roles = binding.roles(entry, injection.nodes(), leaders);
       events.entry(Event.IN_FORCE, action.number, injection.startNanos());
       Map<String, Object> inForce = value(action, "in force");
       if (!injection.damaged().isEmpty()) {

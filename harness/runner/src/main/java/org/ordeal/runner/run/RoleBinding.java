@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.PlannedNode;
@@ -103,16 +104,25 @@ final class RoleBinding {
         .ifPresent(other -> exchange(other, leader.get()));
   }
 
-  /** Returns the role that each node had when an entry hit it. */
-  List<Role> roles(Schedule.Entry entry, List<String> hit) {
-    return hit.stream().map(name -> role(entry, environment.target(name).member())).toList();
+  /** Returns the brokers that led when they were last looked at. */
+  Set<String> leaders() {
+    return Selection.groups(Selection.members(environment)).keySet().stream()
+        .flatMap(group -> events.leader(group).stream())
+        .collect(Collectors.toSet());
   }
 
-  private Role role(Schedule.Entry entry, PlannedNode member) {
+  /** Returns the role that each node had when an entry hit it, given the leaders before that. */
+  List<Role> roles(Schedule.Entry entry, List<String> hit, Set<String> leaders) {
+    return hit.stream()
+        .map(name -> role(entry, environment.target(name).member(), leaders))
+        .toList();
+  }
+
+  private static Role role(Schedule.Entry entry, PlannedNode member, Set<String> leaders) {
     return switch (member.kind()) {
       case BROKER ->
           aimsAtLeader(entry)
-                  || events.leader(member.group()).filter(member.name()::equals).isPresent()
+                  || (leaders.contains(member.name()) && !entry.target().equals("follower"))
               ? Role.LEADER
               : Role.FOLLOWER;
       case NAMESERVER, CONTROLLER ->

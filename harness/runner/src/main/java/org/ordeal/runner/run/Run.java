@@ -3,29 +3,21 @@ package org.ordeal.runner.run;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.CheckBudget;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
-import org.ordeal.history.HistorySource;
+import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.runner.cluster.ClusterException;
-import org.ordeal.runner.cluster.ClusterNode;
 import org.ordeal.runner.cluster.ClusterRuntime;
 import org.ordeal.runner.cluster.RunningCluster;
 import org.ordeal.runner.cluster.Systems;
-import org.ordeal.runner.evidence.MissingMessages;
 import org.ordeal.runner.failure.EnvironmentException;
 import org.ordeal.runner.failure.ExitCode;
 import org.ordeal.runner.failure.OrdealException;
@@ -36,8 +28,6 @@ import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
-import org.ordeal.workloads.control.Request;
-import org.ordeal.workloads.control.ServingNode;
 
 /**
  * One run, from plan to report. Each stage leaves its files before the next begins; whatever ends a
@@ -103,6 +93,14 @@ public final class Run {
    * @throws EnvironmentException where the machine lacks something
    */
   public RunOutcome execute() {
+    return execute(ClusterPool.none());
+  }
+
+  /**
+   * Carries the run out as {@link #execute()} does, on a running cluster if the pool has one that
+   * fits.
+   */
+  public RunOutcome execute(ClusterPool pool) {
     interruption.runBy(Thread.currentThread());
     plan.check(parts.system());
     var upgrade = parts.upgrade();
@@ -111,12 +109,13 @@ public final class Run {
     }
     RunDirectory run = RunDirectory.create(plan.request().store(), plan.workload().name());
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
-      return execute(run);
+      return execute(run, pool);
     }
   }
 
-  private RunOutcome execute(RunDirectory run) {
+  private RunOutcome execute(RunDirectory run, ClusterPool pool) {
     RunVerdict closing = new RunVerdict(plan, parts, run, progress, findings, startMillis);
+    @Nullable ClusterLease lease = null;
     try {
       Documents.write(
           run.file("run.json"),
@@ -125,7 +124,8 @@ public final class Run {
       Documents.write(run.schedule(), plan.schedule());
       progress.phase("start");
       try {
-        onCluster(run);
+        lease = pool.lease(plan, parts.runtime(), launch(run));
+        onCluster(run, lease);
       } catch (InterruptedException ended) {
         findings.doubt(ENDED);
       } catch (ClusterException failed) {
@@ -149,23 +149,44 @@ public final class Run {
     // Files cannot be written by a thread that is interrupted.
     Thread.interrupted();
     Results results = closing.close();
+    if (lease != null) {
+      giveBack(lease, results);
+    }
     return new RunOutcome(run, results, ExitCode.of(results.verdict()));
   }
 
-  private void onCluster(RunDirectory run)
-      throws ClusterException, IOException, InterruptedException {
-    ClusterRuntime.Launch launch =
-        new ClusterRuntime.Launch(
-            parts.system(),
-            plan.spec(),
-            new ClientLaunch(parts.system(), plan.spec(), originNanos),
-            run.path(),
-            originNanos,
-            plan.disks(),
-            plan.needs().contains(FaultRequirement.CLOCK),
-            parts.upgrade(),
-            progress::say);
-    try (RunningCluster cluster = parts.runtime().launch(launch);
+  private void giveBack(ClusterLease lease, Results results) {
+    try {
+      lease.judged(results);
+    } catch (IOException unwritable) {
+      progress.say("The stores could not be moved into the run's directory: " + unwritable);
+    }
+  }
+
+  private ClusterRuntime.Launch launch(RunDirectory run) {
+    return new ClusterRuntime.Launch(
+        parts.system(),
+        plan.spec(),
+        new ClientLaunch(parts.system(), plan.spec(), originNanos),
+        run.path(),
+        originNanos,
+        plan.disks(),
+        plan.needs().contains(FaultRequirement.CLOCK),
+        parts.upgrade(),
+        progress::say);
+  }
+
+  private void onCluster(RunDirectory run, ClusterLease lease)
+      throws IOException, InterruptedException {
+    RunningCluster cluster = lease.cluster();
+    if (!lease.earlierRuns().isEmpty()) {
+      findings.note(
+          new Note(
+              Note.Kind.REUSED_CLUSTER,
+              "The cluster had passed these runs before, and its logs begin with them: %s."
+                  .formatted(String.join(", ", lease.earlierRuns()))));
+    }
+    try (lease;
         NemesisJournal journal =
             new NemesisJournal(run.file("nodes/nemesis.jsonl"), cluster::nanos);
         Fleet fleet = parts.fleets().apply(cluster)) {
@@ -181,7 +202,7 @@ public final class Run {
       }
       progress.serving(cluster, nemesis::progress);
       try {
-        load(run, cluster, journal, fleet, nemesis, events);
+        load(run, lease, journal, fleet, nemesis, events);
       } finally {
         progress.stopping();
         findings.nodesEnded(cluster.nanos());
@@ -236,18 +257,21 @@ public final class Run {
 
   private void load(
       RunDirectory run,
-      RunningCluster cluster,
+      ClusterLease lease,
       NemesisJournal journal,
       Fleet fleet,
       Nemesis nemesis,
       RunEvents events)
       throws IOException, InterruptedException {
+    RunningCluster cluster = lease.cluster();
     LoadDefaults defaults = plan.workload().defaults();
-    Layout layout = plan.request().shape().layout("ordeal", defaults, cluster.groups());
+    Layout layout = plan.request().shape().layout(lease.topicPrefix(), defaults, cluster.groups());
     progress.phase("set up");
     fleet.awaitReady(SETUP_BOUND);
     fleet.setUp(plan.workload().name(), layout, SETUP_BOUND);
-    double rate = new WarmUp(plan, fleet, cluster::nanos, progress).rate(run, layout, SETUP_BOUND);
+    double rate =
+        new WarmUp(plan, lease.topicPrefix(), fleet, cluster::nanos, progress)
+            .rate(run, layout, SETUP_BOUND);
     awaitTopics(cluster, layout);
     if (!logsAreOnFaultDisks(cluster)) {
       return;
@@ -264,7 +288,7 @@ public final class Run {
               rate,
               defaults.processesPerQueue(),
               start,
-              plan.schedule().durationMillis(),
+              plan.schedule().durationMillis() + Overtime.mostMillis(plan.schedule()),
               plan.request().shape().workloadOptions());
       fleet.start(order);
       nemesis.start(start);
@@ -283,7 +307,8 @@ public final class Run {
       findings.loadEnded(cluster.nanos());
       findings.leaderChanges(roles.leaderChanges());
     }
-    drain(run, cluster, fleet, layout, recovery);
+    new DrainStage(plan, parts, progress, findings, startMillis)
+        .drain(run, cluster, fleet, layout, recovery);
     if (!findings.unrecovered().isEmpty()) {
       findings.blameHarness(
           new FailureAnalysis(cluster, journal, HostDisk.of(run.path()))
@@ -319,8 +344,10 @@ public final class Run {
     double total = plan.schedule().durationMillis() / 1e3;
     long before = 0;
     long beforeNanos = startNanos;
-    while (cluster.nanos() < endNanos) {
-      long rest = (endNanos - cluster.nanos()) / 1_000_000;
+    long latestNanos = endNanos + Overtime.mostMillis(plan.schedule()) * 1_000_000L;
+    while (cluster.nanos()
+        < (nemesis.needsOvertime(plan.request().recovery()) ? latestNanos : endNanos)) {
+      long rest = (latestNanos - cluster.nanos()) / 1_000_000;
       long tick = events.awaited() ? RunEvents.FAST_POLL_MILLIS : TICK_MILLIS;
       TimeUnit.MILLISECONDS.sleep(Math.clamp(rest, 1, tick));
       Reply.Progress now = fleet.progress();
@@ -340,6 +367,9 @@ public final class Run {
           nemesis.inForce());
     }
     progress.end();
+    if (latestNanos > endNanos) {
+      nemesis.stop();
+    }
     nemesis.await();
   }
 
@@ -364,75 +394,6 @@ public final class Run {
     while (cluster.nanos() < end) {
       TimeUnit.MILLISECONDS.sleep(Math.clamp((end - cluster.nanos()) / 1_000_000, 1, TICK_MILLIS));
       findings.progress(fleet.progress());
-    }
-  }
-
-  private void drain(
-      RunDirectory run, RunningCluster cluster, Fleet fleet, Layout layout, Recovery recovery)
-      throws IOException, InterruptedException {
-    progress.phase("drain");
-    findings.drained(drainOnce(cluster, fleet, layout));
-    findings.merge(run, plan, startMillis);
-    WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), parts.checks());
-    Collection<CheckResult> results =
-        checks.judge(HistorySource.of(run.history()), CheckBudget.standard()).values();
-    if (results.stream().noneMatch(WorkloadChecks::missesMessages)) {
-      if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
-        // No restart: it might deliver what was stuck, and hide that it was.
-        searchFiles(run, cluster, layout);
-      }
-      return;
-    }
-    progress.say(
-        "Acknowledged messages are missing: looking into the brokers' files, restarting the brokers"
-            + " and reading once more, since what is on disk and not readable is not lost.");
-    searchFiles(run, cluster, layout);
-    recovery.restartBrokers();
-    Recovery.Outcome back = recovery.await(plan.request().recovery());
-    findings.recovered(back);
-    findings.drained(drainOnce(cluster, fleet, layout));
-  }
-
-  /** The second witness beside the drain: what stands in the brokers' files. */
-  private void searchFiles(RunDirectory run, RunningCluster cluster, Layout layout)
-      throws IOException {
-    Set<String> missing = MissingMessages.in(HistorySource.of(run.history())).values();
-    if (missing.isEmpty()) {
-      return;
-    }
-    Map<String, Set<String>> found = new ConcurrentSkipListMap<>();
-    cluster.nodes().parallelStream()
-        .filter(node -> node.member().kind() == NodeKind.BROKER)
-        .forEach(
-            node ->
-                found.put(
-                    node.name(), StoreSearch.find(node.store(), missing, Request.Probe.VALUE)));
-    found.forEach(
-        (node, values) -> {
-          if (!values.isEmpty()) {
-            progress.say(
-                "%d of %d missing messages are in the log of %s."
-                    .formatted(values.size(), missing.size(), node));
-            findings.found(layout.queues().getFirst().key(), node, values);
-          }
-        });
-  }
-
-  private Reply.@Nullable Drained drainOnce(RunningCluster cluster, Fleet fleet, Layout layout)
-      throws InterruptedException {
-    List<ServingNode> nodes = new ArrayList<>();
-    for (ClusterNode node : cluster.nodes()) {
-      String address = cluster.brokerAddresses().get(node.name());
-      if (node.member().kind() == NodeKind.BROKER && address != null) {
-        nodes.add(new ServingNode(node.name(), node.member().group(), address));
-      }
-    }
-    try {
-      findings.toDrain(nodes.stream().map(ServingNode::node).toList());
-      return fleet.drain(plan.workload().name(), layout, nodes, plan.request().recovery());
-    } catch (IOException ours) {
-      findings.doubt("The drain broke off: %s".formatted(ours.getMessage()));
-      return null;
     }
   }
 }

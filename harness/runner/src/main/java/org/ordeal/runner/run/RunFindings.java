@@ -119,6 +119,10 @@ final class RunFindings {
     return List.copyOf(recoveryReasons);
   }
 
+  void note(Note note) {
+    notes.add(note);
+  }
+
   /** Returns observations that decide nothing. */
   List<Note> notes() {
     return List.copyOf(notes);

@@ -17,9 +17,6 @@ import org.ordeal.workloads.control.Layout;
  */
 final class WarmUp {
 
-  /** Name of the topics that a warm-up writes to; no check looks at them. */
-  private static final String TOPICS = "ordeal-warm-up";
-
   private static final Duration LONGEST = Duration.ofSeconds(15);
   private static final long SAMPLE_MILLIS = 250;
   private static final Duration STOP_GRACE = Duration.ofSeconds(5);
@@ -37,6 +34,10 @@ final class WarmUp {
   private static final int HEAVY_PER_SECOND = 1_000;
 
   private final RunPlan plan;
+
+  /** Name of the topics that it writes to; no check looks at them. */
+  private final String topics;
+
   private final Fleet fleet;
   private final LongSupplier nanos;
   private final Progress progress;
@@ -44,8 +45,9 @@ final class WarmUp {
   /**
    * @param nanos nanoseconds since the start of the run
    */
-  WarmUp(RunPlan plan, Fleet fleet, LongSupplier nanos, Progress progress) {
+  WarmUp(RunPlan plan, String topicPrefix, Fleet fleet, LongSupplier nanos, Progress progress) {
     this.plan = plan;
+    this.topics = topicPrefix + "-warm-up";
     this.fleet = fleet;
     this.nanos = nanos;
     this.progress = progress;
@@ -57,7 +59,11 @@ final class WarmUp {
    */
   double rate(RunDirectory run, Layout layout, Duration setUpBound)
       throws IOException, InterruptedException {
-    if (plan.request().rate() != null) {
+    boolean given = plan.request().rate() != null;
+    // The rate of a recorded run was carried by warm JVMs, and would saturate cold ones.
+    boolean recorded =
+        plan.schedule().faults().stream().anyMatch(entry -> !entry.roles().isEmpty());
+    if (given && !recorded) {
       return plan.ratePerSecond();
     }
     progress.phase("warm up");
@@ -68,6 +74,9 @@ final class WarmUp {
       progress.say(
           "the warm-up broke off, so the load has the workload's own rate: %s"
               .formatted(brokeOff.getMessage()));
+      return plan.ratePerSecond();
+    }
+    if (given) {
       return plan.ratePerSecond();
     }
     long rate = rateFor(carried, plan.ratePerSecond());
@@ -106,7 +115,7 @@ final class WarmUp {
       throws IOException, InterruptedException {
     LoadDefaults defaults = plan.workload().defaults();
     Layout apart =
-        Layout.of(TOPICS, layout.topics().size(), layout.groups(), layout.queuesPerGroup());
+        Layout.of(topics, layout.topics().size(), layout.groups(), layout.queuesPerGroup());
     fleet.setUp(plan.workload().name(), apart, setUpBound);
     fleet.warmUp(
         new Fleet.LoadOrder(

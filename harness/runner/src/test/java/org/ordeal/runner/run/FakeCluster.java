@@ -177,4 +177,9 @@ final class FakeCluster implements RunningCluster {
   public void close() {
     world.closed.incrementAndGet();
   }
+
+  @Override
+  public void restartClock(long originNanos) {
+    throw new UnsupportedOperationException();
+  }
 }

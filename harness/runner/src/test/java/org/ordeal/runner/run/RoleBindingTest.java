@@ -65,9 +65,11 @@ class RoleBindingTest {
   @Test
   void shouldTellTheRolesThatNodesHadWhenTheyWereHit() {
     lead("n1");
-    assertThat(binding.roles(entry("kill", "majority", List.of()), List.of("n0", "n1")))
+    var before = binding.leaders();
+    events.leads("g0", "n2", OptionalLong.empty());
+    assertThat(binding.roles(entry("kill", "majority", List.of()), List.of("n0", "n1"), before))
         .containsExactly(Role.FOLLOWER, Role.LEADER);
-    assertThat(binding.roles(entry("kill", "new-leader", List.of()), List.of("n0")))
+    assertThat(binding.roles(entry("kill", "new-leader", List.of()), List.of("n0"), before))
         .containsExactly(Role.LEADER);
   }
 

@@ -41,6 +41,7 @@ class RunTest {
       schedule(new Schedule.Entry(600, 500, "power-loss", "all", List.of("n0"), Map.of()));
 
   @TempDir private Path store;
+  private Duration recovery = Duration.ofSeconds(1);
 
   @Test
   void shouldPassWhereEveryAcknowledgedMessageIsRead() throws Exception {
@@ -68,6 +69,8 @@ class RunTest {
         .satisfies(
             entry -> {
               assertThat(entry.nodes()).containsExactly("n0");
+              assertThat(entry.roles()).containsExactly(Schedule.Role.LEADER);
+              assertThat(entry.when()).isNotNull();
               assertThat(entry.atMillis()).isGreaterThanOrEqualTo(600);
             });
     assertThat(Files.readString(run.history()))
@@ -91,6 +94,21 @@ class RunTest {
     assertThat(outcome.directory().info().options())
         .containsEntry("rate", (long) world.ratePerSecond)
         .containsKey("carriedPerSecond");
+  }
+
+  @Test
+  void shouldLoadOnUntilAFaultThatWaitsForARecoveryIsHealed() {
+    recovery = Duration.ofMinutes(1);
+    Schedule.Entry kill = KILL.faults().getFirst();
+    Schedule.Trigger late = new Schedule.Trigger(Schedule.Event.HEALED, 0, null, 1, 1_000);
+    Schedule schedule = new Schedule(42, 2_000, List.of(kill, kill.when(late)));
+
+    RunOutcome outcome =
+        run(new FakeWorld(Flaw.NONE), Conduct.TAKES, schedule, "documented", "sync");
+
+    assertThat(outcome.results().verdict()).as(outcome.results().reason()).isEqualTo(Verdict.PASS);
+    Schedule executed = ScheduleFile.read(outcome.directory().executed());
+    assertThat(executed.faults().getLast().atMillis()).isBetween(2_000L, executed.durationMillis());
   }
 
   @Test
@@ -481,7 +499,7 @@ class RunTest {
         Map.of(),
         require,
         store,
-        Duration.ofSeconds(1),
+        recovery,
         42);
   }
 
