@@ -273,6 +273,19 @@ public final class BrokerSpeed {
     }
   }
 
+  /**
+   * Returns a message with the properties that brokers add to a single one. 5.5.0 does not add them
+   * within a batch, as 5.1.0 and the reference do, and its consumers would have less to decode.
+   */
+  private static Message pulledMessage() {
+    var message = new Message(PULLED, new byte[200]);
+    message
+        .getProperties()
+        .putAll(
+            Map.of("CLUSTER", "OrdealCluster", "MSG_REGION", "DefaultRegion", "TRACE_ON", "true"));
+    return message;
+  }
+
   /** Stores the wanted number of messages of 200 bytes. */
   private void fill(Side side) throws Exception {
     together(
@@ -285,7 +298,7 @@ public final class BrokerSpeed {
           while (sent < wanted) {
             List<Message> batch = new ArrayList<>();
             for (int i = 0; i < BATCH; i++) {
-              batch.add(new Message(PULLED, new byte[200]));
+              batch.add(pulledMessage());
             }
             if (acknowledged(() -> side.producer.send(batch, queue))) {
               sent += BATCH;
