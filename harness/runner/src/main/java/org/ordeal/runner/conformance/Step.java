@@ -14,7 +14,7 @@ import java.util.Map;
 record Step(String call, Map<String, Object> arguments, Options options) {
 
   private static final List<String> OPTIONS =
-      List.of("as", "client", "until", "begin", "about", "ignore", "notBefore", "racy");
+      List.of("as", "client", "until", "begin", "about", "ignore", "notBefore", "raceCode");
 
   Step {
     arguments = Map.copyOf(new LinkedHashMap<>(arguments));
@@ -30,7 +30,7 @@ record Step(String call, Map<String, Object> arguments, Options options) {
    * @param about a text; of lists and tables, only entries that contain it are compared
    * @param ignore names of values that are not compared, as regular expressions
    * @param notBeforeMillis least time from the first step of the case to the answer
-   * @param racy whether Apache RocketMQ itself gives another answer now and then
+   * @param raceCode code that Apache RocketMQ itself answers now and then; empty for none
    */
   record Options(
       String label,
@@ -40,7 +40,7 @@ record Step(String call, Map<String, Object> arguments, Options options) {
       String about,
       List<String> ignore,
       int notBeforeMillis,
-      boolean racy) {
+      String raceCode) {
 
     Options {
       until = Map.copyOf(until);
@@ -78,6 +78,6 @@ record Step(String call, Map<String, Object> arguments, Options options) {
             ? names.stream().map(String::valueOf).toList()
             : List.of(),
         (Integer) given.getOrDefault("notBefore", 0),
-        Boolean.TRUE.equals(given.get("racy")));
+        String.valueOf(given.getOrDefault("raceCode", "")));
   }
 }

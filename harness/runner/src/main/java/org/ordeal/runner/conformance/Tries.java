@@ -48,6 +48,21 @@ final class Tries {
     private boolean differs() {
       return result.comparison().outcome() == Outcome.DIFFERENT;
     }
+
+    /** Returns whether all differences are in answers that have their step's {@code raceCode}. */
+    private boolean differsOnlyByRace() {
+      List<Step> steps = transcript.conformanceCase().steps();
+      var differences = result.comparison().differences();
+      List<Integer> raced =
+          differences.stream()
+              .filter(each -> each.value().equals("code") && each.answer() <= steps.size())
+              .filter(
+                  each -> each.actual().equals(steps.get(each.answer() - 1).options().raceCode()))
+              .map(each -> each.answer())
+              .toList();
+      return !raced.isEmpty()
+          && differences.stream().allMatch(each -> raced.contains(each.answer()));
+    }
   }
 
   Tries(Judge judge, Pass pass) {
@@ -84,21 +99,20 @@ final class Tries {
       return Optional.of(others.getFirst());
     }
     if (different.size() == ENOUGH) {
-      return Optional.of(summary(different.getLast(), different.getLast(), tries.size(), ENOUGH));
+      return Optional.of(summary(different.getLast(), different, tries.size()));
     }
     return others.size() == ENOUGH
-        ? Optional.of(
-            summary(others.getLast(), different.getLast(), tries.size(), different.size()))
+        ? Optional.of(summary(others.getLast(), different, tries.size()))
         : Optional.empty();
   }
 
   /** Returns the deciding try with the differences of another one, and how often it differed. */
-  private static Try summary(Try deciding, Try different, int all, int differed) {
+  private static Try summary(Try deciding, List<Try> differing, int all) {
+    Try different = differing.getLast();
+    int differed = differing.size();
     Case result = deciding.result();
     Comparison comparison = result.comparison();
-    boolean racy =
-        deciding.transcript().conformanceCase().steps().stream()
-            .anyMatch(step -> step.options().racy());
+    boolean racy = differing.stream().allMatch(Try::differsOnlyByRace);
     Outcome outcome = result.passed() && !racy ? Outcome.UNSTEADY : comparison.outcome();
     String note = different.result().comparison().note();
     return new Try(

@@ -125,8 +125,11 @@ class TriesTest {
   }
 
   @Test
-  void shouldForgiveARaceThatApacheHasTooButNoLastingDifference() throws Exception {
-    Step racy = Step.read(Map.of("ask", Map.of(), "racy", true));
+  void shouldForgiveOnlyTheCodeOfApachesOwnRaceAndOnlyNowAndThen() throws Exception {
+    Step racy = Step.read(Map.of("ask", Map.of(), "raceCode", 1));
+
+    assertThat(verdict(results(Map.of("case", new int[] {2, 1, 0, 0, 0}), racy).getFirst()))
+        .isEqualTo(Verdict.UNKNOWN);
 
     assertThat(verdict(results(Map.of("case", new int[] {1, 0, 0, 0}), racy).getFirst()))
         .isEqualTo(Verdict.PASS);

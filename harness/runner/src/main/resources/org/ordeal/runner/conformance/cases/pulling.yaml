@@ -160,7 +160,7 @@ cases:
     - send: {properties: {TAGS: a}}
       client: other
     - answer: {of: waiting}
-      racy: true # Apache RocketMQ wakes all waiting pulls every 5 s, perhaps between the two sends.
+      raceCode: 20 # Apache RocketMQ wakes all waiting pulls every 5 s, perhaps between the two sends.
   beyond-the-end-waits:
     shows: A pull from beyond the end does not wait.
     given: [topic, group, send]
