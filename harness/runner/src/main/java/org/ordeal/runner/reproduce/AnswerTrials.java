@@ -64,6 +64,9 @@ public record AnswerTrials(
 
   /** Returns whether the answers are wrong; those of a case that could not be run prove nothing. */
   static Result result(Case answered) {
+    if (answered.comparison().outcome() == Outcome.UNSTEADY) {
+      return Result.INCONCLUSIVE;
+    }
     if (answered.comparison().like().contains(RIGHT)) {
       return Result.HELD;
     }

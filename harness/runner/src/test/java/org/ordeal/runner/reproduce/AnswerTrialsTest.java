@@ -31,6 +31,12 @@ class AnswerTrialsTest {
     assertThat(result(Outcome.DIFFERENT, List.of(), List.of())).isEqualTo(Result.INCONCLUSIVE);
   }
 
+  @Test
+  void shouldProveNothingWhereTheAnswersAreRightOnlyAtTimes() {
+    assertThat(result(Outcome.UNSTEADY, List.of("5.5.0"), List.of(DIFFERENCE)))
+        .isEqualTo(Result.INCONCLUSIVE);
+  }
+
   private static Result result(Outcome outcome, List<String> like, List<Difference> differences) {
     return AnswerTrials.result(
         new Case("sending", "first", "", new Comparison(outcome, like, differences, "", 1, 0), 1));
