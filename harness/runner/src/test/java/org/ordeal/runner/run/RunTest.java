@@ -112,6 +112,21 @@ class RunTest {
   }
 
   @Test
+  void shouldNotPassWhereAFaultWaitsForARecoveryInVain() {
+    Schedule.Entry kill = KILL.faults().getFirst();
+    Schedule.Trigger never =
+        new Schedule.Trigger(Schedule.Event.HEALED, 0, null, Long.MAX_VALUE, 0);
+    Schedule schedule = schedule(kill, kill.when(never));
+
+    for (Flaw flaw : List.of(Flaw.NONE, Flaw.ACKNOWLEDGES_NOTHING)) {
+      Results results =
+          run(new FakeWorld(flaw), Conduct.TAKES, schedule, "documented", "sync").results();
+      assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.UNKNOWN);
+      assertThat(results.faults().getLast().took()).isFalse();
+    }
+  }
+
+  @Test
   void shouldLoadOnlyWhenEveryReplicaKnowsTheTopics() {
     FakeWorld world = new FakeWorld(Flaw.A_REPLICA_LEARNS_OF_TOPICS_LATE);
     RunOutcome outcome = run(world, Conduct.TAKES, KILL, "documented", "sync");
