@@ -171,10 +171,10 @@ final class MatrixCommand implements Callable<Integer> {
   private @Nullable Integer parallel;
 
   @Option(
-      names = "--fresh",
+      names = "--reuse",
       description =
-          "Start a new cluster for every run. Default: the next seed of a cell goes on with a cluster that showed no anomaly.")
-  private boolean fresh;
+          "Let the next seed of a cell go on with a cluster that showed no anomaly. Default: a new cluster for every run.")
+  private boolean reuse;
 
   @Option(
       names = "--merge",
@@ -241,14 +241,14 @@ final class MatrixCommand implements Callable<Integer> {
     MatrixPlan plan =
         plan(
             sut.name(),
-            trials.configuration(sut, harness) + (fresh ? ", fresh clusters" : ""),
+            trials.configuration(sut, harness) + (reuse ? ", reused clusters" : ""),
             cells,
             share);
     return new Runs(console)
         .interruptible(
             interruption -> {
               try (ClusterPool pool =
-                  fresh ? ClusterPool.none() : ClusterPool.in(directory.resolve("clusters"))) {
+                  reuse ? ClusterPool.in(directory.resolve("clusters")) : ClusterPool.none()) {
                 return session.run(
                     trials.on(pool, sut, plan, interruption),
                     plan,

@@ -18,8 +18,9 @@ import org.ordeal.runner.cluster.StoreDisks;
 import org.ordeal.runner.failure.EnvironmentException;
 
 /**
- * Keeps clusters running from one run to the next, where neither run can change the verdict of the
- * other. Never holds more clusters than runs were under way at once. Thread-safe.
+ * Keeps clusters running from one run to the next, as long as they show no anomaly. Messages of
+ * earlier runs are not read again. Never holds more clusters than runs were under way at once.
+ * Thread-safe.
  */
 public final class ClusterPool implements AutoCloseable {
 
