@@ -20,7 +20,7 @@ cd "$root"
 . reference-broker/bin/launch.bash # the JDK, looked for where the scripts of the reference broker look
 ./ordeal --version >/dev/null      # builds what is not built yet, and brings the libraries together
 mvn -q -pl faults -am -DskipTests test-compile
-lib=(harness/runner/target/lib/*.jar)
+lib=(harness/cli/target/lib/*.jar)
 classpath="faults/target/test-classes:$(IFS=:; printf '%s' "${lib[*]}")"
 java() { "$jdk/bin/java" -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -cp "$classpath" "$@"; }
 

@@ -84,7 +84,7 @@
             <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
           </environmentVariables>
           <systemPropertyVariables>
-            <rmq.logback.configurationFile>org/ordeal/runner/cli/no-client-log.xml</rmq.logback.configurationFile>
+            <rmq.logback.configurationFile>org/ordeal/cli/no-client-log.xml</rmq.logback.configurationFile>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -114,7 +114,7 @@
         <configuration>
           <archive>
             <manifest>
-              <mainClass>org.ordeal.runner.cli.Main</mainClass>
+              <mainClass>org.ordeal.cli.Main</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
@@ -149,7 +149,7 @@
                   <executable>sh</executable>
                   <arguments>
                     <argument>${project.basedir}/src/main/c/compile</argument>
-                    <argument>${project.build.outputDirectory}/org/ordeal/runner/cluster/libordealclock-${os.arch}.so</argument>
+                    <argument>${project.build.outputDirectory}/org/ordeal/cluster/libordealclock-${os.arch}.so</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -191,7 +191,7 @@
               </environmentVariables>
               <systemPropertyVariables>
                 <ordeal.store>${maven.multiModuleProjectDirectory}/store</ordeal.store>
-                <rmq.logback.configurationFile>org/ordeal/runner/cli/no-client-log.xml</rmq.logback.configurationFile>
+                <rmq.logback.configurationFile>org/ordeal/cli/no-client-log.xml</rmq.logback.configurationFile>
               </systemPropertyVariables>
             </configuration>
             <executions>

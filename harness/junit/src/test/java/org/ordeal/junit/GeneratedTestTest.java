@@ -17,12 +17,12 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.campaigns.Frequency;
+import org.ordeal.campaigns.reproduce.Candidate;
+import org.ordeal.campaigns.reproduce.JunitTest;
 import org.ordeal.history.Schedule;
-import org.ordeal.runner.reproduce.Candidate;
-import org.ordeal.runner.reproduce.Frequency;
-import org.ordeal.runner.reproduce.JunitTest;
-import org.ordeal.runner.run.LoadShape;
-import org.ordeal.runner.run.RunRequest;
+import org.ordeal.runner.plan.LoadShape;
+import org.ordeal.runner.plan.RunRequest;
 
 /** The test that {@code ordeal reproduce} writes fits the annotations of this module. */
 class GeneratedTestTest {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.ordeal.runner.systems.ReferenceProvider;
+import org.ordeal.cluster.systems.ReferenceProvider;
 
 class JunitDocumentTest {
 

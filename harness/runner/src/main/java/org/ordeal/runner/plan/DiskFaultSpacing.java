@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.ordeal.history.Schedule;
-import org.ordeal.runner.promise.Promises;
+import org.ordeal.verdict.promise.Promises;
 
 /**
  * Leaves out faults at disks that would make another fault of the one that was asked for: such as

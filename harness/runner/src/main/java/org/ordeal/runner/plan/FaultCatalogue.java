@@ -3,7 +3,7 @@ package org.ordeal.runner.plan;
 import java.util.List;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
-import org.ordeal.runner.failure.UsageException;
+import org.ordeal.model.failure.UsageException;
 
 /**
  * The faults that can be asked for by name. Immutable.

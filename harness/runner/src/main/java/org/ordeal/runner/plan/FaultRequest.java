@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.runner.failure.UsageException;
+import org.ordeal.model.failure.UsageException;
 
 /**
  * One fault as the user asked for it.

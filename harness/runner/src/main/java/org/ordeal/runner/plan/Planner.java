@@ -15,9 +15,9 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.Target;
 import org.ordeal.history.Schedule;
-import org.ordeal.runner.failure.EnvironmentException;
-import org.ordeal.runner.failure.ImpossibleException;
-import org.ordeal.runner.failure.UsageException;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ImpossibleException;
+import org.ordeal.model.failure.UsageException;
 
 /** Draws a schedule of faults from a seed. Immutable and safe for use by several threads. */
 public final class Planner {

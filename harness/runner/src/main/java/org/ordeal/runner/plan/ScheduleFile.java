@@ -13,7 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.ordeal.history.Schedule;
-import org.ordeal.runner.failure.UsageException;
+import org.ordeal.model.failure.UsageException;
 
 /** {@code schedule.json} and {@code executed.json}: a schedule as indented JSON. */
 public final class ScheduleFile {

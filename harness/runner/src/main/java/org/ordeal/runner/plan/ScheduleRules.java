@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
-import org.ordeal.runner.failure.UsageException;
+import org.ordeal.model.failure.UsageException;
 
 /** Rules that every schedule keeps, whatever the cluster that it is for. */
 final class ScheduleRules {

@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
-import org.ordeal.runner.cluster.RunningCluster;
-import org.ordeal.runner.cluster.Topology;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.control.Layout;
 
 /** Makes a cluster that is seconds old like one that has run for long, before the load begins. */

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.OperationType;
-import org.ordeal.runner.cluster.ClusterNode;
-import org.ordeal.runner.cluster.RunningCluster;
+import org.ordeal.runner.nemesis.NemesisJournal;
 
 /**
  * Looks for the cause before a node that did not come back is held against the system: the harness

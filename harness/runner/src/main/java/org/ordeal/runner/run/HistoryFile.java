@@ -10,8 +10,9 @@ import org.ordeal.history.HistoryWriter;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
-import org.ordeal.runner.evidence.Phases;
-import org.ordeal.runner.store.RunDirectory;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.nemesis.IntactMessages;
+import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
-import org.ordeal.runner.evidence.Phases;
+import org.ordeal.verdict.evidence.Phases;
 
 /**
  * Writes {@code latency.hlog}: an HdrHistogram log with one histogram a second and tag, values in

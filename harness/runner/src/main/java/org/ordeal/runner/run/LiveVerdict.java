@@ -17,12 +17,14 @@ import org.ordeal.history.Note;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
 import org.ordeal.history.Unavailability;
-import org.ordeal.runner.evidence.Phases;
-import org.ordeal.runner.failure.ExitCode;
-import org.ordeal.runner.promise.Excuses;
-import org.ordeal.runner.promise.Judgement;
-import org.ordeal.runner.store.Documents;
-import org.ordeal.runner.store.RunDirectory;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.HistoryJudgement;
+import org.ordeal.verdict.Judgement;
+import org.ordeal.verdict.WorkloadChecks;
+import org.ordeal.verdict.evidence.Phases;
+import org.ordeal.verdict.promise.Excuses;
 
 /**
  * Judges what clients recorded on a cluster that the harness did not start, and stores it as every

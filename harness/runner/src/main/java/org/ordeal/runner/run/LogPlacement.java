@@ -3,8 +3,9 @@ package org.ordeal.runner.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.ordeal.cluster.ClusterNode;
 import org.ordeal.faults.NodeKind;
-import org.ordeal.runner.cluster.ClusterNode;
+import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.workloads.control.Request;
 
 /**

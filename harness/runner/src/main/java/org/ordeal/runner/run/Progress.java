@@ -2,7 +2,8 @@ package org.ordeal.runner.run;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.ordeal.runner.cluster.RunningCluster;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.runner.nemesis.FaultStatus;
 
 /** Tells whoever waits how far a run is. Safe for use by several threads. */
 public interface Progress {

@@ -9,12 +9,14 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.NodeState;
 import org.ordeal.history.OperationType;
-import org.ordeal.runner.cluster.ClusterNode;
-import org.ordeal.runner.cluster.RunningCluster;
+import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.workloads.control.Reply;
 
 /**

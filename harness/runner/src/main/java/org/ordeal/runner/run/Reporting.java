@@ -2,9 +2,9 @@ package org.ordeal.runner.run;
 
 import java.io.IOException;
 import java.util.List;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.JunitXml;
 import org.ordeal.reports.ReportWriter;
-import org.ordeal.runner.store.RunDirectory;
 
 /** The reports that every run gets. */
 public final class Reporting {

@@ -7,6 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Systems;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
@@ -14,16 +18,22 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
-import org.ordeal.runner.cluster.ClusterException;
-import org.ordeal.runner.cluster.ClusterRuntime;
-import org.ordeal.runner.cluster.RunningCluster;
-import org.ordeal.runner.cluster.Systems;
-import org.ordeal.runner.failure.EnvironmentException;
-import org.ordeal.runner.failure.ExitCode;
-import org.ordeal.runner.failure.OrdealException;
-import org.ordeal.runner.failure.UsageException;
-import org.ordeal.runner.store.Documents;
-import org.ordeal.runner.store.RunDirectory;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.OrdealException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.load.ClientLaunch;
+import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.nemesis.Nemesis;
+import org.ordeal.runner.nemesis.NemesisJournal;
+import org.ordeal.runner.nemesis.Overtime;
+import org.ordeal.runner.nemesis.RoleWatch;
+import org.ordeal.runner.nemesis.RunEvents;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.pool.ClusterLease;
+import org.ordeal.runner.pool.ClusterPool;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.control.Layout;
@@ -76,7 +86,7 @@ public final class Run {
   public static Run of(
       RunPlan plan,
       ClusterRuntime runtime,
-      org.ordeal.runner.cluster.SystemUnderTest system,
+      org.ordeal.cluster.SystemUnderTest system,
       Progress progress,
       Interruption interruption) {
     var upgrade = plan.upgradeTo().map(name -> Systems.resolve(name, progress::say)).orElse(null);

@@ -8,12 +8,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.NodeKind;
-import org.ordeal.runner.cluster.ClusterRuntime;
-import org.ordeal.runner.cluster.RunningCluster;
-import org.ordeal.runner.cluster.SystemUnderTest;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.load.ClientFleet;
+import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.store.RunDirectory;
 
 /**
  * Components of a run. Immutable.

@@ -7,10 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.StoreDisks;
+import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.history.RunInfo;
-import org.ordeal.runner.cluster.StoreDisks;
-import org.ordeal.runner.cluster.SystemUnderTest;
+import org.ordeal.runner.plan.GivenProperties;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.RunRequest;
 
 /** Makes {@code run.json}: what was run, on what, with which promise at stake. */
 public final class RunDescription {

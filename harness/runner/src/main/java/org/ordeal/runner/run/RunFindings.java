@@ -14,8 +14,12 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Note;
 import org.ordeal.history.Operation;
-import org.ordeal.runner.evidence.Phases;
-import org.ordeal.runner.store.RunDirectory;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.nemesis.Nemesis;
+import org.ordeal.runner.nemesis.NemesisJournal;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.control.Reply;
 
 /** Results of a run so far; filled stage by stage, by one thread. */

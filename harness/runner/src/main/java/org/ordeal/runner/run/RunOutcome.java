@@ -1,8 +1,8 @@
 package org.ordeal.runner.run;
 
 import org.ordeal.history.Results;
-import org.ordeal.runner.failure.ExitCode;
-import org.ordeal.runner.store.RunDirectory;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.store.RunDirectory;
 
 /**
  * Result of a run.

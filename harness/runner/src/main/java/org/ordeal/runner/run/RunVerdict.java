@@ -13,12 +13,15 @@ import org.ordeal.history.HistorySource;
 import org.ordeal.history.Results;
 import org.ordeal.history.Unavailability;
 import org.ordeal.history.Verdict;
-import org.ordeal.runner.failure.EnvironmentException;
-import org.ordeal.runner.failure.ExitCode;
-import org.ordeal.runner.promise.Excuses;
-import org.ordeal.runner.promise.Judgement;
-import org.ordeal.runner.store.Documents;
-import org.ordeal.runner.store.RunDirectory;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.verdict.HistoryJudgement;
+import org.ordeal.verdict.Judgement;
+import org.ordeal.verdict.WorkloadChecks;
+import org.ordeal.verdict.promise.Excuses;
 
 /** The end of a run: checks, verdict, results and reports, of however much is known. */
 final class RunVerdict {

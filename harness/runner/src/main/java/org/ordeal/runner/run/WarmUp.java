@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.ordeal.runner.store.Documents;
-import org.ordeal.runner.store.RunDirectory;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.load.SteadyRate;
+import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.control.Layout;
 
@@ -15,7 +18,7 @@ import org.ordeal.workloads.control.Layout;
  * saturated cluster a fault shows little: messages wait in queues of their own, and a leader may be
  * too busy to say that it leads.
  */
-final class WarmUp {
+public final class WarmUp {
 
   private static final Duration LONGEST = Duration.ofSeconds(15);
   private static final long SAMPLE_MILLIS = 250;
@@ -98,7 +101,7 @@ final class WarmUp {
    * @param carried operations a second that the warm cluster carried
    * @param most the workload's own rate
    */
-  static long rateFor(double carried, double most) {
+  public static long rateFor(double carried, double most) {
     return Math.round(Math.min(most, Math.max(LEAST_PER_SECOND, carried * SHARE)));
   }
 
@@ -106,7 +109,7 @@ final class WarmUp {
    * Returns whether a light workload gets its full rate already, so that warming up further would
    * not change the load.
    */
-  static boolean sufficesForLightLoad(double carried, double most) {
+  public static boolean sufficesForLightLoad(double carried, double most) {
     return most < HEAVY_PER_SECOND && carried * SHARE >= most;
   }
 

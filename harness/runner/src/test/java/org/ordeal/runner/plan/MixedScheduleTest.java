@@ -16,11 +16,11 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.Schedule;
-import org.ordeal.runner.failure.EnvironmentException;
-import org.ordeal.runner.failure.UsageException;
-import org.ordeal.runner.promise.Configuration;
-import org.ordeal.runner.promise.Promise;
-import org.ordeal.runner.promise.Promises;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.verdict.promise.Promise;
+import org.ordeal.verdict.promise.Promises;
 
 class MixedScheduleTest {
 

@@ -20,8 +20,8 @@ import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Role;
 import org.ordeal.history.Schedule.Trigger;
-import org.ordeal.runner.failure.EnvironmentException;
-import org.ordeal.runner.failure.UsageException;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
 
 class PlannerTest {
 

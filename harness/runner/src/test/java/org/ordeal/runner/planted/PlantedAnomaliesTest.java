@@ -20,12 +20,12 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Verdict;
-import org.ordeal.runner.evidence.Causes;
-import org.ordeal.runner.evidence.MissingMessages;
 import org.ordeal.runner.planted.Plants.Plant;
-import org.ordeal.runner.promise.Excuses;
-import org.ordeal.runner.promise.Judgement;
-import org.ordeal.runner.promise.Promise;
+import org.ordeal.verdict.Judgement;
+import org.ordeal.verdict.evidence.Causes;
+import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Promise;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 

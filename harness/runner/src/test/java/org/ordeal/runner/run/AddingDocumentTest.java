@@ -20,6 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
@@ -27,12 +31,8 @@ import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
-import org.ordeal.runner.cluster.ClusterRuntime;
-import org.ordeal.runner.cluster.ClusterSpec;
-import org.ordeal.runner.cluster.Flush;
-import org.ordeal.runner.cluster.RunningCluster;
-import org.ordeal.runner.cluster.Topology;
-import org.ordeal.runner.systems.ReferenceProvider;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.workloads.Workload;
 
 /** The page on plug-ins, compiled and used as it stands there. */

@@ -16,18 +16,18 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetNode;
 
 /** One group of brokers that have names and a leader, and nothing else. */
-final class Brokers implements FaultEnvironment {
+public final class Brokers implements FaultEnvironment {
 
   private final List<TargetNode> nodes;
   private final NodeHolds holds = new NodeHolds();
   private final long nanos;
 
-  volatile @Nullable String leader;
+  public volatile @Nullable String leader;
 
   /**
    * @param nanos the time, which stands still
    */
-  Brokers(long nanos, String... names) {
+  public Brokers(long nanos, String... names) {
     this.nanos = nanos;
     nodes = Stream.of(names).map(Brokers::node).toList();
   }

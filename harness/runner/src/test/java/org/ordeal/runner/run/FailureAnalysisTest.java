@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.runner.cluster.ClusterRuntime;
-import org.ordeal.runner.cluster.ClusterSpec;
-import org.ordeal.runner.cluster.Flush;
-import org.ordeal.runner.cluster.Topology;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.runner.load.ClientLaunch;
+import org.ordeal.runner.nemesis.NemesisJournal;
 
 class FailureAnalysisTest {
 

@@ -12,6 +12,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CyclicBarrier;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.RoleReport;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeHolds;
@@ -20,12 +26,6 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.daemon.DiskCanary;
-import org.ordeal.runner.cluster.ClusterNode;
-import org.ordeal.runner.cluster.ClusterRuntime;
-import org.ordeal.runner.cluster.ClusterSpec;
-import org.ordeal.runner.cluster.RoleReport;
-import org.ordeal.runner.cluster.RunningCluster;
-import org.ordeal.runner.cluster.SystemUnderTest;
 
 /** A cluster that is nothing but its answers. */
 final class FakeCluster implements RunningCluster {

@@ -12,11 +12,11 @@ import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.ordeal.cluster.ClusterNode;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Throttle;
-import org.ordeal.runner.cluster.ClusterNode;
 
 /** A node whose state is what was last done to it. */
 final class FakeNode implements ClusterNode {

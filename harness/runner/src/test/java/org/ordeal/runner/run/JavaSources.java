@@ -11,12 +11,12 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** Java code of a page of the documentation. */
-final class JavaSources {
+public final class JavaSources {
 
   private JavaSources() {}
 
   /** Compiles files against the class path of this JVM. */
-  static void compile(List<Path> sources, Path classes) throws IOException {
+  public static void compile(List<Path> sources, Path classes) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter said = new StringWriter();
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {

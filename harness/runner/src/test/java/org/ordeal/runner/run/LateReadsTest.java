@@ -18,9 +18,11 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
-import org.ordeal.runner.promise.Excuses;
-import org.ordeal.runner.promise.Judgement;
-import org.ordeal.runner.promise.Promise;
+import org.ordeal.verdict.HistoryJudgement;
+import org.ordeal.verdict.Judgement;
+import org.ordeal.verdict.WorkloadChecks;
+import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Promise;
 
 /**
  * Apache's broker may miss, for a moment, what it has just acknowledged; nothing older, and the

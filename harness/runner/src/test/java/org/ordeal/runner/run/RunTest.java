@@ -20,16 +20,19 @@ import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
-import org.ordeal.runner.cluster.Topology;
-import org.ordeal.runner.failure.EnvironmentException;
-import org.ordeal.runner.failure.ExitCode;
-import org.ordeal.runner.failure.UsageException;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FakeFault.Conduct;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.LoadShape;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.run.FakeWorld.Flaw;
-import org.ordeal.runner.store.RunDirectory;
 
 /** A whole run around a cluster, clients and faults that are pretended. */
 class RunTest {

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.runner.evidence.Phases;
-import org.ordeal.runner.store.RunDirectory;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
 

@@ -18,6 +18,7 @@ import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 

@@ -1,0 +1,5 @@
+/** Comparison of the speed of two builds. */
+@NullMarked
+package org.ordeal.campaigns.compare;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,122 @@
+package org.ordeal.campaigns.gate;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.ordeal.model.failure.UsageException;
+
+/**
+ * The runs of one build of a system.
+ *
+ * @param system name of the system
+ * @param digest SHA-256 over its jars, in hexadecimal
+ * @param from date of its first run
+ * @param to date of its last run
+ * @param runs number of runs
+ */
+public record Build(String system, String digest, String from, String to, int runs) {
+
+  private static final int DIGEST_LETTERS = 12;
+  private static final int DATE_LETTERS = "2026-12-31".length();
+
+  private static final Comparator<StoredRun> BY_START =
+      Comparator.comparing(run -> run.info().startedAt());
+
+  static Build of(Collection<StoredRun> runs) {
+    StoredRun last = runs.stream().max(BY_START).orElseThrow();
+    return new Build(
+        last.info().system(),
+        last.info().systemDigest(),
+        date(runs.stream().min(BY_START).orElseThrow()),
+        date(last),
+        runs.size());
+  }
+
+  private static String date(StoredRun run) {
+    String started = run.info().startedAt();
+    return started.substring(0, Math.min(DATE_LETTERS, started.length()));
+  }
+
+  /** Returns the builds of these runs, that of the newest run first. */
+  static List<Build> all(Collection<StoredRun> runs) {
+    Map<String, List<StoredRun>> byDigest = new TreeMap<>();
+    for (StoredRun run : runs) {
+      byDigest.computeIfAbsent(identity(run), d -> new ArrayList<>()).add(run);
+    }
+    return byDigest.values().stream()
+        .sorted(
+            Comparator.comparing(
+                    (List<StoredRun> build) -> build.stream().max(BY_START).orElseThrow(), BY_START)
+                .reversed())
+        .map(Build::of)
+        .toList();
+  }
+
+  /**
+   * Chooses the build that each system of a policy is judged by: that of its newest run.
+   *
+   * @param systems as the demands name them; empty for any system
+   * @return by system; a system without a run is absent
+   */
+  static Map<String, Build> newest(Collection<String> systems, List<StoredRun> runs) {
+    Map<String, Build> chosen = new LinkedHashMap<>();
+    for (String system : systems) {
+      all(runs.stream().filter(run -> run.of(system)).toList()).stream()
+          .findFirst()
+          .ifPresent(build -> chosen.put(system, build));
+    }
+    return chosen;
+  }
+
+  /**
+   * Returns the runs of the builds that were asked for; all of them where none was.
+   *
+   * @param asked names of systems, or beginnings of their digests
+   * @throws UsageException where no run is of a build that was asked for
+   */
+  static List<StoredRun> only(List<String> asked, List<StoredRun> runs) {
+    for (String build : asked) {
+      if (runs.stream().noneMatch(run -> isOf(run, build))) {
+        throw new UsageException(
+            "No run is of the build '%s'. There are: %s."
+                .formatted(
+                    build, String.join("; ", all(runs).stream().map(Build::words).toList())));
+      }
+    }
+    return asked.isEmpty()
+        ? runs
+        : runs.stream().filter(run -> asked.stream().anyMatch(b -> isOf(run, b))).toList();
+  }
+
+  private static boolean isOf(StoredRun run, String build) {
+    return run.info().system().equals(build)
+        || (!build.isEmpty() && run.info().systemDigest().startsWith(build));
+  }
+
+  boolean made(StoredRun run) {
+    return identity(run).equals(digest.isEmpty() ? system : digest);
+  }
+
+  /** Returns the digest of the system; its name where the run has none. */
+  private static String identity(StoredRun run) {
+    String digest = run.info().systemDigest();
+    return digest.isEmpty() ? run.info().system() : digest;
+  }
+
+  /** Returns system, digest, dates and number of runs, for people. */
+  public String words() {
+    return "%s (build %s), %d %s %s"
+        .formatted(
+            system,
+            digest.isEmpty()
+                ? "without digest"
+                : digest.substring(0, Math.min(DIGEST_LETTERS, digest.length())),
+            runs,
+            runs == 1 ? "run" : "runs",
+            from.equals(to) ? "of " + from : "from %s to %s".formatted(from, to));
+  }
+}

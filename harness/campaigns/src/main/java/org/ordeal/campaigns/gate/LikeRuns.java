@@ -1,0 +1,65 @@
+package org.ordeal.campaigns.gate;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.ordeal.history.FaultRecord;
+
+/**
+ * Properties that two runs must share before their times are compared.
+ *
+ * @param faults the faults as they were asked for; those of a schedule by name
+ * @param processors of the machine
+ */
+record LikeRuns(
+    String workload,
+    String topology,
+    String flush,
+    String runtime,
+    Set<String> faults,
+    String processors) {
+
+  LikeRuns {
+    faults = Set.copyOf(faults);
+  }
+
+  static LikeRuns of(StoredRun run) {
+    Set<String> faults = new TreeSet<>();
+    if (run.info().options().get("faults") instanceof Collection<?> asked) {
+      asked.forEach(fault -> faults.add(Objects.toString(fault)));
+    }
+    if (faults.isEmpty()) {
+      run.results().faults().stream().map(FaultRecord::fault).forEach(faults::add);
+    }
+    return new LikeRuns(
+        run.info().workload(),
+        run.info().topology(),
+        run.info().flush(),
+        run.info().runtime(),
+        faults,
+        run.info().machine().getOrDefault("processors", ""));
+  }
+
+  /** Groups runs by what they share, in the order in which they come. */
+  static Map<LikeRuns, List<StoredRun>> groups(List<StoredRun> runs) {
+    Map<LikeRuns, List<StoredRun>> groups = new LinkedHashMap<>();
+    runs.forEach(run -> groups.computeIfAbsent(of(run), key -> new ArrayList<>()).add(run));
+    return groups;
+  }
+
+  /** Returns these properties in words. */
+  String words() {
+    return "%s %s %s%s"
+        .formatted(
+            workload,
+            topology,
+            flush,
+            faults.isEmpty() ? "" : " under " + String.join(", ", new TreeSet<>(faults)))
+        .strip();
+  }
+}

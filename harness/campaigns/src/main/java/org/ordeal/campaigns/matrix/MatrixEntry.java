@@ -1,0 +1,77 @@
+package org.ordeal.campaigns.matrix;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.store.RunCost;
+
+/**
+ * Result of one run of a matrix; a file of its own.
+ *
+ * @param system the system under test
+ * @param configuration what it was run with, as in the plan
+ * @param settings {@linkplain MatrixSettings#label name} of the settings of its cluster
+ * @param cell which cell it belongs to
+ * @param seed its seed
+ * @param keeps whether the cell's promise is to lose nothing
+ * @param verdict the run's verdict, null where the cell cannot be run
+ * @param reason why
+ * @param acknowledged acknowledged messages
+ * @param lost acknowledged messages that no node serves any more, though some node's files may
+ *     still hold their bytes
+ * @param followerOnly acknowledged messages that a follower serves and its leader does not; null
+ *     where they were not counted
+ * @param unrecovered how many nodes and groups did not come back
+ * @param run the run's directory, relative to the matrix's; null where there is none
+ * @param cost what the configuration costs; null where it was not run
+ * @param failedOver whether another broker became leader; null where none can, or it is not known
+ */
+public record MatrixEntry(
+    String system,
+    String configuration,
+    String settings,
+    MatrixCell cell,
+    long seed,
+    boolean keeps,
+    @Nullable Verdict verdict,
+    String reason,
+    long acknowledged,
+    long lost,
+    @Nullable Long followerOnly,
+    int unrecovered,
+    @Nullable String run,
+    @Nullable RunCost cost,
+    @Nullable Boolean failedOver) {
+
+  /** Which run it is of. */
+  MatrixRun of() {
+    return new MatrixRun(cell, seed);
+  }
+
+  /** Returns how many acknowledged messages are known to be on followers only. */
+  long stranded() {
+    return followerOnly == null ? 0 : followerOnly;
+  }
+
+  /** The same entry in another matrix directory; both paths are absolute. */
+  MatrixEntry seenFrom(Path directory, Path before) {
+    String path =
+        run == null ? null : directory.relativize(before.resolve(run).normalize()).toString();
+    return new MatrixEntry(
+        system,
+        configuration,
+        settings,
+        cell,
+        seed,
+        keeps,
+        verdict,
+        reason,
+        acknowledged,
+        lost,
+        followerOnly,
+        unrecovered,
+        path,
+        cost,
+        failedOver);
+  }
+}

@@ -1,0 +1,26 @@
+package org.ordeal.campaigns.matrix;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Settings of the clusters of a matrix. Runs with different ones are never summed up.
+ *
+ * @param hardened whether brokers acknowledge only what two of them have
+ * @param properties further properties of brokers, NameServers and controllers
+ */
+public record MatrixSettings(boolean hardened, Map<String, String> properties) {
+
+  public MatrixSettings {
+    properties = Collections.unmodifiableMap(new TreeMap<>(properties));
+  }
+
+  /** Returns a name such as {@code default} or {@code hardened, controllerType=jRaft}. */
+  public String label() {
+    return properties.entrySet().stream()
+        .map(property -> ", " + property)
+        .collect(Collectors.joining("", hardened ? "hardened" : "default", ""));
+  }
+}

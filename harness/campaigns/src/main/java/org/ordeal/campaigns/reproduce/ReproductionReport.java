@@ -1,0 +1,122 @@
+package org.ordeal.campaigns.reproduce;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Frequency;
+import org.ordeal.model.store.Documents;
+import org.ordeal.runner.plan.RunRequest;
+
+/**
+ * Files that repeat a failure: the schedule, a page with the command and a JUnit test, and the
+ * properties of the brokers if they had any.
+ *
+ * @param request the run whose failure was looked for
+ * @param signature its failure
+ * @param result what the search found
+ */
+public record ReproductionReport(RunRequest request, Signature signature, Reproduction result) {
+
+  private static final String SCHEDULE = "repro.json";
+  private static final String PROPERTIES = "repro.properties";
+
+  /** Returns the result in one line. */
+  public String line() {
+    Frequency fresh = result.fresh();
+    return "%s: fails in %d of %d fresh runs (95 %%: %.2f to %.2f), %.0f s a run"
+        .formatted(
+            ScheduleWords.of(result.candidate().schedule()),
+            fresh.failures(),
+            fresh.runs(),
+            fresh.low(),
+            fresh.high(),
+            result.secondsPerRun());
+  }
+
+  /**
+   * Writes the files.
+   *
+   * @return the page
+   */
+  public Path write(Path directory) throws IOException {
+    Documents.write(directory.resolve(SCHEDULE), result.candidate().schedule());
+    if (!request.properties().isEmpty()) {
+      Documents.writeText(
+          directory.resolve(PROPERTIES),
+          new TreeMap<>(request.properties())
+              .entrySet().stream()
+                  .map(property -> property.getKey() + "=" + property.getValue() + "\n")
+                  .collect(Collectors.joining()));
+    }
+    Path page = directory.resolve("repro.md");
+    Documents.writeText(page, page(directory));
+    return page;
+  }
+
+  private String page(Path directory) {
+    return """
+    # Reproduction of `%s`
+
+    %s.
+
+    The whole schedule failed in %d of %d runs. The search took %d runs, %d of them inconclusive%s.
+
+    ```
+    %s
+    ```
+
+    A test for your build, with `%s` in `src/test/resources`:
+
+    ```java
+    %s```
+    """
+        .formatted(
+            signature.worst(),
+            line(),
+            result.original().failures(),
+            result.original().runs(),
+            result.runs(),
+            result.inconclusive(),
+            result.complete() ? "" : ", and did not decide every step: more may be left out",
+            command(directory),
+            SCHEDULE,
+            JunitTest.source(request, result.candidate(), result.fresh()));
+  }
+
+  /** Returns the command that runs the schedule once. */
+  String command(Path directory) {
+    Candidate smallest = result.candidate();
+    List<String> words = new ArrayList<>(List.of("ordeal", "run", request.workload()));
+    option(words, "--system", request.system());
+    option(words, "--topology", request.topology());
+    option(words, "--flush", request.flush());
+    option(words, "--nodes", smallest.nodes());
+    option(words, "--groups", request.groups());
+    option(words, "--nameservers", request.nameServers());
+    option(words, "--clients", smallest.clients());
+    option(words, "--rate", smallest.rate());
+    option(words, "--topics", request.shape().topics());
+    option(words, "--queues", request.shape().queues());
+    option(words, "--message-size", request.shape().messageBytes());
+    option(words, "--runtime", request.runtime());
+    option(words, "--require", request.require());
+    option(words, "--recovery", request.recovery().toMillis() + "ms");
+    if (!request.properties().isEmpty()) {
+      option(words, "--conf", directory.resolve(PROPERTIES));
+    }
+    option(words, "--schedule", directory.resolve(SCHEDULE));
+    return String.join(" ", words);
+  }
+
+  private static void option(List<String> words, String name, @Nullable Object value) {
+    if (value == null) {
+      return;
+    }
+    words.add(name);
+    words.add(ShellWords.quoted(String.valueOf(value)));
+  }
+}

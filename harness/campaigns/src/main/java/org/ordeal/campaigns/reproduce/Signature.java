@@ -1,0 +1,51 @@
+package org.ordeal.campaigns.reproduce;
+
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.ordeal.campaigns.reproduce.Reproducer.Result;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+
+/**
+ * The failure that is looked for: the worst anomaly of a run. The others may be missing in a
+ * repeat, since how much follows from a failure is chance.
+ *
+ * @param worst name of the anomaly, {@code unrecovered}, or the name of a check that named none
+ */
+public record Signature(String worst) {
+
+  /**
+   * Returns the signature of a failed run.
+   *
+   * @throws IllegalArgumentException where the run did not fail
+   */
+  public static Signature of(Results failed) {
+    return new Signature(
+        names(failed).stream()
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("The run did not fail.")));
+  }
+
+  /** Returns whether a repeat failed in the same way. */
+  public Result in(Results repeat) {
+    if (repeat.verdict() == Verdict.UNKNOWN) {
+      return Result.INCONCLUSIVE;
+    }
+    if (names(repeat).contains(worst)) {
+      return Result.FAILED;
+    }
+    // It failed in another way, which may have kept the checks from seeing this one.
+    return repeat.doubts().isEmpty() ? Result.HELD : Result.INCONCLUSIVE;
+  }
+
+  private static Set<String> names(Results results) {
+    Set<String> names = new LinkedHashSet<>(results.broken());
+    results.checks().entrySet().stream()
+        .filter(check -> check.getValue().verdict() == Verdict.FAIL)
+        .map(Map.Entry::getKey)
+        .sorted()
+        .forEach(names::add);
+    return names;
+  }
+}

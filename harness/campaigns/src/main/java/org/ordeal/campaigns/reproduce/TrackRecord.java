@@ -1,0 +1,215 @@
+package org.ordeal.campaigns.reproduce;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.ordeal.campaigns.Frequency;
+import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
+import org.ordeal.campaigns.reproduce.Reproducer.Result;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.store.Documents;
+
+/**
+ * Runs of known bugs, in a file that every run is added to. Runs that prove nothing are left out.
+ * For one thread.
+ */
+public final class TrackRecord {
+
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH);
+
+  private static final String HEAD =
+      """
+      # Track record
+
+      Published bugs of Apache RocketMQ, each run on a release that has it and on one that has not:
+
+      ```
+      ./ordeal reproduce known-bugs                           # all of them
+      ./ordeal reproduce rocketmq-2706                        # one of them
+      ./ordeal reproduce rocketmq-2706 --system dist:DIR      # does your own build have it?
+      ./ordeal list bugs                                      # what is run for each
+      ```
+
+      The command adds its runs to `store/known-bugs.json` and writes this page, `store/track-record.md`. A run fails if it finds the anomaly named. A `wrong answer` is one that differs from the answer of 5.5.0 to the same [request](conformance.md). Inconclusive runs are repeated and do not count. In brackets: the 95 % interval of the probability that a run fails.
+
+      | bug | what the broker does | anomaly | release with the bug | release without it | last reproduced |
+      |---|---|---|---|---|---|
+      """;
+
+  private final Path file;
+  private final List<Entry> entries;
+
+  /**
+   * One run that proved something.
+   *
+   * @param bug name of the bug
+   * @param system system that was run
+   * @param command what was run on it
+   * @param date day in UTC, ISO 8601
+   * @param failed whether the anomaly was found
+   * @param seconds duration
+   */
+  private record Entry(
+      String bug, String system, String command, String date, boolean failed, double seconds) {}
+
+  private TrackRecord(Path file, List<Entry> entries) {
+    this.file = file;
+    this.entries = entries;
+  }
+
+  /** Opens the record of a store, which may not exist yet. */
+  public static TrackRecord in(Path store) {
+    Path file = store.resolve("known-bugs.json");
+    return new TrackRecord(
+        file,
+        new ArrayList<>(
+            Files.exists(file)
+                ? Arrays.asList(Documents.read(file, Entry[].class))
+                : List.<Entry>of()));
+  }
+
+  /** Adds a run that proved something, and writes the file and the page. */
+  public void add(KnownBug bug, String system, LocalDate day, Attempt attempt) {
+    if (attempt.result() == Result.INCONCLUSIVE) {
+      throw new IllegalArgumentException("An inconclusive run does not count.");
+    }
+    entries.add(
+        new Entry(
+            bug.name(),
+            system,
+            bug.command(),
+            day.toString(),
+            attempt.result() == Result.FAILED,
+            attempt.seconds()));
+    try {
+      Files.createDirectories(file.toAbsolutePath().getParent());
+      Documents.write(file, entries);
+      Documents.writeText(page(), page(KnownBug.all()));
+    } catch (IOException unwritable) {
+      throw new EnvironmentException(
+          "The track record cannot be written to %s: %s.".formatted(file, unwritable.getMessage()),
+          unwritable);
+    }
+  }
+
+  /** Returns where the page is. */
+  public Path page() {
+    return file.resolveSibling("track-record.md");
+  }
+
+  /** Returns how often a system failed, in all runs of the bug's present command. */
+  public Frequency of(KnownBug bug, String system) {
+    List<Entry> runs = runs(bug, system);
+    return new Frequency((int) runs.stream().filter(Entry::failed).count(), runs.size());
+  }
+
+  /** Returns the result of a system in a line, of all runs of the bug's present command. */
+  public String line(KnownBug bug, String system) {
+    return line(bug, system, of(bug, system), seconds(bug, system));
+  }
+
+  /** Returns the result of some runs in a line; none of them may be inconclusive. */
+  public static String line(KnownBug bug, String system, List<Attempt> runs) {
+    double seconds = runs.stream().mapToDouble(Attempt::seconds).average().orElse(0);
+    return line(bug, system, frequency(runs), seconds);
+  }
+
+  /** Returns how often some runs failed; none of them may be inconclusive. */
+  public static Frequency frequency(List<Attempt> runs) {
+    long failures = runs.stream().filter(run -> run.result() == Result.FAILED).count();
+    return new Frequency((int) failures, runs.size());
+  }
+
+  private static String line(KnownBug bug, String system, Frequency frequency, double seconds) {
+    return frequency.runs() == 0
+        ? system + ": no conclusive run"
+        : "%s: %d of %d runs failed with '%s' (95 %%: %.2f to %.2f), %.0f s a run"
+            .formatted(
+                system,
+                frequency.failures(),
+                frequency.runs(),
+                bug.anomaly(),
+                frequency.low(),
+                frequency.high(),
+                seconds);
+  }
+
+  /** Returns the page of the documentation, as Markdown. */
+  String page(List<KnownBug> bugs) {
+    StringBuilder page = new StringBuilder(HEAD);
+    for (KnownBug bug : bugs) {
+      page.append(beginOfRow(bug))
+          .append(
+              " %s | %s | %s |%n"
+                  .formatted(
+                      cell(bug, bug.broken()),
+                      Optional.ofNullable(bug.sound()).map(s -> cell(bug, s)).orElse("none known"),
+                      lastReproduced(bug)));
+    }
+    List<KnownBug> noted = bugs.stream().filter(bug -> !bug.note().isEmpty()).toList();
+    if (!noted.isEmpty()) {
+      page.append('\n');
+      noted.forEach(bug -> page.append("- `%s`: %s%n".formatted(bug.name(), bug.note())));
+    }
+    return page.toString();
+  }
+
+  /** Returns the cells that do not depend on runs. */
+  static String beginOfRow(KnownBug bug) {
+    return "| [%s](%s) | %s | `%s` |"
+        .formatted(bug.name(), bug.issue(), bug.summary(), bug.anomaly());
+  }
+
+  private String cell(KnownBug bug, String system) {
+    Frequency frequency = of(bug, system);
+    String version = system.replace("rocketmq:", "");
+    return frequency.runs() == 0
+        ? version + ": not run"
+        : "%s: %d of %d (%.2f to %.2f), %.0f s"
+            .formatted(
+                version,
+                frequency.failures(),
+                frequency.runs(),
+                frequency.low(),
+                frequency.high(),
+                seconds(bug, system));
+  }
+
+  private String lastReproduced(KnownBug bug) {
+    return runs(bug, bug.broken()).stream()
+        .filter(Entry::failed)
+        .map(Entry::date)
+        .max(Comparator.naturalOrder())
+        .map(date -> DAY.format(LocalDate.parse(date)))
+        .orElse("never");
+  }
+
+  private double seconds(KnownBug bug, String system) {
+    return runs(bug, system).stream().mapToDouble(Entry::seconds).average().orElse(0);
+  }
+
+  private List<Entry> runs(KnownBug bug, String system) {
+    return entries.stream()
+        .filter(
+            entry ->
+                entry.bug().equals(bug.name())
+                    && entry.system().equals(system)
+                    && entry.command().equals(bug.command()))
+        .toList();
+  }
+
+  /** Returns today's date, which the record has in UTC. */
+  public static LocalDate today() {
+    return LocalDate.now(ZoneOffset.UTC);
+  }
+}

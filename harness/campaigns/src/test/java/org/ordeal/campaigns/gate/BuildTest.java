@@ -1,0 +1,121 @@
+package org.ordeal.campaigns.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.UsageException;
+
+/** Runs of several builds before one gate. */
+class BuildTest {
+  private static final String POLICY =
+      """
+      name: three
+      promises:
+        - workload: durability
+          runs: 3
+          seeds: 3
+      """;
+
+  @TempDir Path directory;
+
+  @BeforeEach
+  void writeOneRunOfEachOfThreeBuilds() throws IOException {
+    write("aa11", "2026-12-01T10:00:00Z", 1, Verdict.PASS);
+    write("cc33", "2026-12-03T10:00:00Z", 3, Verdict.PASS);
+    write("bb22", "2026-12-02T10:00:00Z", 2, Verdict.PASS);
+  }
+
+  private void write(String digest, String started, long seed, Verdict verdict) throws IOException {
+    new FakeRun()
+        .system("rocketmq:5.5.0", digest, started)
+        .seed(seed)
+        .verdict(verdict, 0)
+        .writeTo(directory.resolve("store"));
+  }
+
+  @Test
+  void shouldNotAddUpTheRunsOfSeveralBuilds() throws IOException {
+    Gate.Decision decision = decide();
+
+    assertThat(decision.open()).isFalse();
+    assertThat(decision.runs()).isEqualTo(1);
+    assertThat(decision.findings())
+        .anySatisfy(f -> assertThat(f.sentence()).contains("1 of at least 3 runs"));
+    assertThat(decision.judged())
+        .singleElement()
+        .satisfies(
+            build ->
+                assertThat(build.words())
+                    .isEqualTo("rocketmq:5.5.0 (build cc33), 1 run of 2026-12-03"));
+    assertThat(decision.leftOut()).extracting(Build::digest).containsExactly("bb22", "aa11");
+  }
+
+  @Test
+  void shouldJudgeTheBuildThatIsAskedFor() throws IOException {
+    for (int seed = 4; seed < 6; seed++) {
+      write("aa11", "2026-12-01T11:00:00Z", seed, Verdict.PASS);
+    }
+
+    assertThat(decide("aa1").open()).isTrue();
+    assertThat(decide().open()).isFalse();
+    assertThatThrownBy(() -> decide("dd44"))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining(
+            "No run is of the build 'dd44'. There are: rocketmq:5.5.0 (build cc33)");
+  }
+
+  @Test
+  void shouldNotBeClosedByFailuresOfAnEarlierBuild() throws IOException {
+    write("aa11", "2026-12-01T12:00:00Z", 9, Verdict.FAIL);
+    for (int seed = 4; seed < 6; seed++) {
+      write("cc33", "2026-12-03T11:00:00Z", seed, Verdict.PASS);
+    }
+
+    assertThat(decide().open()).isTrue();
+  }
+
+  @Test
+  void shouldTellSystemsWithoutADigestApartByName() throws IOException {
+    Path store = directory.resolve("nameless");
+    for (String system : List.of("rocketmq:5.1.0", "rocketmq:5.5.0")) {
+      new FakeRun().system(system, "", "2026-12-01T10:00:00Z").writeTo(store);
+    }
+    assertThat(Build.all(StoredRun.below(List.of(store))))
+        .extracting(Build::system)
+        .containsExactlyInAnyOrder("rocketmq:5.1.0", "rocketmq:5.5.0");
+  }
+
+  @Test
+  void shouldJudgeEachSystemThatThePolicyNamesByItsOwnBuild() throws IOException {
+    new FakeRun()
+        .system("reference", "ee55", "2026-11-01T10:00:00Z")
+        .writeTo(directory.resolve("store"));
+    Path policy =
+        Files.writeString(
+            directory.resolve("policy.yaml"),
+            """
+            promises:
+              - system: rocketmq
+              - system: reference
+            """);
+
+    Gate.Decision decision =
+        new Gate().decide(policy, List.of(directory.resolve("store")), List.of(), List.of());
+    assertThat(decision.open()).isTrue();
+    assertThat(decision.judged()).extracting(Build::digest).containsExactly("cc33", "ee55");
+  }
+
+  private Gate.Decision decide(String... builds) throws IOException {
+    Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
+    return new Gate()
+        .decide(policy, List.of(directory.resolve("store")), List.of(), List.of(builds));
+  }
+}

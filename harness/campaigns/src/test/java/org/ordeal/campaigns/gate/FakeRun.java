@@ -1,0 +1,249 @@
+package org.ordeal.campaigns.gate;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramLogWriter;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.Failure;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Results;
+import org.ordeal.history.RunInfo;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Unavailability;
+import org.ordeal.history.Verdict;
+import org.ordeal.verdict.evidence.Causes;
+import org.ordeal.verdict.evidence.MissingMessages;
+
+/**
+ * A run directory to be written: a passing run of {@code durability} on {@code dledger} with
+ * SYNC_FLUSH under {@code kill}, unless it is told otherwise.
+ */
+final class FakeRun {
+  private String system = "reference";
+  private String digest = "aa11";
+  private String topology = "dledger";
+  private String flush = "sync";
+  private String started = "2026-12-01T00:00:00Z";
+  private long seed = 1;
+  private boolean keeps = true;
+  private List<Integer> mayLoseTo = List.of();
+  private String require = "documented";
+  private Verdict verdict = Verdict.PASS;
+  private long lost;
+  private long undecided;
+  private List<String> faults = List.of("kill");
+  private boolean took = true;
+  private String hit = "n0";
+  private long rate = 1_000;
+  private double outageMillis = 900;
+  private long latencyMillis;
+  private final Map<String, CheckResult> checks = new TreeMap<>();
+  private final List<Failure> failures = new ArrayList<>();
+  private final List<Doubt> doubts = new ArrayList<>();
+  private List<String> unrecovered = List.of();
+
+  FakeRun system(String name, String ofDigest, String startedAt) {
+    system = name;
+    digest = ofDigest;
+    started = startedAt;
+    return this;
+  }
+
+  FakeRun cluster(String ofTopology, String ofFlush) {
+    topology = ofTopology;
+    flush = ofFlush;
+    return this;
+  }
+
+  FakeRun seed(long number) {
+    seed = number;
+    return this;
+  }
+
+  FakeRun require(String promise, boolean promiseKeeps) {
+    require = promise;
+    keeps = promiseKeeps;
+    return this;
+  }
+
+  /** Names the faults to which the configuration may lose messages, by their positions. */
+  FakeRun mayLoseTo(Integer... positions) {
+    mayLoseTo = List.of(positions);
+    return this;
+  }
+
+  FakeRun verdict(Verdict reached, long messagesLost) {
+    verdict = reached;
+    lost = messagesLost;
+    return this;
+  }
+
+  FakeRun undecided(long messages) {
+    undecided = messages;
+    return this;
+  }
+
+  FakeRun faults(String... names) {
+    faults = List.of(names);
+    return this;
+  }
+
+  FakeRun withoutEvidence() {
+    took = false;
+    return this;
+  }
+
+  FakeRun outage(double millis) {
+    outageMillis = millis;
+    return this;
+  }
+
+  FakeRun latency(long millis) {
+    latencyMillis = millis;
+    return this;
+  }
+
+  FakeRun hitting(String node) {
+    hit = node;
+    return this;
+  }
+
+  FakeRun rate(long perSecond) {
+    rate = perSecond;
+    return this;
+  }
+
+  FakeRun doubt(String sentence) {
+    return doubt(Doubt.Kind.SATURATED, sentence);
+  }
+
+  FakeRun doubt(Doubt.Kind kind, String sentence) {
+    doubts.add(new Doubt(kind, sentence));
+    return this;
+  }
+
+  /** Adds a check that found nothing. */
+  FakeRun passed(String check) {
+    return checked(check, Verdict.PASS);
+  }
+
+  /** Adds a check, whatever the verdict of the run is. */
+  FakeRun checked(String check, Verdict reached) {
+    checks.put(
+        check, new CheckResult(check, reached, "because", 10, 0.1, Map.of(), List.of(), Map.of()));
+    return this;
+  }
+
+  FakeRun failed(CheckResult... results) {
+    verdict = Verdict.FAIL;
+    Arrays.stream(results).forEach(result -> checks.put(result.check(), result));
+    failures.addAll(new Causes(List.of(), new MissingMessages(Map.of())).of(List.of(results)));
+    return this;
+  }
+
+  FakeRun unrecovered(String... nodes) {
+    verdict = Verdict.FAIL;
+    unrecovered = List.of(nodes);
+    failures.addAll(
+        new Causes(List.of(), new MissingMessages(Map.of())).ofUnrecovered(List.of(nodes)));
+    return this;
+  }
+
+  /** Writes it to a new directory of a store. */
+  Path writeTo(Path store) throws IOException {
+    Path run;
+    try (Stream<Path> runs = Files.list(Files.createDirectories(store))) {
+      run = Files.createDirectory(store.resolve("run%04d".formatted(runs.count())));
+    }
+    ObjectMapper json = new ObjectMapper();
+    json.writeValue(run.resolve("run.json").toFile(), info());
+    json.writeValue(run.resolve("results.json").toFile(), results());
+    json.writeValue(run.resolve("executed.json").toFile(), executed());
+    if (latencyMillis > 0) {
+      writeLatency(run);
+    }
+    return run;
+  }
+
+  private Schedule executed() {
+    return new Schedule(
+        seed,
+        30_000,
+        faults.stream()
+            .map(
+                fault ->
+                    new Schedule.Entry(
+                        9_000,
+                        1_000,
+                        fault,
+                        "one",
+                        List.of(hit),
+                        Map.of(),
+                        null,
+                        List.of(Schedule.Role.LEADER)))
+            .toList());
+  }
+
+  private RunInfo info() {
+    return new RunInfo(
+        List.of("ordeal", "run"),
+        "1",
+        "25",
+        "durability",
+        system,
+        digest,
+        topology,
+        flush,
+        "process",
+        seed,
+        keeps ? "It keeps them." : "Waived by --require %s.".formatted(require),
+        started,
+        Map.of("processors", "2"),
+        Map.of("require", require, "promiseKeeps", keeps, "mayLoseTo", mayLoseTo, "rate", rate));
+  }
+
+  private Results results() {
+    List<FaultRecord> records = new ArrayList<>();
+    for (String fault : faults) {
+      records.add(new FaultRecord(fault, "one", List.of(hit), Map.of(), 1, 2L, took, List.of()));
+    }
+    return new Results(
+        verdict,
+        verdict.exitCode(),
+        "because",
+        MessageCounts.of(
+            Map.of("attempted", 600L, "acknowledged", 600L, "lost", lost, "undecided", undecided)),
+        unrecovered,
+        List.of(new Unavailability("*", outageMillis, outageMillis, List.of())),
+        checks,
+        records,
+        failures,
+        doubts,
+        List.of());
+  }
+
+  private void writeLatency(Path run) throws IOException {
+    Histogram histogram = new Histogram(3);
+    histogram.setTag("send-during");
+    histogram.setStartTimeStamp(0);
+    histogram.setEndTimeStamp(1);
+    histogram.recordValueWithCount(latencyMillis * 1_000_000, 100);
+    try (PrintStream out =
+        new PrintStream(run.resolve("latency.hlog").toFile(), StandardCharsets.UTF_8)) {
+      new HistogramLogWriter(out).outputIntervalHistogram(histogram);
+    }
+  }
+}

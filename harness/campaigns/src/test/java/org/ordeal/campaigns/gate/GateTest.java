@@ -1,0 +1,362 @@
+package org.ordeal.campaigns.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.campaigns.matrix.Matrix;
+import org.ordeal.campaigns.matrix.MatrixCell;
+import org.ordeal.campaigns.matrix.MatrixDirectory;
+import org.ordeal.campaigns.matrix.MatrixEntry;
+import org.ordeal.campaigns.matrix.MatrixPlan;
+import org.ordeal.campaigns.matrix.MatrixRun;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.RunDirectory;
+
+class GateTest {
+  private static final String POLICY =
+      """
+      name: test
+      promises:
+        - workload: durability
+          topology: dledger
+          flush: sync
+          faults: [kill]
+          runs: 2
+          seeds: 2
+          acknowledged: 1000
+          unavailability: 5s
+      controls:
+        - topology: single
+          flush: async
+          faults: [power-loss]
+          lost: 1
+      """;
+
+  @TempDir Path directory;
+  private Path store = Path.of("store");
+
+  @BeforeEach
+  void writeAPassingStore() throws IOException {
+    store = Files.createDirectory(directory.resolve("store"));
+    run().seed(1).writeTo(store);
+    run().seed(2).writeTo(store);
+    control().seed(3).verdict(Verdict.PASS, 7).writeTo(store);
+  }
+
+  private static FakeRun run() {
+    return new FakeRun();
+  }
+
+  private static FakeRun control() {
+    return new FakeRun()
+        .cluster("single", "async")
+        .faults("power-loss")
+        .require("documented", false);
+  }
+
+  @Test
+  void shouldSayHowMuchAllRunsHaveTested() throws IOException {
+    run().system("another", "bb22", "2025-01-01T00:00:00Z").faults("pause").writeTo(store);
+    // kill with sync, power-loss with async, pause with sync: these share some of their ten pairs.
+    assertThat(decide(POLICY).coverage().tested()).isEqualTo(10 + 7 + 4);
+  }
+
+  @Test
+  void shouldOpenWhenEveryDemandIsShown() throws IOException {
+    Gate.Decision decision = decide(POLICY);
+
+    assertThat(decision.open()).isTrue();
+    assertThat(decision.runs()).isEqualTo(3);
+    assertThat(decision.findings()).allMatch(Gate.Finding::held);
+  }
+
+  @Test
+  void shouldCloseOnABrokenPromiseAndNameTheRunAndTheLine() throws IOException {
+    Path broken = run().seed(4).verdict(Verdict.FAIL, 3).writeTo(store);
+
+    assertThat(refusals(POLICY))
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.line()).isEqualTo(3);
+              assertThat(finding.run()).isEqualTo(broken.toRealPath().toString());
+              assertThat(finding.sentence()).contains("broken");
+            });
+  }
+
+  @Test
+  void shouldCloseOnAnInconclusiveRun() throws IOException {
+    run().seed(4).verdict(Verdict.UNKNOWN, 0).writeTo(store);
+
+    assertThat(refusals(POLICY))
+        .singleElement()
+        .satisfies(f -> assertThat(f.sentence()).contains("inconclusive"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FAIL", "UNKNOWN"})
+  void shouldRefuseAPassWhoseCheckDidNotPass(Verdict check) throws IOException {
+    run().seed(4).checked("durability", check).writeTo(store);
+
+    assertThatThrownBy(() -> decide(POLICY))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("contradict themselves");
+  }
+
+  @Test
+  void shouldCloseWhereARunCannotTellWhatIsLost() throws IOException {
+    run().seed(4).undecided(12).writeTo(store);
+
+    assertThat(refusals(POLICY))
+        .singleElement()
+        .satisfies(f -> assertThat(f.sentence()).contains("12 acknowledged messages are lost"));
+  }
+
+  /**
+   * Apache's group offsets may go back at any time, so a run that only reads them shows nothing.
+   */
+  @Test
+  void shouldNotCountRunsWhoseChecksCannotFailOverALoss() throws IOException {
+    Path registers = directory.resolve("registers");
+    for (String system : List.of("reference", "rocketmq:5.5.0")) {
+      run()
+          .system(system, "aa", "2026-12-01T00:00:00Z")
+          .passed("linearizable-register")
+          .writeTo(registers);
+    }
+    String policy = "promises:\n  - system: %s\n";
+    assertThat(decide(policy.formatted("reference"), registers).open()).isTrue();
+    assertThat(refusals(policy.formatted("rocketmq"), registers))
+        .anySatisfy(
+            finding -> assertThat(finding.sentence()).contains("rocketmq:5.5.0 never promised"));
+  }
+
+  @Test
+  void shouldNotCountRunsThatPromisedNothing() throws IOException {
+    Path free = directory.resolve("free");
+    for (int seed = 0; seed < 10; seed++) {
+      run().seed(seed).require("none", false).writeTo(free);
+    }
+
+    assertThat(refusals(POLICY, free))
+        .anySatisfy(
+            finding ->
+                assertThat(finding.sentence())
+                    .contains("0 of at least 2 runs that keep their promise")
+                    .contains("10 more do not count")
+                    .contains("--require none"));
+  }
+
+  /** A run that proved nothing and was done again stays on disk, and counts no more. */
+  @Test
+  void shouldWeighOfAMatrixOnlyTheRunsThatCount() throws IOException {
+    run().seed(4).verdict(Verdict.UNKNOWN, 0).writeTo(store);
+    List<Path> counting;
+    try (Stream<Path> runs = Files.list(store)) {
+      counting = runs.filter(run -> !verdict(run).equals(Verdict.UNKNOWN)).toList();
+    }
+    MatrixDirectory matrix = new MatrixDirectory(store);
+    List<MatrixRun> planned = new ArrayList<>();
+    MatrixCell cell = new MatrixCell("dledger", "sync", "kill");
+    for (int seed = 0; seed < counting.size(); seed++) {
+      planned.add(new MatrixRun(cell, seed));
+    }
+    MatrixPlan plan = new MatrixPlan("reference", "same", planned, 1, 1);
+    try {
+      new Matrix(matrix, (of, seed) -> entry(of, seed, counting.get((int) seed)), line -> {})
+          .run(plan, 1);
+    } catch (InterruptedException e) {
+      throw new IOException(e);
+    }
+
+    assertThat(decide(POLICY).open()).isTrue();
+    Path matrixDirectory = store;
+    store = directory; // 'ordeal matrix' writes into a directory of the store
+    assertThat(decide(POLICY).open()).isTrue();
+    store = matrixDirectory;
+    Files.delete(store.resolve("plan.json"));
+    assertThat(decide(POLICY).open()).as("as runs that nobody has chosen from").isFalse();
+  }
+
+  private MatrixEntry entry(MatrixCell cell, long seed, Path run) {
+    String path = store.relativize(run).toString();
+    return new MatrixEntry(
+        "reference",
+        "same",
+        "default",
+        cell,
+        seed,
+        true,
+        Verdict.PASS,
+        "",
+        600,
+        0,
+        0L,
+        0,
+        path,
+        null,
+        null);
+  }
+
+  private static Verdict verdict(Path run) {
+    return RunDirectory.existing(run).readResults().verdict();
+  }
+
+  /** A run that is left out in silence may be the one that failed. */
+  @Test
+  void shouldFindRunsHoweverDeepTheyAre() throws IOException {
+    run().seed(4).verdict(Verdict.FAIL, 3).writeTo(store.resolve("a/b/c/d/e/f/g"));
+
+    assertThat(decide(POLICY).open()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"known-bugs, known-bugs.json", "detection, detection/trials"})
+  void shouldLeaveOutWhatIsBrokenOnPurpose(String folder, String mark) throws IOException {
+    run().seed(4).verdict(Verdict.FAIL, 3).writeTo(store.resolve(folder));
+    assertThat(decide(POLICY).open()).as("somebody's own directory of that name").isFalse();
+
+    Files.createDirectory(store.resolve(mark));
+    assertThat(decide(POLICY).open()).isTrue();
+    store = store.resolve(folder);
+    assertThat(decide(POLICY).open()).as("asked for by name").isFalse();
+  }
+
+  @Test
+  void shouldCloseOnABrokenPromiseThatNoLineAsksFor() throws IOException {
+    run().cluster("sync-master", "sync").faults("pause").verdict(Verdict.FAIL, 3).writeTo(store);
+
+    assertThat(refusals(POLICY)).singleElement().satisfies(f -> assertThat(f.line()).isZero());
+  }
+
+  @Test
+  void shouldCloseOnAControlThatBrokeWhatIsPromisedOfIt() throws IOException {
+    Path broken = control().seed(4).verdict(Verdict.FAIL, 3).writeTo(store);
+
+    assertThat(refusals(POLICY))
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.run()).isEqualTo(broken.toRealPath().toString());
+              assertThat(finding.sentence()).contains("broken");
+            });
+  }
+
+  @Test
+  void shouldTakeAControlThatFailsOnlyBecauseMoreWasAskedThanIsPromised() throws IOException {
+    CheckResult lost = KnownFindingsTest.lost(3, "power-loss", 3);
+    control().seed(4).require("keeps", true).mayLoseTo(0).failed(lost).writeTo(store);
+    assertThat(decide(POLICY).open()).isTrue();
+
+    control().seed(5).require("keeps", true).failed(lost).writeTo(store);
+    assertThat(refusals(POLICY)).as("one that is promised to keep them").hasSize(1);
+  }
+
+  @Test
+  void shouldCloseOnAControlThatLostMoreThanTheFaultExplains() throws IOException {
+    CheckResult lost = KnownFindingsTest.lost(3, "power-loss", 2);
+    control().seed(4).require("keeps", true).mayLoseTo(0).failed(lost).writeTo(store);
+
+    assertThat(refusals(POLICY))
+        .singleElement()
+        .satisfies(f -> assertThat(f.sentence()).contains("broken"));
+  }
+
+  @Test
+  void shouldRefuseAPassThatLostWhatItPromisedToKeep() throws IOException {
+    run().seed(4).verdict(Verdict.PASS, 3).writeTo(store);
+
+    assertThatThrownBy(() -> decide(POLICY))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("they say pass, and name 3 missing messages");
+  }
+
+  @Test
+  void shouldRefuseACopyWhoseResultsWereChanged() throws IOException {
+    run().seed(1).verdict(Verdict.FAIL, 3).writeTo(store);
+
+    assertThatThrownBy(() -> decide(POLICY))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("copies of one run with different results");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "runs: 2,            runs: 3,            7, '2 of at least 3 runs'",
+    "seeds: 2,           seeds: 9,           8, '2 of at least 9 different seeds'",
+    "acknowledged: 1000, acknowledged: 9000, 9, '1200 of at least 9000'",
+    "unavailability: 5s, unavailability: 800ms, 10, '900.0 ms (median of 2 runs, 900.0 ms at most), the limit 800.0 ms'",
+    "lost: 1,            lost: 8,           15, 'not shown: 7 of at least 8'",
+    "faults: [kill],     faults: [pause],    7, '0 of at least 2 runs'",
+    "unavailability: 5s, bound: 0.05,       10, '2 runs without a loss say, with 95 % confidence: fewer than 77.7 % of such runs lose messages. For less than 5 %, 59 are needed.'",
+  })
+  void shouldNameTheLineThatIsNotMet(String from, String to, int line, String sentence)
+      throws IOException {
+    assertThat(refusals(POLICY.replace(from, to)))
+        .anySatisfy(
+            finding -> {
+              assertThat(finding.line()).isEqualTo(line);
+              assertThat(finding.sentence()).contains(sentence);
+            });
+  }
+
+  @Test
+  void shouldCloseWhenAFaultLeftNoEvidence() throws IOException {
+    run().seed(4).withoutEvidence().writeTo(store);
+
+    assertThat(refusals(POLICY))
+        .singleElement()
+        .satisfies(finding -> assertThat(finding.sentence()).contains("no evidence"));
+  }
+
+  @Test
+  void shouldCountACopyOfARunOnce() throws IOException {
+    Path copies = directory.resolve("copies");
+    for (int i = 0; i < 3; i++) {
+      run().seed(1).writeTo(copies);
+    }
+
+    assertThat(refusals(POLICY, copies))
+        .anySatisfy(f -> assertThat(f.sentence()).contains("1 of at least 2 runs"));
+  }
+
+  @Test
+  void shouldRefuseAStoreWithoutRuns() throws IOException {
+    Path empty = Files.createDirectory(directory.resolve("empty"));
+
+    assertThatThrownBy(() -> refusals(POLICY, empty))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("no run");
+  }
+
+  private Gate.Decision decide(String policy) throws IOException {
+    return decide(policy, store);
+  }
+
+  private Gate.Decision decide(String policy, Path runs) throws IOException {
+    Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
+    return new Gate().decide(file, List.of(runs), List.of(), List.of());
+  }
+
+  private List<Gate.Finding> refusals(String policy) throws IOException {
+    return refusals(policy, store);
+  }
+
+  private List<Gate.Finding> refusals(String policy, Path runs) throws IOException {
+    return decide(policy, runs).findings().stream().filter(finding -> !finding.held()).toList();
+  }
+}

@@ -1,0 +1,97 @@
+package org.ordeal.campaigns.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Latency and unavailability of many runs, which scatter as real ones do. */
+class LimitReviewTest {
+  private static final int RUNS = 10;
+
+  /** Standard deviation of the logarithm; of ten such runs the worst is 1.5 times the median. */
+  private static final double SCATTER = 0.27;
+
+  private static final String POLICY =
+      """
+      promises:
+        - workload: durability
+          unavailability: 1500ms
+          p99Factor: 1.5
+      """;
+
+  @TempDir Path directory;
+
+  @Test
+  void shouldOpenForUnchangedRunsAndCloseForSlowerOnes() throws IOException {
+    Random random = new Random(5);
+    int refused = 0;
+    int caught = 0;
+    int trials = 20;
+    for (int trial = 0; trial < trials; trial++) {
+      Path before = write(random, 1, "before" + trial);
+      refused += decide(write(random, 1, "same" + trial), before).open() ? 0 : 1;
+      caught += decide(write(random, 2.5, "slow" + trial), before).open() ? 0 : 1;
+    }
+    assertThat(refused).as("unchanged, yet refused").isLessThanOrEqualTo(1);
+    assertThat(caught).as("slower, and refused").isEqualTo(trials);
+  }
+
+  @Test
+  void shouldCompareLikeRunsOnly() throws IOException {
+    Path before = write(new Random(1), 1, "before");
+    Path pause = directory.resolve("pause");
+    new FakeRun().faults("pause").latency(10).writeTo(pause);
+
+    assertThat(decide(pause, before).findings())
+        .filteredOn(finding -> !finding.held())
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.line()).isEqualTo(4);
+              assertThat(finding.sentence())
+                  .startsWith("durability dledger sync under pause: the baseline has no like run");
+            });
+  }
+
+  @Test
+  void shouldNotCompareRunsWithThemselves() throws IOException {
+    Path runs = write(new Random(1), 1, "runs");
+
+    assertThat(decide(runs, runs).open()).isFalse();
+  }
+
+  @Test
+  void shouldCloseWhereTheSameLatencyWasReachedUnderHalfTheLoad() throws IOException {
+    for (long rate : new long[] {1_000, 900, 500}) {
+      new FakeRun().latency(10).rate(rate).writeTo(directory.resolve("at" + rate));
+    }
+    assertThat(decide(directory.resolve("at900"), directory.resolve("at1000")).open()).isTrue();
+    assertThat(decide(directory.resolve("at500"), directory.resolve("at1000")).open()).isFalse();
+  }
+
+  private Path write(Random random, double factor, String name) throws IOException {
+    Path store = directory.resolve(name);
+    String started = name.startsWith("before") ? "2026-11-01T00:00:00Z" : "2026-12-01T00:00:00Z";
+    for (int seed = 0; seed < RUNS; seed++) {
+      double scatter = Math.exp(SCATTER * random.nextGaussian());
+      new FakeRun()
+          .system("reference", "aa11", started)
+          .seed(seed)
+          .latency(Math.round(100 * factor * scatter))
+          .outage(1000 * scatter)
+          .writeTo(store);
+    }
+    return store;
+  }
+
+  private Gate.Decision decide(Path runs, Path baseline) throws IOException {
+    Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
+    return new Gate().decide(policy, List.of(runs), List.of(baseline), List.of());
+  }
+}

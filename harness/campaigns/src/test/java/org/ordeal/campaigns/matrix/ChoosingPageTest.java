@@ -1,0 +1,194 @@
+package org.ordeal.campaigns.matrix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.RunCost;
+
+class ChoosingPageTest {
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldSumUpRunsOfSeveralBuilds() {
+    put("default settings, ordeal 1", "single", "kill:leader", 1, Verdict.PASS, 0, false);
+    put("default settings, ordeal 2", "single", "kill:leader", 2, Verdict.PASS, 7, false);
+    put("hardened settings, ordeal 2", "single", "kill:leader", 2, Verdict.PASS, 0, true);
+    put("default settings, ordeal 2", "dledger", "power-loss", 1, Verdict.FAIL, 9, true);
+    put("default settings, ordeal 2", "dledger", "power-loss", 2, Verdict.UNKNOWN, 9, true);
+
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains(
+            "| topology | flush | settings | `kill:leader` | `power-loss` |",
+            "| dledger | sync | default | not measured"
+                + " | **lost 9 of 1,000** in 1 of 1 runs, against its promise; 1 inconclusive |",
+            "| single | sync | default | lost 7 of 2,000 in 1 of 2 runs | not measured |",
+            "| single | sync | hardened | nothing lost in 1 run |")
+        .endsWith("\n\n- ordeal 1\n- ordeal 2\n");
+  }
+
+  @Test
+  void shouldShowTheWorstOfEachEventBesideTheCostOnPlainDisks() {
+    put("default", "dledger", "power-loss:all@setup=durable", 1, Verdict.FAIL, 0, true);
+    put("default", "dledger", "power-loss:all", 1, Verdict.PASS, 0, false);
+    put("default", "dledger", "power-loss:leader", 1, Verdict.FAIL, 9, true);
+    put("default", "dledger", "power-loss:one", 1, Verdict.PASS, 3, false);
+    put("default", "dledger", "power-loss:one", 2, Verdict.PASS, 2, false);
+    put("default", "dledger", "kill:leader", 1, Verdict.PASS, 0, true);
+    put("default", "dledger", "kill:leader", 2, Verdict.PASS, 0, true);
+    put("default", "single", "kill:leader", 1, Verdict.PASS, 0, false);
+    put("default", "single", "power-loss:leader", 1, Verdict.FAIL, 4, false);
+    put("default", "single", "power-loss:one", 1, Verdict.UNKNOWN, 0, true);
+
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains(
+            "| master killed | master loses power | all lose power | `power-loss:one` | carries |",
+            "| dledger | sync | default | kept | **lost 9** | **anomaly** | lost 3"
+                + " | 1,200/s | 15 ms | 5.0 s | 7 |",
+            "| single | sync | default | may lose | lost 4, **anomaly** | not measured"
+                + " | inconclusive |");
+  }
+
+  @Test
+  void shouldNotLetALineLookBetterBecauseLessWasTried() {
+    put("default", "controller", "kill:leader", 1, Verdict.PASS, 0, true);
+    put("default", "controller", "kill:leaders", 9, Verdict.PASS, 0, true);
+    put("default", "single", "kill:leader", 1, Verdict.PASS, 0, true);
+
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains(
+            "| controller | sync | default | kept | 1,200/s | 15 ms | 2.5 s | 2 |",
+            "| single | sync | default | kept (in part) |");
+
+    put("default", "single", "kill:leaders", 1, null, 0, false);
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains("| single | sync | default | kept |");
+
+    put("default", "single", "kill:leader", 2, Verdict.UNKNOWN, 0, true);
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains("| single | sync | default | kept (in part) |");
+  }
+
+  @Test
+  void shouldKeepLinesWithFurtherPropertiesOutOfTheFirstTable() {
+    put("default,a=b", "single", "kill:leader", 1, Verdict.PASS, 0, true);
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains("| default,a=b | kept |")
+        .doesNotContain("further properties");
+
+    put("default", "single", "kill:leader", 1, Verdict.PASS, 0, true);
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .containsSubsequence("| default | kept |", "further properties", "| default,a=b | kept |");
+  }
+
+  @Test
+  void shouldTellCellsWithoutAFailOverFromThoseThatCannotExist() {
+    put("default", "controller", "partition:leader", 1, Verdict.PASS, 0, true);
+    put("default", "single", "partition:leader", 1, null, 0, false);
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains(
+            "| kept, no fail-over |",
+            "| nothing lost in 1 run; no fail-over |",
+            "| single | sync | default | n/a |");
+
+    put("default", "controller", "partition:leader", 2, Verdict.PASS, 0, true);
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains("| nothing lost in 2 runs |");
+  }
+
+  /** A configuration that may lose messages can break its promise all the same. */
+  @Test
+  void shouldTellABrokenPromiseBesideALossThatIsPermitted() {
+    put("default settings", "single", "power-loss", 1, Verdict.PASS, 7, false);
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .doesNotContain("more than is permitted");
+
+    put("default settings", "single", "power-loss", 2, Verdict.FAIL, 5, false);
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains("| lost 12 of 2,000 in 2 of 2 runs; **more than is permitted** in 1 of 2 runs |");
+  }
+
+  @Test
+  void shouldShowMessagesThatOnlyASlaveHas() {
+    put("default", "sync-master", "disk-loss:leader", 1, Verdict.FAIL, 0, true);
+    put("default", "sync-master", "disk-loss:leader", 2, Verdict.FAIL, 0, true);
+    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+        .contains("| 20 on a slave only, **anomaly** |", "| up to 20 on a slave only; ");
+  }
+
+  @Test
+  void shouldHaveWrittenThePublishedPageFromTheCommittedEntries() {
+    assertThat(Path.of("../../docs/choosing.md"))
+        .as("write it again: ordeal matrix --dir benchmarks/apache-matrix --page docs/choosing.md")
+        .hasContent(
+            ChoosingPage.of(new MatrixDirectory(Path.of("../../benchmarks/apache-matrix"))));
+  }
+
+  @Test
+  void shouldHaveAFindingForEveryPublishedCellThatBrokeItsPromise() throws IOException {
+    String findings = Files.readString(Path.of("../../docs/findings.md"));
+    assertThat(new MatrixDirectory(Path.of("../../benchmarks/apache-matrix")).allEntries())
+        .filteredOn(entry -> entry.verdict() == Verdict.FAIL)
+        .isNotEmpty()
+        .allSatisfy(
+            entry ->
+                assertThat(findings)
+                    .contains(
+                        "--system %s --topology %s --flush %s --faults %s%s --seed"
+                            .formatted(
+                                entry.system(),
+                                entry.cell().topology(),
+                                entry.cell().flush(),
+                                entry.cell().fault(),
+                                entry
+                                    .settings()
+                                    .replace("default", "")
+                                    .replace("hardened", " --hardened")
+                                    .replace(", ", " --property "))));
+  }
+
+  @Test
+  void shouldRefuseADirectoryWithoutVerdicts() {
+    put("default settings", "single", "kill:leader", 1, Verdict.UNKNOWN, 0, true);
+    assertThatThrownBy(() -> ChoosingPage.of(new MatrixDirectory(directory)))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("no run with a verdict");
+  }
+
+  private void put(
+      String configuration,
+      String topology,
+      String fault,
+      long seed,
+      @Nullable Verdict verdict,
+      long lost,
+      boolean keeps) {
+    new MatrixDirectory(directory)
+        .put(
+            new MatrixEntry(
+                "rocketmq:5.5.0",
+                configuration,
+                configuration.split(" ")[0],
+                new MatrixCell(topology, "sync", fault),
+                seed,
+                keeps,
+                verdict,
+                "",
+                1_000,
+                lost,
+                topology.equals("sync-master") ? 10 * seed : null,
+                0,
+                null,
+                new RunCost(
+                    fault.startsWith("power") ? 300L : 1_200L, 3_000.0, 15.0, 2_500 * seed, 1.0),
+                topology.equals("controller") ? seed > 1 : null));
+  }
+}

@@ -1,0 +1,383 @@
+package org.ordeal.campaigns.matrix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.cluster.Addresses;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.Port;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Note;
+import org.ordeal.history.Results;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.ImpossibleException;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunCost;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.RunOutcome;
+
+class MatrixTrialsTest {
+
+  private static final MatrixCell KILL = new MatrixCell("single", "sync", "kill:all");
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldMeasureAgainWhatAnotherBuildOfTheHarnessMeasured() throws Exception {
+    List<String> harnesses = List.of("a".repeat(64), "b".repeat(64), "a".repeat(64));
+    List<String> ran = new ArrayList<>();
+    for (String harness : harnesses) {
+      MatrixPlan plan = plan(trials().configuration(new NoSystem(), harness), 1, 2);
+      Matrix.Trial trial =
+          (cell, seed) -> {
+            ran.add(harness.charAt(0) + " " + seed);
+            return entry(plan, cell, seed);
+          };
+      new Matrix(new MatrixDirectory(directory), trial, line -> {}).run(plan, 1);
+    }
+    assertThat(ran).containsExactly("a 1", "a 2", "b 1", "b 2");
+  }
+
+  @Test
+  void shouldKeepTheVerdictOfARunThatWasThroughWhenItWasAskedToStop() {
+    for (Verdict verdict : Verdict.values()) {
+      MatrixPlan plan = plan("of " + verdict, 1, 2);
+      Interruption interruption = new Interruption();
+      List<Long> ran = new ArrayList<>();
+      Function<RunPlan, RunOutcome> runs =
+          run -> {
+            ran.add(run.request().seed());
+            interruption.stop();
+            return new RunOutcome(run(directory), results(verdict), ExitCode.of(verdict));
+          };
+      MatrixDirectory matrix = new MatrixDirectory(directory);
+      Matrix.Trial trial = trials().of(new NoSystem(), plan, interruption, runs);
+      assertThatThrownBy(() -> new Matrix(matrix, trial, line -> {}).run(plan, 1))
+          .isInstanceOf(InterruptedException.class);
+      assertThat(ran).containsExactly(1L);
+      assertThat(matrix.runs()).hasSize(verdict == Verdict.UNKNOWN ? 0 : 1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sync-master, async, true,  power-loss:one,      true",
+    "sync-master, async, false, power-loss:one,      false",
+    "sync-master, async, true,  power-loss:all,      false",
+    "sync-master, async, true,  disk-error,          true",
+    "controller,  sync,  true,  kill:leader,         true",
+    "controller,  sync,  false, kill:leader,         false",
+    "dledger,     sync,  false, power-loss:one,      true",
+    "dledger,     async, false, power-loss:one,      false",
+    "async-master, sync, false, power-loss:majority, true",
+  })
+  void shouldJudgeACellByItsOwnPromiseHoweverLongTheLoad(
+      String topology, String flush, boolean hardened, String fault, boolean keeps) {
+    MatrixCell cell = new MatrixCell(topology, flush, fault);
+    for (long seconds = 12; seconds <= 240; seconds *= 2) {
+      for (long seed = 1; seed <= 5; seed++) {
+        RunPlan plan = trials(Duration.ofSeconds(seconds), hardened).plan(cell, seed);
+        assertThat(plan.promise().keeps())
+            .as("%d s, seed %d: %s", seconds, seed, plan.schedule())
+            .isEqualTo(keeps);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rocketmq:5.5.0, controller,  partition:leader-site, 24000",
+    "dist:/opt/fork, controller,  pause:leader,          24000",
+    "rocketmq:5.5.0, dledger,     blackhole:leader,      10000",
+    "rocketmq:5.5.0, controller,  kill:leader,           5205",
+    "rocketmq:5.5.0, sync-master, partition:leader,      5205",
+    "reference,      dledger,     partition:leader,      5205",
+  })
+  void shouldKeepABrokerSilentUntilItsGroupCanReact(
+      String system, String topology, String fault, long millis) {
+    MatrixCell cell = new MatrixCell(topology, "sync", fault);
+    assertThat(trials(system, Duration.ofSeconds(15), false).plan(cell, 1).schedule().faults())
+        .extracting(Schedule.Entry::durationMillis)
+        .containsExactly(millis);
+  }
+
+  @Test
+  void shouldPromiseNoMoreBecauseAPartitionIsLonger() {
+    MatrixCell cell =
+        new MatrixCell("controller", "async", "disk-loss:one+partition:one+power-loss:one");
+    Duration time = Duration.ofSeconds(25);
+    for (long seed = 1; seed <= 12; seed++) {
+      assertThat(trials("rocketmq:5.5.0", time, true).plan(cell, seed).promise().keeps())
+          .as("seed %d", seed)
+          .isEqualTo(trials("image:as-drawn", time, true).plan(cell, seed).promise().keeps());
+    }
+  }
+
+  /** A fault disk cannot refuse a store to a map as a full local disk does. */
+  @Test
+  void shouldLeaveOutAFullDiskUnderALogThatIsMapped() {
+    MatrixCell full = new MatrixCell("single", "sync", "disk-full:one@free_bytes=4096");
+    MatrixTrials apache = trials("rocketmq:5.5.0", Duration.ofSeconds(30), false);
+    assertThatThrownBy(() -> apache.plan(full, 1))
+        .isInstanceOf(ImpossibleException.class)
+        .hasMessageContaining("disk-full is left out for rocketmq:5.5.0");
+    assertThat(apache.plan(KILL, 1).schedule().faults()).isNotEmpty();
+    assertThat(trials().plan(full, 1).schedule().faults()).isNotEmpty();
+  }
+
+  @Test
+  void shouldHoldTheOthersOfAGroupBackAndOfNoOtherTopology() {
+    assertThat(faults("dledger", "power-loss:one")).contains("partition", "pause", "power-loss");
+    assertThat(faults("dledger", "power-loss:all")).containsOnly("power-loss");
+    assertThat(faults("sync-master", "power-loss:one")).containsOnly("power-loss");
+  }
+
+  private List<String> faults(String topology, String fault) {
+    MatrixCell cell = new MatrixCell(topology, "sync", fault);
+    return trials().plan(cell, 1).schedule().faults().stream().map(Schedule.Entry::fault).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sync,true", "async,false"})
+  void shouldEnterWhatARunLostByWhateverNameAndWhatIsPromised(String flush, boolean keeps)
+      throws Exception {
+    MatrixCell cell = new MatrixCell("single", flush, "power-loss:all");
+    Results lossy =
+        new Results(
+            Verdict.FAIL,
+            1,
+            "because",
+            MessageCounts.of(
+                Map.of("attempted", 30L, "acknowledged", 20L, "lost", 4L, "unreadable", 5L)),
+            List.of("n0", "g0"),
+            List.of(),
+            Map.of(
+                "durability",
+                new CheckResult(
+                    "durability",
+                    Verdict.FAIL,
+                    "",
+                    1,
+                    0,
+                    Map.of(MessageCounts.FOLLOWER_ONLY, 3L),
+                    List.of(),
+                    Map.of())),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
+    MatrixPlan plan = plan("of one", 1);
+    Matrix.Trial trial =
+        trials()
+            .of(
+                new NoSystem(),
+                plan,
+                new Interruption(),
+                run -> new RunOutcome(run(directory), lossy, ExitCode.BROKEN));
+    assertThat(trial.run(cell, 7))
+        .isEqualTo(
+            new MatrixEntry(
+                "none",
+                "of one",
+                "default",
+                cell,
+                7,
+                keeps,
+                Verdict.FAIL,
+                "because",
+                20,
+                9,
+                3L,
+                2,
+                "runs/x",
+                new RunCost(900L, null, null, 0, 1.5),
+                null));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "dledger, false, false, true",
+    "dledger, true,  false, false",
+    "dledger, false, true,",
+    "single,  false, false,"
+  })
+  void shouldEnterAFailOverOnlyOfASoundRunThatCouldHaveOne(
+      String topology, boolean leaderStayed, boolean brokeOff, @Nullable Boolean failedOver)
+      throws Exception {
+    Results results =
+        new Results(
+            Verdict.FAIL,
+            1,
+            "because",
+            MessageCounts.of(Map.of("attempted", 1L, "acknowledged", 1L)),
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of(new FaultRecord("kill", "all", List.of(), Map.of(), 1, 2L, true, List.of())),
+            List.of(),
+            brokeOff ? List.of(new Doubt(Doubt.Kind.HARNESS, "It broke off.")) : List.of(),
+            leaderStayed ? List.of(new Note(Note.Kind.NO_FAIL_OVER, "It stayed.")) : List.of());
+    Matrix.Trial trial =
+        trials()
+            .of(
+                new NoSystem(),
+                plan("of one", 1),
+                new Interruption(),
+                run -> new RunOutcome(run(directory), results, ExitCode.BROKEN));
+
+    assertThat(trial.run(new MatrixCell(topology, "sync", "kill:all"), 1).failedOver())
+        .isEqualTo(failedOver);
+  }
+
+  @Test
+  void shouldHitControllersOnlyWhereThereAreSome() {
+    assertThat(
+            trials()
+                .plan(new MatrixCell("controller", "sync", "kill:leaders"), 1)
+                .spec()
+                .controllers())
+        .hasSize(3);
+    assertThatThrownBy(() -> faults("dledger", "kill:leaders"))
+        .isInstanceOf(ImpossibleException.class)
+        .hasMessageContaining("needs controllers");
+  }
+
+  /** Returns a run whose warm-up measured 900 operations a second. */
+  private static RunDirectory run(Path directory) {
+    RunDirectory run = new RunDirectory(directory.resolve("runs/x"));
+    try {
+      Files.createDirectories(run.path());
+      Documents.write(
+          run.file("run.json"),
+          Map.of(
+              "command",
+              List.of(),
+              "machine",
+              Map.of(),
+              "options",
+              Map.of("carriedPerSecond", 900)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return run;
+  }
+
+  private static Results results(Verdict verdict) {
+    return new Results(
+        verdict,
+        ExitCode.of(verdict).number(),
+        "because",
+        MessageCounts.of(Map.of("attempted", 1L, "acknowledged", 1L)),
+        List.of(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  private static MatrixEntry entry(MatrixPlan plan, MatrixCell cell, long seed) {
+    return new MatrixEntry(
+        plan.system(),
+        plan.configuration(),
+        "default",
+        cell,
+        seed,
+        true,
+        Verdict.PASS,
+        "because",
+        100,
+        0,
+        0L,
+        0,
+        "runs/x",
+        null,
+        null);
+  }
+
+  private static MatrixPlan plan(String configuration, long... seeds) {
+    List<MatrixRun> runs = new ArrayList<>();
+    for (long seed : seeds) {
+      runs.add(new MatrixRun(KILL, seed));
+    }
+    return new MatrixPlan("none", configuration, runs, 1, 1);
+  }
+
+  private MatrixTrials trials() {
+    return trials(Duration.ofSeconds(30), false);
+  }
+
+  private MatrixTrials trials(Duration time, boolean hardened) {
+    return trials("reference", time, hardened);
+  }
+
+  private MatrixTrials trials(String system, Duration time, boolean hardened) {
+    return new MatrixTrials(
+        "durability",
+        system,
+        time,
+        null,
+        new MatrixSettings(hardened, Map.of()),
+        Duration.ofSeconds(60),
+        "process",
+        directory,
+        FaultCatalogue.ofClassPath(),
+        Runtimes.named("process"));
+  }
+
+  /** A system that refuses nothing and is never started. */
+  private static final class NoSystem implements SystemUnderTest {
+    @Override
+    public String name() {
+      return "none";
+    }
+
+    @Override
+    public String digest() {
+      return "0".repeat(64);
+    }
+
+    @Override
+    public Optional<String> refusal(ClusterSpec spec) {
+      return Optional.empty();
+    }
+
+    @Override
+    public List<Port> ports(ClusterSpec spec, PlannedNode node) {
+      return List.of();
+    }
+
+    @Override
+    public NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses) {
+      throw new UnsupportedOperationException();
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package org.ordeal.campaigns.reproduce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.NodeKind;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Entry;
+import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.Schedule.Role;
+import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.Planner;
+
+class VariantsTest {
+
+  private static final List<String> BROKERS = List.of("n0", "n1", "n2");
+
+  private static final Trigger LOAD_STARTED = new Trigger(Event.LOAD_STARTED, 0, null, 0, 9_000);
+
+  private final Entry first =
+      new Entry(
+          9_000,
+          4_000,
+          "partition",
+          "leader",
+          List.of("n1"),
+          Map.of(),
+          LOAD_STARTED,
+          List.of(Role.LEADER));
+
+  private final Entry last =
+      new Entry(
+          15_000,
+          3_000,
+          "power-loss",
+          "leader",
+          List.of("n0"),
+          Map.of(),
+          new Trigger(Event.LEADER_ELECTED, 1, "g0", 0, 900),
+          List.of(Role.LEADER));
+
+  private final Candidate original = candidate(first, last);
+
+  @Test
+  void shouldGiveOnlySchedulesThatAClusterCanCarryOut() {
+    Planner planner =
+        new Planner(
+            FaultCatalogue.ofClassPath(),
+            BROKERS.stream().map(name -> new PlannedNode(name, NodeKind.BROKER, "g0")).toList(),
+            EnumSet.allOf(FaultRequirement.class));
+
+    List<Candidate> variants = new Variants(BROKERS).apply(original);
+
+    assertThat(variants).hasSize(9).doesNotHaveDuplicates().doesNotContain(original);
+    variants.forEach(variant -> planner.check(variant.schedule()));
+  }
+
+  @Test
+  void shouldAddNoThrottleToAScheduleThatHasOne() {
+    Entry throttle = new Entry(1_000, 4_000, "throttle", "one", List.of("n1"), Map.of());
+    assertThat(new Variants(BROKERS).apply(candidate(throttle, last)))
+        .allSatisfy(
+            variant ->
+                assertThat(variant.schedule().faults())
+                    .filteredOn(fault -> fault.fault().equals("throttle"))
+                    .hasSize(1));
+  }
+
+  @Test
+  void shouldPowerOffANewLeaderThatHasAcknowledgedSomething() {
+    assertThat(new Variants(BROKERS).apply(original))
+        .extracting(variant -> variant.schedule().faults().getLast().when())
+        .contains(new Trigger(Event.LEADER_ELECTED, 1, "g0", 1, 50));
+  }
+
+  @Test
+  void shouldSlowTheSyncsOfTheNodesThatLosePower() {
+    assertThat(new Variants(BROKERS).apply(original))
+        .flatExtracting(variant -> variant.schedule().faults())
+        .filteredOn(fault -> fault.fault().equals("slow-fsync"))
+        .singleElement()
+        .satisfies(
+            slow -> {
+              assertThat(slow.nodes()).isEqualTo(last.nodes());
+              assertThat(slow.roles()).containsExactly(Role.LEADER);
+              assertThat(slow.atMillis()).isLessThan(last.atMillis());
+            });
+  }
+
+  @Test
+  void shouldLeaveOutTheTimeBeforeTheFirstFaultAndAfterTheLast() {
+    Candidate late = candidate(first.at(20_000).when(LOAD_STARTED.after(0, 20_000)));
+
+    Candidate shorter = Simplifications.withoutWaiting(late).orElseThrow();
+
+    assertThat(shorter.schedule().durationMillis()).isEqualTo(7_000 + 4_000 + 5_000);
+    Entry moved = shorter.schedule().faults().getFirst();
+    assertThat(moved.atMillis()).isEqualTo(7_000);
+    assertThat(moved.when()).isEqualTo(LOAD_STARTED.after(0, 7_000));
+    assertThat(Simplifications.withoutWaiting(shorter)).isEmpty();
+  }
+
+  private static Candidate candidate(Entry... faults) {
+    return new Candidate(new Schedule(7, 60_000, List.of(faults)), 3, 2, 500);
+  }
+}

@@ -1,0 +1,55 @@
+package org.ordeal.cli;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.ordeal.cluster.Doctor;
+import org.ordeal.cluster.container.ContainerDoctor;
+import org.ordeal.cluster.container.ContainerRuntime;
+import org.ordeal.cluster.process.ProcessRuntime;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.store.Documents;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal doctor}. */
+@Command(
+    name = "doctor",
+    mixinStandardHelpOptions = true,
+    description = "Shows which features work on this machine, and what the others need.",
+    footerHeading = "%nExample:%n",
+    footer = {"  ordeal doctor"})
+final class DoctorCommand implements Callable<Integer> {
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  boolean json;
+
+  @Spec CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter err = spec.commandLine().getErr();
+    ProcessRuntime.sweep(json ? err::println : out::println);
+    ContainerRuntime.sweep(json ? err::println : out::println);
+    List<Doctor.Finding> findings = new ArrayList<>(Doctor.examine());
+    findings.addAll(ContainerDoctor.examine());
+    boolean fit = findings.stream().noneMatch(Doctor.Finding::hinders);
+    if (json) {
+      out.println(Documents.text(Map.of("fit", fit, "findings", findings)));
+      return (fit ? ExitCode.PASS : ExitCode.ENVIRONMENT).number();
+    }
+    for (Doctor.Finding finding : findings) {
+      out.printf("%-8s %-18s %s%n", finding.state().label(), finding.subject(), finding.sentence());
+    }
+    out.println(
+        fit
+            ? "This machine can run what is marked ok."
+            : "The process runtime, which everything else builds on, cannot run here.");
+    return (fit ? ExitCode.PASS : ExitCode.ENVIRONMENT).number();
+  }
+}

@@ -1,0 +1,178 @@
+package org.ordeal.cli;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.reproduce.KnownBug;
+import org.ordeal.checks.HistoryChecks;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.Systems;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.FaultRegistry;
+import org.ordeal.faults.Target;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
+import org.ordeal.workloads.Workloads;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal list}: the names that other commands take. */
+@Command(
+    name = "list",
+    mixinStandardHelpOptions = true,
+    description = "Lists workloads, faults, systems, topologies, runtimes, checks and known bugs.",
+    footerHeading = "%nExample:%n",
+    footer = {"  ordeal list faults"})
+final class ListCommand implements Callable<Integer> {
+
+  private static final List<String> KINDS =
+      List.of("workloads", "faults", "systems", "topologies", "runtimes", "checks", "bugs");
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "KIND",
+      description =
+          "workloads, faults, systems, topologies, runtimes, checks or bugs. Default: all.")
+  private @Nullable String kind;
+
+  @Option(names = "--json", description = "Print one JSON object: kind -> names.")
+  private boolean json;
+
+  @Spec private CommandSpec spec;
+
+  /**
+   * A name that a command takes.
+   *
+   * @param description a clause or a sentence
+   * @param details lists by their titles: targets and attributes of a fault, versions of a system
+   */
+  private record Item(String name, String description, Map<String, List<String>> details) {
+
+    Item(String name, String description) {
+      this(name, description, Map.of());
+    }
+
+    String text() {
+      StringBuilder text =
+          new StringBuilder("  %-28s %s".formatted(name, description))
+              .append(description.endsWith(".") ? "" : ".");
+      details.forEach(
+          (title, values) -> {
+            if (!values.isEmpty()) {
+              text.append("%n%31s%s: %s".formatted("", title, String.join(", ", values)));
+            }
+          });
+      return text.toString();
+    }
+
+    Map<String, Object> document() {
+      Map<String, Object> document = new LinkedHashMap<>();
+      document.put("name", name);
+      document.put("description", description);
+      details.forEach((title, values) -> document.put(title.toLowerCase(Locale.ROOT), values));
+      return document;
+    }
+  }
+
+  @Override
+  public Integer call() {
+    String wanted = kind;
+    if (wanted != null && !KINDS.contains(wanted)) {
+      throw UsageException.unknownName("list", wanted, KINDS);
+    }
+    Map<String, List<Item>> lists = new LinkedHashMap<>();
+    for (String each : wanted == null ? KINDS : List.of(wanted)) {
+      lists.put(each, items(each));
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    if (json) {
+      Map<String, Object> document = new LinkedHashMap<>();
+      lists.forEach((name, items) -> document.put(name, documents(items)));
+      out.println(Documents.text(document));
+      return 0;
+    }
+    lists.forEach(
+        (name, items) -> {
+          if (wanted == null) {
+            out.println(name + ":");
+          }
+          items.forEach(item -> out.println(item.text()));
+          if (wanted == null) {
+            out.println();
+          }
+        });
+    return 0;
+  }
+
+  private static List<Map<String, Object>> documents(List<Item> items) {
+    return items.stream().map(Item::document).toList();
+  }
+
+  private static Item fault(Fault fault) {
+    Map<String, List<String>> details = new LinkedHashMap<>();
+    details.put("Targets", fault.targets().stream().map(Target::name).toList());
+    details.put(
+        "Attributes",
+        fault.attributes().stream()
+            .map(attribute -> attribute.name() + "=" + attribute.defaultValue())
+            .toList());
+    return new Item(fault.name(), fault.description(), details);
+  }
+
+  private static Item bug(KnownBug bug) {
+    Map<String, List<String>> details = new LinkedHashMap<>();
+    details.put("Broken", List.of(bug.broken()));
+    details.put("Sound", bug.sound() == null ? List.of("none known") : List.of(bug.sound()));
+    details.put("Command", List.of("ordeal " + bug.command()));
+    return new Item(bug.name(), bug.summary(), details);
+  }
+
+  private static List<Item> items(String kind) {
+    return switch (kind) {
+      case "workloads" ->
+          Workloads.all().stream().map(w -> new Item(w.name(), w.description())).toList();
+      case "faults" -> FaultRegistry.all().stream().map(ListCommand::fault).toList();
+      case "systems" ->
+          Systems.providers().stream()
+              .map(
+                  p ->
+                      p.known().size() < 2
+                          ? new Item(p.usage(), p.description())
+                          : new Item(p.usage(), p.description(), Map.of("Known", p.known())))
+              .toList();
+      case "topologies" ->
+          Arrays.stream(Topology.values()).map(t -> new Item(t.label(), t.description())).toList();
+      case "runtimes" ->
+          Runtimes.all().stream().map(r -> new Item(r.name(), r.description())).toList();
+      case "bugs" -> KnownBug.all().stream().map(ListCommand::bug).toList();
+      default -> {
+        List<Item> checks = new ArrayList<>();
+        HistoryChecks.byName()
+            .forEach(
+                (name, check) ->
+                    checks.add(
+                        new Item(
+                            name, check.description(), Map.of("anomalies", anomaliesOf(name)))));
+        yield checks;
+      }
+    };
+  }
+
+  private static List<String> anomaliesOf(String check) {
+    return Arrays.stream(AnomalyKind.values())
+        .filter(anomaly -> anomaly.isReportedBy(check))
+        .map(AnomalyKind::id)
+        .toList();
+  }
+}

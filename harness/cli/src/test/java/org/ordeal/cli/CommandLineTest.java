@@ -1,0 +1,163 @@
+package org.ordeal.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.history.Verdict;
+
+class CommandLineTest {
+
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run",
+        "audit",
+        "matrix",
+        "detect",
+        "check",
+        "report",
+        "gate",
+        "replay",
+        "reproduce",
+        "smoke",
+        "serve",
+        "cluster",
+        "lint",
+        "doctor",
+        "images",
+        "list",
+        "completion"
+      })
+  void shouldGiveHelpWithAnExampleForEveryCommand(String command) {
+    assertThat(ordeal(command, "--help")).isZero();
+    assertThat(out.toString()).contains("Example").contains("  ordeal " + command);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 24, 1", "4, 24, 1", "16, 64, 4", "64, 24, 8", "64, 2, 1"})
+  void shouldRunAsManyClustersOfAMatrixAsProcessorsAndMemoryCarry(
+      int processors, long gibibytes, int clusters) {
+    assertThat(MatrixCommand.clusters(processors, gibibytes << 30)).isEqualTo(clusters);
+  }
+
+  @Test
+  void shouldSuggestTheOptionThatWasMeant() {
+    assertThat(ordeal("run", "durability", "--topolgy", "dledger")).isEqualTo(64);
+    assertThat(err.toString()).contains("'--topolgy'").contains("Did you mean --topology?");
+  }
+
+  @Test
+  void shouldSuggestTheCommandThatWasMeant() {
+    assertThat(ordeal("rnu")).isEqualTo(64);
+    assertThat(err.toString()).contains("Did you mean run?");
+  }
+
+  @Test
+  void shouldRefuseADurationThatIsNone() {
+    assertThat(ordeal("run", "durability", "--time", "soon")).isEqualTo(64);
+    assertThat(err.toString()).contains("'soon' is not a duration: write 500ms, 60s, 5m or 1h");
+  }
+
+  @Test
+  void shouldRefuseUnknownNamesBeforeAnythingRuns() {
+    assertThat(ordeal("run", "durabilty", "--dry-run")).isEqualTo(64);
+    assertThat(err.toString()).contains("Did you mean durability?");
+    assertThat(ordeal("run", "durability", "--faults", "kil", "--dry-run")).isEqualTo(64);
+    assertThat(err.toString()).contains("There is no fault called 'kil'. Did you mean kill?");
+    assertThat(ordeal("run", "durability", "--topology", "raft", "--dry-run")).isEqualTo(64);
+    assertThat(ordeal("run", "durability", "--runtime", "cloud", "--dry-run")).isEqualTo(64);
+    assertThat(ordeal("run", "durability", "--system", "kafka", "--store", "unused")).isEqualTo(64);
+    assertThat(err.toString()).contains("There is no system called 'kafka'.");
+    assertThat(ordeal("run", "durability", "--schedule", "none.json")).isEqualTo(64);
+    assertThat(ordeal("replay", "no/such/run")).isEqualTo(64);
+  }
+
+  @Test
+  void shouldPrintTheSameScheduleForTheSameSeed() {
+    String[] command = {
+      "run", "durability", "--faults", "kill,partition", "--seed", "7", "--dry-run"
+    };
+    assertThat(ordeal(command)).as(err.toString()).isZero();
+    String first = out.toString();
+    assertThat(first).contains("\"partition\"").contains("\"kill\"");
+    assertThat(err.toString()).startsWith("seed 7");
+    out.getBuffer().setLength(0);
+    assertThat(ordeal(command)).isZero();
+    assertThat(out.toString()).isEqualTo(first);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "kill:follower,partition,latency:leader@latency_ms=70"})
+  void shouldReadTheScheduleThatItPrints(String faults, @TempDir Path directory) throws Exception {
+    assertThat(ordeal("run", "durability", "--faults", faults, "--seed", "9", "--dry-run"))
+        .as(err.toString())
+        .isZero();
+    String printed = out.toString();
+    Path file = directory.resolve("schedule.json");
+    Files.writeString(file, printed);
+    out.getBuffer().setLength(0);
+    assertThat(ordeal("run", "durability", "--schedule", file.toString(), "--dry-run"))
+        .as(err.toString())
+        .isZero();
+    assertThat(out.toString()).isEqualTo(printed);
+  }
+
+  @Test
+  void shouldRefuseAnAuditThatNamesNoCluster() {
+    assertThat(ordeal("audit")).isEqualTo(64);
+    assertThat(err.toString()).contains("--namesrv names the cluster");
+    assertThat(ordeal("audit", "--namesrv", "somewhere")).isEqualTo(64);
+    assertThat(err.toString()).contains("--namesrv takes HOST:PORT");
+    assertThat(ordeal("audit", "--namesrv", "ns:9876", "--require", "all")).isEqualTo(64);
+    assertThat(ordeal("audit", "resume", "no/such/run")).isEqualTo(64);
+  }
+
+  @Test
+  void shouldListEveryKindOfName() {
+    assertThat(ordeal("list")).isZero();
+    assertThat(out.toString())
+        .contains("durability", "kill", "reference", "dledger", "process", "linearizable-log");
+  }
+
+  @Test
+  void shouldCompleteCommandsAndFaults() {
+    assertThat(ordeal("completion")).isZero();
+    assertThat(out.toString())
+        .contains("--topology")
+        .contains("_picocli_ordeal_cluster_powerloss()");
+  }
+
+  @Test
+  void shouldOfferEveryFaultAsACommandToACluster() {
+    assertThat(ordeal("cluster", "power-loss", "--help")).isZero();
+    assertThat(out.toString())
+        .contains("Cuts the power of nodes")
+        .contains("ordeal cluster power-loss");
+    assertThat(ordeal("cluster", "kill", "leader", "--dir", "no/such/cluster")).isEqualTo(64);
+    assertThat(err.toString()).contains("No cluster runs in no/such/cluster");
+  }
+
+  @Test
+  void shouldColourAVerdictForPeopleWhoWantIt() {
+    assertThat(VerdictColour.of(true, null, "xterm").name(Verdict.FAIL))
+        .isEqualTo("\u001b[1;31mfail\u001b[0m");
+    assertThat(VerdictColour.of(true, "1", "xterm").name(Verdict.FAIL)).isEqualTo("fail");
+    assertThat(VerdictColour.of(true, null, "dumb").name(Verdict.PASS)).isEqualTo("pass");
+    assertThat(VerdictColour.of(false, null, "xterm").name(Verdict.UNKNOWN)).isEqualTo("unknown");
+  }
+
+  private int ordeal(String... arguments) {
+    return Main.execute(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
+  }
+}

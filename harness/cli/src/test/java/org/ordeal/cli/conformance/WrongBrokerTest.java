@@ -1,0 +1,154 @@
+package org.ordeal.cli.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.cli.CommandRun;
+import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireFormat;
+import org.ordeal.model.failure.ExitCode;
+
+/**
+ * The command against a server that creates topics and serves nothing else. It gives one right
+ * answer, to a reply without a topic, from the second time on.
+ */
+@SuppressWarnings("NullAway.Init") // set before each
+class WrongBrokerTest {
+
+  private static final int CREATE_TOPIC = 17;
+  private static final int CLUSTER_INFO = 106;
+  private static final int REPLY = 325;
+  private static final int NOT_SUPPORTED = 3;
+
+  @TempDir private Path directory;
+
+  private final List<String> topics = new CopyOnWriteArrayList<>();
+  private final AtomicInteger repliesWithoutTopic = new AtomicInteger();
+  private ServerSocket server;
+
+  @BeforeEach
+  void listen() throws IOException {
+    server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    Thread.ofVirtual().start(this::accept);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    server.close();
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        Socket client = server.accept();
+        Thread.ofVirtual().start(() -> serve(client));
+      }
+    } catch (IOException e) {
+      // The test is over.
+    }
+  }
+
+  private void serve(Socket client) {
+    try (client;
+        DataInputStream in = new DataInputStream(client.getInputStream())) {
+      while (true) {
+        byte[] frame = new byte[in.readInt()];
+        in.readFully(frame);
+        client.getOutputStream().write(answer(WireFormat.read(frame)));
+      }
+    } catch (IOException e) {
+      // The client has closed the connection.
+    }
+  }
+
+  private byte[] answer(WireAnswer request) {
+    if (request.code() == CLUSTER_INFO) {
+      String address = "127.0.0.1:" + server.getLocalPort();
+      return frame(
+          request,
+          0,
+          Map.of(),
+          """
+          {"brokerAddrTable": {"b": {"brokerAddrs": {"0": "%s"}, "brokerName": "b", "cluster": "c"}}}
+          """
+              .formatted(address));
+    }
+    if (request.code() == CREATE_TOPIC) {
+      topics.add(String.valueOf(request.fields().get("topic")));
+      return frame(request, 0, Map.of(), "");
+    }
+    if (request.code() == REPLY
+        && !request.fields().containsKey("b")
+        && repliesWithoutTopic.incrementAndGet() > 1) {
+      return frame(request, 1, Map.of("MSG_REGION", "DefaultRegion", "TRACE_ON", "true"), "");
+    }
+    return frame(request, NOT_SUPPORTED, Map.of(), "");
+  }
+
+  private static byte[] frame(
+      WireAnswer request, int code, Map<String, String> fields, String body) {
+    return WireFormat.frame(
+        Map.of("code", code, "opaque", request.opaque(), "flag", 1, "extFields", fields),
+        body.getBytes(StandardCharsets.UTF_8),
+        false);
+  }
+
+  @Test
+  void shouldPrintACaseAsOneLineOfJson() throws IOException {
+    CommandRun run =
+        CommandRun.untilConclusive(
+            "conformance",
+            "--namesrv=127.0.0.1:" + server.getLocalPort(),
+            "--case=reply/reply-offline",
+            "--json",
+            "--store=" + directory);
+
+    List<String> objects = run.output().lines().filter(line -> line.startsWith("{")).toList();
+    assertThat(objects).as(run.output()).hasSize(1);
+    assertThat(new ObjectMapper().readTree(objects.getFirst()).toString())
+        .contains("reply-offline");
+    assertThat(run.code()).isEqualTo(ExitCode.BROKEN.number());
+  }
+
+  @Test
+  void shouldFailAndTellWhatIsAlwaysWrongFromWhatWasWrongOnce() {
+    CommandRun run =
+        CommandRun.untilConclusive(
+            "conformance",
+            "--namesrv",
+            "127.0.0.1:" + server.getLocalPort(),
+            "--area",
+            "reply",
+            "--store",
+            directory.toString());
+
+    assertThat(run.code()).as(run.output()).isEqualTo(ExitCode.BROKEN.number());
+    assertThat(run.output())
+        .contains(
+            """
+            unsteady   reply/reply-field-missing-topic (like 5.1.0)
+                A reply needs the field topic. Differed in 1 of 4 tries.
+            """,
+            """
+            different  reply/reply-offline
+                A reply to a client that is not connected is refused. Differed in 3 of 3 tries.
+            """,
+            "in 0 of 10 cases, and is unsteady in 1.");
+    assertThat(topics).hasSizeGreaterThan(3).doesNotHaveDuplicates();
+  }
+}

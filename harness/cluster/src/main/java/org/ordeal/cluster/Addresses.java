@@ -1,0 +1,37 @@
+package org.ordeal.cluster;
+
+import java.nio.file.Path;
+import org.ordeal.faults.PlannedNode;
+
+/** Addresses of nodes and of the links between them, as a runtime has laid them out. */
+public interface Addresses {
+
+  /** The address that this node shall listen on: an IP literal. */
+  String bindAddress(PlannedNode node);
+
+  /**
+   * The host at which {@code from} reaches {@code to} without resolving a name: an IP literal, or
+   * the name where the runtime has no other.
+   */
+  default String host(PlannedNode from, PlannedNode to) {
+    return from.equals(to) ? bindAddress(to) : to.name();
+  }
+
+  /** The number that this node's port really has. */
+  int bound(PlannedNode node, Port port);
+
+  /**
+   * The number at which {@code from} reaches a port of {@code to}, by {@code to}'s name. For a port
+   * that is not a wildcard it is always the bound one.
+   */
+  int seen(PlannedNode from, PlannedNode to, Port port);
+
+  /** The node's own directory, as its process sees it: configuration, logs. */
+  Path directory(PlannedNode node);
+
+  /**
+   * Returns where the node shall keep its data, as its process sees it; a fault disk may be under
+   * it.
+   */
+  Path store(PlannedNode node);
+}

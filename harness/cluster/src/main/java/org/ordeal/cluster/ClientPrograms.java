@@ -1,0 +1,35 @@
+package org.ordeal.cluster;
+
+import org.ordeal.faults.PlannedNode;
+
+/** Says what client nodes run. */
+@FunctionalInterface
+public interface ClientPrograms {
+
+  /** The program of one client node. */
+  NodeProgram program(PlannedNode client, Addresses addresses);
+
+  /**
+   * Returns whether client nodes stand for programs that the user starts: each then has its own
+   * links to the cluster, and no process.
+   */
+  default boolean outside() {
+    return false;
+  }
+
+  /** Client nodes that stand for programs of the user. */
+  static ClientPrograms ofTheUser() {
+    return new ClientPrograms() {
+      @Override
+      public NodeProgram program(PlannedNode client, Addresses addresses) {
+        throw new IllegalStateException(
+            "%s stands for programs that the user starts.".formatted(client.name()));
+      }
+
+      @Override
+      public boolean outside() {
+        return true;
+      }
+    };
+  }
+}

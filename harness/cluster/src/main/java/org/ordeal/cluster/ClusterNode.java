@@ -1,0 +1,56 @@
+package org.ordeal.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.NodeState;
+import org.ordeal.faults.TargetNode;
+import org.ordeal.model.store.FileTree;
+
+/** A node of a running cluster. */
+public interface ClusterNode extends TargetNode {
+
+  /** Its directory in the run's: configuration, logs, and data where no fault disk holds that. */
+  Path directory();
+
+  /** Returns where its data is, as the harness can read it. */
+  Path store();
+
+  /**
+   * Returns where clients are to dial it, as this machine reaches it; empty where it serves nobody.
+   */
+  default Optional<InetSocketAddress> address() {
+    return Optional.empty();
+  }
+
+  /**
+   * Has it write what its threads are doing to its console, where its runtime can make it do so.
+   *
+   * @return whether it was asked
+   */
+  default boolean dumpThreads() {
+    return false;
+  }
+
+  @Override
+  default long emptyStore() throws FaultException {
+    if (state() != NodeState.GONE) {
+      throw new FaultException(
+          "The store of %s cannot be emptied while it is in use: %s."
+              .formatted(name(), stateEvidence()));
+    }
+    try {
+      return FileTree.empty(store());
+    } catch (IOException | UncheckedIOException e) {
+      throw new FaultException(
+          "The store of %s could not be emptied: %s.".formatted(name(), e.getMessage()), e);
+    }
+  }
+
+  /** Its last log lines, oldest first, at most so many: standard error before its log files. */
+  List<String> lastLogLines(int atMost);
+}

@@ -1,0 +1,106 @@
+package org.ordeal.cluster;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+
+/**
+ * A way to make nodes, found by {@link java.util.ServiceLoader}: {@code process} or {@code
+ * container}. Has a public constructor without parameters and holds no state.
+ */
+public interface ClusterRuntime {
+
+  /** As on the command line. */
+  String name();
+
+  /** One clause. */
+  String description();
+
+  /** Which needs of faults its clusters can meet on this machine. */
+  Set<FaultRequirement> offers();
+
+  /**
+   * Returns why this machine lacks what the runtime needs, as a sentence; empty where it has it.
+   */
+  Optional<String> missing();
+
+  /**
+   * Refuses a launch that cannot succeed here.
+   *
+   * @throws UsageException where the system cannot be run in this way
+   * @throws EnvironmentException where the machine lacks what the runtime needs
+   */
+  default void check(Launch launch) {
+    missing()
+        .ifPresent(
+            sentence -> {
+              throw new EnvironmentException(sentence);
+            });
+    launch
+        .system()
+        .refusal(launch.spec())
+        .ifPresent(
+            sentence -> {
+              throw new UsageException(sentence);
+            });
+  }
+
+  /**
+   * Starts a cluster and returns once every node serves and every group has a route with a leader.
+   *
+   * @throws UsageException where the system cannot be run in this way
+   * @throws EnvironmentException where the machine lacks something: an address, a port, memory,
+   *     room
+   * @throws ClusterException where a node ended, or the cluster was not ready within the bound; the
+   *     message has the node's last log lines. Everything that was started has been stopped
+   */
+  RunningCluster launch(Launch launch) throws ClusterException, InterruptedException;
+
+  /**
+   * Everything that a launch needs.
+   *
+   * @param system what to run
+   * @param spec how
+   * @param clients what client nodes run; unused where the specification has none
+   * @param directory the run's directory; each node gets {@code nodes/<name>/} below it
+   * @param originNanos {@link System#nanoTime} at the start of the run
+   * @param disks the fault disks under every broker's store; null for none
+   * @param clocks whether each broker and NameServer gets a wall clock of its own
+   * @param upgrade what brokers and NameServers can be restarted with; null for nothing else
+   * @param progress takes a line for whoever waits
+   */
+  record Launch(
+      SystemUnderTest system,
+      ClusterSpec spec,
+      ClientPrograms clients,
+      Path directory,
+      long originNanos,
+      @Nullable StoreDisks disks,
+      boolean clocks,
+      @Nullable SystemUnderTest upgrade,
+      Consumer<String> progress) {
+
+    /** A launch of nodes that read the machine's clock and keep their version. */
+    public Launch(
+        SystemUnderTest system,
+        ClusterSpec spec,
+        ClientPrograms clients,
+        Path directory,
+        long originNanos,
+        @Nullable StoreDisks disks,
+        Consumer<String> progress) {
+      this(system, spec, clients, directory, originNanos, disks, false, null, progress);
+    }
+
+    /** Returns the same launch in another directory. */
+    public Launch in(Path other) {
+      return new Launch(
+          system, spec, clients, other, originNanos, disks, clocks, upgrade, progress);
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package org.ordeal.cluster;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Program of one node: a Java program and its files, or any other program ({@link #foreign}).
+ *
+ * @param mainClass fully qualified; empty for a program that is none of Java, whose command line is
+ *     in the arguments
+ * @param classPath jars and directories, in order
+ * @param jvmFlags flags of the JVM, heap included
+ * @param arguments of the program
+ * @param environment variables beyond a minimal set
+ * @param files relative path in the node's directory to content, written before each first start
+ * @param javaHome the JDK to run it on, null for the harness's own
+ * @param aotCache an ahead-of-time cache ({@code -XX:AOTCache}) made from the class path; null for
+ *     none. It saves time only: a JVM that it does not fit starts without it
+ */
+public record NodeProgram(
+    String mainClass,
+    List<Path> classPath,
+    List<String> jvmFlags,
+    List<String> arguments,
+    Map<String, String> environment,
+    Map<String, String> files,
+    @Nullable Path javaHome,
+    @Nullable Path aotCache) {
+
+  public NodeProgram {
+    classPath = List.copyOf(classPath);
+    jvmFlags = List.copyOf(jvmFlags);
+    arguments = List.copyOf(arguments);
+    environment = Map.copyOf(environment);
+    files = Map.copyOf(files);
+  }
+
+  /** A program without an ahead-of-time cache. */
+  public NodeProgram(
+      String mainClass,
+      List<Path> classPath,
+      List<String> jvmFlags,
+      List<String> arguments,
+      Map<String, String> environment,
+      Map<String, String> files,
+      @Nullable Path javaHome) {
+    this(mainClass, classPath, jvmFlags, arguments, environment, files, javaHome, null);
+  }
+
+  /**
+   * A program that is none of Java.
+   *
+   * @param command the program and its arguments
+   * @param files as for a Java program
+   */
+  public static NodeProgram foreign(List<String> command, Map<String, String> files) {
+    return new NodeProgram("", List.of(), List.of(), command, Map.of(), files, null);
+  }
+
+  /** Writes its files below a node's directory. */
+  public void writeFiles(Path directory) throws IOException {
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Path path = directory.resolve(file.getKey());
+      Files.createDirectories(path.toAbsolutePath().getParent());
+      Files.writeString(path, file.getValue());
+    }
+  }
+
+  /** Returns the harness's own class path, for programs that come with it. */
+  public static List<Path> ownClassPath() {
+    return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+        .map(Path::of)
+        .map(Path::toAbsolutePath)
+        .toList();
+  }
+
+  /** Returns the ahead-of-time cache of {@link #ownClassPath}, if the harness runs with one. */
+  public static Optional<Path> ownAotCache() {
+    String flag = "-XX:AOTCache=";
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(argument -> argument.startsWith(flag))
+        .map(argument -> Path.of(argument.substring(flag.length())).toAbsolutePath())
+        .findFirst();
+  }
+
+  /** Returns whether it is no Java program. */
+  public boolean isForeign() {
+    return mainClass.isEmpty();
+  }
+
+  /** The JDK to run it on, where it is not the harness's own. */
+  public Optional<Path> otherJavaHome() {
+    return Optional.ofNullable(javaHome);
+  }
+}

@@ -1,0 +1,50 @@
+package org.ordeal.cluster;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Role of a broker, as it reported it.
+ *
+ * @param node the broker
+ * @param group its group
+ * @param role what it said
+ * @param term its term or epoch, where it tells one
+ * @param nanos when it answered, in nanoseconds since the start of the run
+ */
+public record RoleReport(String node, String group, Role role, OptionalLong term, long nanos) {
+
+  /**
+   * Returns the one that leads a group by these reports. Of several that claim to, all but one do
+   * not know yet that they were deposed: the latest term wins. Empty where nobody claims to lead,
+   * or where terms do not decide.
+   */
+  public static Optional<RoleReport> leader(Collection<RoleReport> reports, String group) {
+    List<RoleReport> claims =
+        reports.stream()
+            .filter(report -> report.group().equals(group) && report.role() == Role.LEADER)
+            .toList();
+    long latest = claims.stream().mapToLong(claim -> claim.term().orElse(-1)).max().orElse(-1);
+    List<RoleReport> newest =
+        claims.stream().filter(claim -> claim.term().orElse(-1) == latest).toList();
+    return newest.size() == 1 ? Optional.of(newest.getFirst()) : Optional.empty();
+  }
+
+  /** Roles of a broker. */
+  public enum Role {
+    /** Takes writes. */
+    LEADER,
+    /** Copies another. */
+    FOLLOWER,
+    /** Did not answer. */
+    DOWN;
+
+    /** Name in a history. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+}

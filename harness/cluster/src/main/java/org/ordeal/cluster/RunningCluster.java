@@ -1,0 +1,71 @@
+package org.ordeal.cluster;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.disk.daemon.DiskCanary;
+
+/**
+ * A running cluster. Safe for use by several threads. It ends with {@link #close}, with the JVM,
+ * or, where that was killed, with the next command.
+ */
+public interface RunningCluster extends FaultEnvironment, AutoCloseable {
+
+  /** Returns the system that runs. */
+  SystemUnderTest system();
+
+  /** Returns how it runs. */
+  ClusterSpec spec();
+
+  /** Every node, brokers first, then NameServers, then clients, each by number. */
+  List<ClusterNode> nodes();
+
+  @Override
+  default List<ClusterNode> targets() {
+    return nodes();
+  }
+
+  /** The node of that name. */
+  default ClusterNode node(String name) {
+    return (ClusterNode) target(name);
+  }
+
+  /** NameServers as a client node must be told: {@code ns0:9876;ns1:9876}. */
+  String nameServerAddresses();
+
+  /** Each broker's name and its address as a client node must be told: {@code n0:10911}. */
+  Map<String, String> brokerAddresses();
+
+  /** Returns the roles that the brokers report now, in order of {@link #nodes}. */
+  List<RoleReport> roles() throws InterruptedException;
+
+  /** Names of the brokers that do not know all of these topics, or do not say so in a second. */
+  default List<String> unawareOf(Collection<String> topics) throws InterruptedException {
+    return List.of();
+  }
+
+  /**
+   * Tries to create topics on the slaves that replicate from a fixed master, as this one has them.
+   * {@link #unawareOf} tells whether it worked.
+   */
+  default void copyToSlaves(Collection<String> topics) {}
+
+  /** Makes {@link #nanos} count from another {@link System#nanoTime}, for the next run. */
+  void restartClock(long originNanos);
+
+  /** Names of the groups. */
+  List<String> groups();
+
+  /**
+   * Returns the result of the canary on each fault disk before anything started; empty without
+   * disks.
+   */
+  default List<DiskCanary> canaries() {
+    return List.of();
+  }
+
+  /** Stops every node and proxy, and releases addresses. Harmless when called again. */
+  @Override
+  void close();
+}

@@ -1,0 +1,47 @@
+package org.ordeal.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A family of systems, found by {@link java.util.ServiceLoader}: {@code rocketmq:<version>}. Has a
+ * public constructor without parameters and holds no state.
+ */
+public interface SystemProvider {
+
+  /**
+   * Returns the part before the colon, such as {@code rocketmq}; the whole name where there is
+   * none.
+   */
+  String scheme();
+
+  /** Returns how it is written, such as {@code rocketmq:<version>}. */
+  String usage();
+
+  /** One clause. */
+  String description();
+
+  /** Names known to work, without asking anybody; empty where only the user knows. */
+  List<String> known();
+
+  /**
+   * Returns the system without its software, which tells what it can be asked for and cannot be
+   * started; empty where only the software tells.
+   *
+   * @param argument what stands behind the colon; empty where nothing does
+   */
+  default Optional<SystemUnderTest> outline(String argument) {
+    return Optional.empty();
+  }
+
+  /**
+   * Finds the software, downloading what is not on this machine yet.
+   *
+   * @param argument what stands behind the colon; empty where nothing does
+   * @param progress takes a line for whoever waits
+   * @throws org.ordeal.model.failure.UsageException where there is no such version or directory
+   * @throws org.ordeal.model.failure.EnvironmentException where it exists but cannot be had
+   */
+  SystemUnderTest resolve(String argument, Consumer<String> progress);
+}

@@ -1,0 +1,51 @@
+package org.ordeal.cluster;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.PlannedNode;
+
+/** One build of one piece of broker software, ready to be started. Immutable. */
+public interface SystemUnderTest {
+
+  /** As on the command line, such as {@code rocketmq:5.1.0}. */
+  String name();
+
+  /** SHA-256 over all its jars, in hexadecimal. */
+  String digest();
+
+  /** Returns why it cannot be run in this way, as a sentence; empty where it can. */
+  Optional<String> refusal(ClusterSpec spec);
+
+  /** The ports that a broker or NameServer of such a cluster listens on. */
+  List<Port> ports(ClusterSpec spec, PlannedNode node);
+
+  /** Returns the program of a broker or NameServer of such a cluster. */
+  NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses);
+
+  /** Returns what every broker is told beside its role, names, addresses and paths. */
+  default Map<String, String> settings(ClusterSpec spec) {
+    return spec.brokerProperties();
+  }
+
+  /**
+   * Commands to the broker groups of such a cluster; empty where they take none.
+   *
+   * @param addresses where the harness dials a port of a node
+   */
+  default Optional<GroupCommands> commands(
+      ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
+    return Optional.empty();
+  }
+
+  /** Returns whether a group's leader can change while the cluster runs. */
+  default boolean elects(ClusterSpec spec) {
+    return switch (spec.topology()) {
+      case DLEDGER, CONTROLLER -> true;
+      case SINGLE, ASYNC_MASTER, SYNC_MASTER -> false;
+    };
+  }
+}

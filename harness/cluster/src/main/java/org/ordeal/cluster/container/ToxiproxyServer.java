@@ -1,0 +1,67 @@
+package org.ordeal.cluster.container;
+
+import java.util.List;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.faults.toxiproxy.ToxiproxyMain;
+import org.ordeal.model.failure.UsageException;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.toxiproxy.ToxiproxyContainer;
+import org.testcontainers.utility.DockerImageName;
+
+/**
+ * Server of the proxies between containers: Ordeal's own, or the original where the environment
+ * asks for it. The original (2.12.0) can hang when a toxic is removed under load (Toxiproxy issue
+ * 412), so that a fault does not heal.
+ */
+enum ToxiproxyServer {
+  EMBEDDED {
+    @Override
+    GenericContainer<?> container(NodeImages images) {
+      List<java.nio.file.Path> classPath = NodeProgram.ownClassPath();
+      GenericContainer<?> container =
+          new GenericContainer<>(DockerImageName.parse(images.java("client", classPath)));
+      container.withCommand(
+          "-Xmx192m",
+          "-XX:+UseSerialGC",
+          "--enable-native-access=ALL-UNNAMED",
+          "--sun-misc-unsafe-memory-access=allow",
+          "-cp",
+          NodeImages.classPath(classPath),
+          ToxiproxyMain.class.getName());
+      return container;
+    }
+  },
+  ORIGINAL {
+    @Override
+    GenericContainer<?> container(NodeImages images) {
+      return new ToxiproxyContainer(
+          DockerImageName.parse(images.toxiproxy())
+              .asCompatibleSubstituteFor("ghcr.io/shopify/toxiproxy"));
+    }
+  };
+
+  /** Variable of the environment that chooses the server. */
+  static final String VARIABLE = "ORDEAL_TOXIPROXY";
+
+  /**
+   * Returns the server that the environment asks for.
+   *
+   * @throws UsageException if it names none
+   */
+  static ToxiproxyServer chosen() {
+    return named(System.getenv().getOrDefault(VARIABLE, ""));
+  }
+
+  static ToxiproxyServer named(String name) {
+    return switch (name) {
+      case "", "embedded" -> EMBEDDED;
+      case "original" -> ORIGINAL;
+      default ->
+          throw new UsageException(
+              "%s must be 'embedded' or 'original', not '%s'.".formatted(VARIABLE, name));
+    };
+  }
+
+  /** Describes its container, which is not created yet. */
+  abstract GenericContainer<?> container(NodeImages images);
+}

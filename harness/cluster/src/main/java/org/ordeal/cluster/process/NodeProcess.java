@@ -1,0 +1,417 @@
+package org.ordeal.cluster.process;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.LogTail;
+import org.ordeal.cluster.NodeClock;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.Polling;
+import org.ordeal.cluster.ServerNode;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.NodeState;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.Throttle;
+import org.ordeal.faults.WallClock;
+
+/** A node that is a process on this machine, mostly a JVM. */
+final class NodeProcess implements ServerNode {
+
+  private static final Duration SIGNAL_BOUND = Duration.ofSeconds(30);
+  private static final Duration TERMINATE_BOUND = Duration.ofSeconds(30);
+
+  /** Variables of the harness that a node gets too; nothing else leaks in. */
+  private static final List<String> INHERITED = List.of("PATH", "HOME", "LANG", "LC_ALL", "TZ");
+
+  /**
+   * One of the programs that a node can run.
+   *
+   * @param system name of the system that it belongs to
+   */
+  record Software(String system, NodeProgram program) {}
+
+  private final PlannedNode member;
+  private final Software own;
+  private final @Nullable Software upgrade;
+  private final Path directory;
+  private final Path store;
+  private final List<InetSocketAddress> ports;
+  private final Spawner spawner;
+  private final Register register;
+  private final @Nullable NodeClock clock;
+
+  /** One action at a time; held while a process is started or ended. */
+  private final ReentrantLock action = new ReentrantLock();
+
+  private volatile NodeProgram program;
+  private volatile @Nullable Process process;
+  private volatile @Nullable ProcStat identity;
+  private final Object pausing = new Object();
+  private volatile boolean paused;
+  private volatile @Nullable CpuQuota quota;
+
+  /**
+   * A node that has not been started yet.
+   *
+   * @param upgrade what it can run instead of its own; null for nothing
+   * @param ports where it will listen, as the harness dials them; the one for clients first
+   * @param clock its own clock in its directory; null for the machine's
+   */
+  NodeProcess(
+      PlannedNode member,
+      Software own,
+      @Nullable Software upgrade,
+      Path directory,
+      Path store,
+      List<InetSocketAddress> ports,
+      Spawner spawner,
+      Register register,
+      @Nullable NodeClock clock) {
+    this.member = member;
+    this.own = own;
+    this.upgrade = upgrade;
+    this.program = own.program();
+    this.directory = directory;
+    this.store = store;
+    this.ports = List.copyOf(ports);
+    this.spawner = spawner;
+    this.register = register;
+    this.clock = clock;
+  }
+
+  @Override
+  public PlannedNode member() {
+    return member;
+  }
+
+  @Override
+  public Path directory() {
+    return directory;
+  }
+
+  @Override
+  public Path store() {
+    return store;
+  }
+
+  @Override
+  public List<InetSocketAddress> ports() {
+    return ports;
+  }
+
+  @Override
+  public Optional<WallClock> clock() {
+    return Optional.ofNullable(clock);
+  }
+
+  /** Writes its directory and files. */
+  void prepare(String hosts) throws IOException {
+    Files.createDirectories(directory.resolve("tmp"));
+    Files.createDirectories(store);
+    Files.writeString(hostsFile(), hosts);
+    program.writeFiles(directory);
+  }
+
+  @Override
+  public NodeState state() {
+    return stat().map(ProcStat::nodeState).orElse(NodeState.GONE);
+  }
+
+  @Override
+  public String stateEvidence() {
+    ProcStat known = identity;
+    if (known == null) {
+      return "it was never started";
+    }
+    Optional<ProcStat> now = stat();
+    if (now.isEmpty() || now.get().nodeState() == NodeState.GONE) {
+      awaitExitCode();
+      OptionalInt code = exitCode();
+      return "/proc/%d is gone%s"
+          .formatted(known.pid(), code.isPresent() ? ", exit code " + code.getAsInt() : "");
+    }
+    return "/proc/%d/stat says state %c".formatted(known.pid(), now.get().state());
+  }
+
+  /** A corpse is collected by the JVM a moment after the process has ended. */
+  private void awaitExitCode() {
+    Process last = process;
+    if (last != null) {
+      try {
+        last.waitFor(1, TimeUnit.SECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Returns the kernel's data on this node's own process; empty where another has its pid now. */
+  private Optional<ProcStat> stat() {
+    ProcStat known = identity;
+    return known == null
+        ? Optional.empty()
+        : ProcStat.read(known.pid()).filter(now -> now.startTicks() == known.startTicks());
+  }
+
+  @Override
+  public OptionalLong pid() {
+    return state() == NodeState.GONE
+        ? OptionalLong.empty()
+        : stat().map(now -> OptionalLong.of(now.pid())).orElse(OptionalLong.empty());
+  }
+
+  @Override
+  public OptionalInt exitCode() {
+    Process last = process;
+    return last == null || last.isAlive() ? OptionalInt.empty() : OptionalInt.of(last.exitValue());
+  }
+
+  @Override
+  public void kill() throws FaultException, InterruptedException {
+    action.lock();
+    try {
+      signal(Signals.KILL);
+      await("be gone after SIGKILL", NodeState.GONE);
+      reap();
+    } finally {
+      action.unlock();
+    }
+  }
+
+  @Override
+  public void pause() throws FaultException, InterruptedException {
+    action.lock();
+    try {
+      boolean stopped;
+      synchronized (pausing) {
+        stopped = signal(Signals.STOP);
+        paused = stopped;
+      }
+      if (!stopped) {
+        throw new FaultException(
+            "%s cannot be paused: %s.".formatted(member.name(), stateEvidence()));
+      }
+      await("be stopped after SIGSTOP", NodeState.PAUSED);
+    } finally {
+      action.unlock();
+    }
+  }
+
+  @Override
+  public void resume() throws FaultException, InterruptedException {
+    action.lock();
+    try {
+      paused = false;
+      if (state() == NodeState.PAUSED) {
+        signal(Signals.CONTINUE);
+        await("go on after SIGCONT", NodeState.RUNNING);
+      }
+    } finally {
+      action.unlock();
+    }
+  }
+
+  @Override
+  public Throttle throttle(double share) throws FaultException {
+    Optional<CpuQuota> made = CpuQuota.make(member.name(), share);
+    if (made.isEmpty()) {
+      return new StopAndGo(
+          member.name(), share, () -> signal(Signals.STOP), this::goOnUnlessPaused);
+    }
+    CpuQuota wanted = made.get();
+    action.lock();
+    try {
+      quota = wanted;
+      long pid = pid().orElse(-1);
+      if (pid > 0) {
+        wanted.add(pid);
+      }
+      return wanted;
+    } catch (IOException e) {
+      wanted.end();
+      throw new FaultException(
+          "%s could not be given a quota of processor time: %s."
+              .formatted(member.name(), e.getMessage()),
+          e);
+    } finally {
+      action.unlock();
+    }
+  }
+
+  /** Never waits for an action: a process that is stopped in turns must go on to end in order. */
+  private void goOnUnlessPaused() {
+    synchronized (pausing) {
+      if (!paused) {
+        signal(Signals.CONTINUE);
+      }
+    }
+  }
+
+  @Override
+  public void stop() throws FaultException, InterruptedException {
+    action.lock();
+    try {
+      signal(Signals.CONTINUE);
+      if (signal(Signals.TERMINATE)
+          && !Polling.until(TERMINATE_BOUND, () -> state() == NodeState.GONE)) {
+        signal(Signals.KILL);
+      }
+      await("be gone after SIGTERM and SIGKILL", NodeState.GONE);
+      reap();
+    } finally {
+      action.unlock();
+    }
+  }
+
+  @Override
+  public void start() throws FaultException, InterruptedException {
+    action.lock();
+    try {
+      if (state() != NodeState.GONE) {
+        return;
+      }
+      Process started = spawner.start(builder());
+      process = started;
+      ProcStat stat = ProcStat.read(started.pid()).orElse(null);
+      identity = stat;
+      paused = false;
+      if (stat != null) {
+        register.process(stat, member.name());
+      }
+      CpuQuota present = quota;
+      if (present != null) {
+        present.addIfInForce(started.pid());
+      }
+    } catch (IOException e) {
+      throw new FaultException(
+          "%s could not be started: %s.".formatted(member.name(), e.getMessage()), e);
+    } finally {
+      action.unlock();
+    }
+  }
+
+  @Override
+  public String changeSystem(boolean upgraded) throws FaultException {
+    Software wanted = upgraded ? upgrade : own;
+    if (wanted == null) {
+      return ServerNode.super.changeSystem(true);
+    }
+    action.lock();
+    try {
+      if (state() != NodeState.GONE) {
+        throw new FaultException(
+            "%s cannot change to %s while it runs: %s."
+                .formatted(member.name(), wanted.system(), stateEvidence()));
+      }
+      program = wanted.program();
+      program.writeFiles(directory);
+      return wanted.system();
+    } catch (IOException e) {
+      throw new FaultException(
+          "The files of %s for %s could not be written: %s."
+              .formatted(member.name(), wanted.system(), e.getMessage()),
+          e);
+    } finally {
+      action.unlock();
+    }
+  }
+
+  @Override
+  public boolean dumpThreads() {
+    return state() == NodeState.RUNNING && signal(Signals.QUIT);
+  }
+
+  /** Ends it at once and without complaint, for clean-up. */
+  void destroy() {
+    Process last = process;
+    if (last != null) {
+      stat().ifPresent(now -> Signals.KILL.send(now.pid()));
+      try {
+        // What still waits for a disk then ends when the disk is unmounted.
+        boolean _ = last.waitFor(SIGNAL_BOUND.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private ProcessBuilder builder() {
+    ProcessBuilder builder =
+        new ProcessBuilder(program.isForeign() ? program.arguments() : javaCommand());
+    builder.directory(directory.toFile());
+    builder.environment().keySet().retainAll(INHERITED);
+    builder.environment().putAll(program.environment());
+    if (clock != null) {
+      builder.environment().putAll(NodeClock.environment(directory));
+    }
+    builder.redirectErrorStream(true);
+    builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+    builder.redirectOutput(
+        ProcessBuilder.Redirect.appendTo(directory.resolve(LogTail.CONSOLE).toFile()));
+    return builder;
+  }
+
+  private List<String> javaCommand() {
+    List<String> command = new ArrayList<>();
+    Path javaHome =
+        program.otherJavaHome().orElseGet(() -> Path.of(System.getProperty("java.home")));
+    command.add(javaHome.resolve("bin").resolve("java").toString());
+    command.addAll(program.jvmFlags());
+    Path cache = program.aotCache();
+    if (cache != null && Files.isReadable(cache)) {
+      command.add("-XX:AOTCache=" + cache);
+    }
+    command.add("-Djdk.net.hosts.file=" + hostsFile());
+    command.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));
+    command.add("-XX:ErrorFile=" + directory.resolve("hs_err_pid%p.log"));
+    command.add("-cp");
+    command.add(
+        String.join(File.pathSeparator, program.classPath().stream().map(Path::toString).toList()));
+    command.add(program.mainClass());
+    command.addAll(program.arguments());
+    return command;
+  }
+
+  private Path hostsFile() {
+    return directory.resolve("hosts");
+  }
+
+  private boolean signal(Signals signal) {
+    return stat()
+        .filter(now -> now.nodeState() != NodeState.GONE)
+        .map(now -> signal.send(now.pid()))
+        .orElse(false);
+  }
+
+  private void await(String what, NodeState wanted) throws FaultException, InterruptedException {
+    if (!Polling.until(SIGNAL_BOUND, () -> state() == wanted)) {
+      throw new FaultException(
+          "%s should %s, but within %d s it did not: %s."
+              .formatted(member.name(), what, SIGNAL_BOUND.toSeconds(), stateEvidence()));
+    }
+  }
+
+  /**
+   * Waits until every thread has ended and the JVM has taken note of it. A thread that waits for a
+   * disk which hangs may keep a killed process for as long.
+   */
+  private void reap() throws FaultException, InterruptedException {
+    Process last = process;
+    if (last != null && !last.waitFor(SIGNAL_BOUND.toMillis(), TimeUnit.MILLISECONDS)) {
+      throw new FaultException(
+          "%s was killed, but within %d s not all of its threads ended: one may wait for a disk that hangs."
+              .formatted(member.name(), SIGNAL_BOUND.toSeconds()));
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package org.ordeal.cluster.systems;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.ordeal.cluster.Addresses;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.Port;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.model.configuration.ControllerType;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.EnvironmentException;
+
+/**
+ * A build of Apache RocketMQ, 4.9 or later.
+ *
+ * @param name as on the command line
+ * @param digest SHA-256 over its jars
+ * @param jars its class path; empty where only the name is known yet
+ * @param homeFiles text of the files that it reads below {@code ROCKETMQ_HOME}, by relative path
+ */
+record ApacheSystem(String name, String digest, List<Path> jars, Map<String, String> homeFiles)
+    implements SystemUnderTest {
+
+  /** DLedger's peers are told each other's ports in files, which can name proxies. */
+  private static final ApachePorts SHARED = new ApachePorts(true, Port.Protocol.REMOTING);
+
+  /** HA ports are announced, so proxies must have their numbers: see {@link BindAgent}. */
+  private static final ApachePorts ANNOUNCED = new ApachePorts(false, Port.Protocol.REMOTING);
+
+  /**
+   * Without these, 5.1.0 starts fresh on JDK 17 and newer, but dies at the restart after a kill.
+   */
+  private static final List<String> ACCESS =
+      List.of(
+          "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
+          "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+          "--add-opens=java.base/java.nio=ALL-UNNAMED",
+          "--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED");
+
+  /**
+   * Nobody speaks TLS to a node, and a node that may have to makes keys at each start: more than
+   * half of the processor time that a broker takes to start.
+   */
+  private static final String PLAIN = "-Dtls.server.mode=disabled";
+
+  /** 4.x does not start without such a file, and its jars have none. */
+  private static final String LOGBACK =
+      """
+      <configuration>
+        <appender name="file" class="ch.qos.logback.core.FileAppender">
+          <file>${user.home}/logs/rocketmqlogs/server.log</file>
+          <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %p %t - %m%n</pattern></encoder>
+        </appender>
+        <root level="INFO"><appender-ref ref="file"/></root>
+      </configuration>
+      """;
+
+  ApacheSystem {
+    jars = List.copyOf(jars);
+    homeFiles = Map.copyOf(homeFiles);
+  }
+
+  ApacheSystem(String name, String digest, List<Path> jars) {
+    this(name, digest, jars, Map.of());
+  }
+
+  private boolean hasJar(String prefix) {
+    return jars.stream().anyMatch(jar -> String.valueOf(jar.getFileName()).startsWith(prefix));
+  }
+
+  /** Returns whether it is of the 4.x line, which has no controllers and no {@code bindAddress}. */
+  private boolean version4() {
+    return name.startsWith("rocketmq:4.") || hasJar("rocketmq-broker-4.");
+  }
+
+  @Override
+  public Optional<String> refusal(ClusterSpec spec) {
+    if (spec.topology() == Topology.CONTROLLER && version4()) {
+      return Optional.of("%s has no topology controller: it came with 5.0.0.".formatted(name));
+    }
+    if (spec.topology() == Topology.CONTROLLER
+        && spec.controllerType() == ControllerType.JRAFT
+        && !jars.isEmpty()
+        && !hasJar("jraft-core")) {
+      return Optional.of("%s has no controllerType=jRaft: it came with 5.2.0.".formatted(name));
+    }
+    if (spec.topology() == Topology.SYNC_MASTER
+        && version4()
+        && !"2".equals(spec.brokerProperties().get("inSyncReplicas"))) {
+      return Optional.of(
+          "A SYNC_MASTER of %s always waits for one slave, as 5.x does with inSyncReplicas=2: add --hardened, so that it is held to that promise."
+              .formatted(name));
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public List<Port> ports(ClusterSpec spec, PlannedNode node) {
+    return ports(spec).of(spec, node);
+  }
+
+  private static ApachePorts ports(ClusterSpec spec) {
+    return announced(spec) ? ANNOUNCED : SHARED;
+  }
+
+  private static boolean announced(ClusterSpec spec) {
+    return switch (spec.topology()) {
+      case SINGLE, DLEDGER -> false;
+      case ASYNC_MASTER, SYNC_MASTER, CONTROLLER -> true;
+    };
+  }
+
+  @Override
+  public Map<String, String> settings(ClusterSpec spec) {
+    return new BrokerProperties(ports(spec), true).settings(spec);
+  }
+
+  @Override
+  public Optional<GroupCommands> commands(
+      ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
+    return spec.topology() == Topology.DLEDGER
+        ? Optional.of(new DledgerCommands(broker -> addresses.apply(broker, SHARED.raft())))
+        : Optional.empty();
+  }
+
+  @Override
+  public NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses) {
+    BrokerProperties properties = new BrokerProperties(ports(spec), true);
+    Startup startup =
+        switch (node.kind()) {
+          case BROKER ->
+              new Startup("broker", "BrokerStartup", properties.broker(spec, node, addresses));
+          case NAMESERVER ->
+              new Startup(
+                  "namesrv", "NamesrvStartup", properties.nameServer(spec, node, addresses));
+          case CONTROLLER ->
+              new Startup(
+                  "controller", "ControllerStartup", properties.controller(spec, node, addresses));
+          case CLIENT -> throw new IllegalArgumentException(node.name() + " is no server.");
+        };
+    String file = startup.module() + ".conf";
+    Map<String, String> files = new HashMap<>(homeFiles);
+    files.put(file, BrokerProperties.text(startup.properties()));
+    if (version4()) {
+      files.putIfAbsent("conf/logback_%s.xml".formatted(startup.module()), LOGBACK);
+    }
+    Path home = addresses.directory(node);
+    return new NodeProgram(
+        "org.apache.rocketmq.%s.%s".formatted(startup.module(), startup.mainClass()),
+        jars,
+        JvmFlags.of(node.kind(), flags(spec, node, addresses)),
+        List.of("-c", home.resolve(file).toString()),
+        Map.of("ROCKETMQ_HOME", home.toString()),
+        files,
+        null);
+  }
+
+  private record Startup(String module, String mainClass, Map<String, String> properties) {}
+
+  private List<String> flags(ClusterSpec spec, PlannedNode node, Addresses addresses) {
+    Path home = addresses.directory(node);
+    List<String> flags = new ArrayList<>(ACCESS);
+    flags.add(PLAIN);
+    // Its logs go below the user's home.
+    flags.add("-Duser.home=" + home);
+    String address = addresses.bindAddress(node);
+    // Netty's native transport would bind without the JDK, and so past the agent.
+    flags.add("-Dbolt.netty.epoll.switch=false");
+    if ((announced(spec) || version4()) && address.startsWith("127.")) {
+      try {
+        flags.add(BindAgent.flag(home.resolve("bind-agent.jar"), address));
+      } catch (IOException e) {
+        throw new EnvironmentException(
+            "The agent that gives %s an address of its own could not be written to %s: %s."
+                .formatted(node.name(), home, e),
+            e);
+      }
+    }
+    return flags;
+  }
+}

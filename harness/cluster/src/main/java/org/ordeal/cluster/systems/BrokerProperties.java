@@ -1,0 +1,235 @@
+package org.ordeal.cluster.systems;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.ordeal.cluster.Addresses;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Port;
+import org.ordeal.faults.NodeKind;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.model.configuration.Topology;
+
+/**
+ * Writes the property files of brokers and NameServers, as RocketMQ reads them.
+ *
+ * <p>Files carry names, not addresses, unless the program is told plain ones; {@code bindAddress},
+ * which says where to listen, is always one. A peer's port may differ from file to file, since it
+ * is the port of the proxy that stands between the two.
+ *
+ * @param ports the ports of each broker and NameServer, by name
+ * @param plain whether peers and NameServers are written as addresses, for programs that cannot be
+ *     told what a name means
+ * @param slavesRefuseReads whether slaves refuse to be read unless they are told to serve, as
+ *     Apache's do
+ */
+record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseReads) {
+
+  BrokerProperties(ApachePorts ports, boolean slavesRefuseReads) {
+    this(ports, false, slavesRefuseReads);
+  }
+
+  /** Name of the cluster in every file. */
+  static final String CLUSTER = "OrdealCluster";
+
+  private static final String CONTROLLER_GROUP = "OrdealController";
+  private static final String COMMIT_LOG_FILE_BYTES = Integer.toString(64 << 20);
+  private static final String CONTROLLER_FILE_BYTES = Integer.toString(16 << 20);
+
+  /** Properties of one broker, in the order in which they are written. */
+  Map<String, String> broker(ClusterSpec spec, PlannedNode broker, Addresses addresses) {
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put("brokerClusterName", CLUSTER);
+    properties.put("brokerName", broker.group());
+    properties.put("brokerId", brokerId(spec, broker));
+    properties.put("listenPort", number(addresses.bound(broker, ports.listen())));
+    properties.put("bindAddress", addresses.bindAddress(broker));
+    properties.put("brokerIP1", broker.name());
+    properties.put("brokerIP2", broker.name());
+    properties.put("namesrvAddr", nameServers(spec, broker, addresses));
+    properties.put("storePathRootDir", addresses.store(broker).toString());
+    properties.put("storePathCommitLog", addresses.store(broker).resolve("commitlog").toString());
+    properties.put("haListenPort", number(addresses.bound(broker, ports.ha())));
+    switch (spec.topology()) {
+      case SINGLE -> properties.put("brokerRole", "ASYNC_MASTER");
+      case DLEDGER -> dledger(spec, broker, addresses, properties);
+      case ASYNC_MASTER, SYNC_MASTER -> masterAndSlaves(spec, broker, properties);
+      case CONTROLLER -> controlled(spec, broker, addresses, properties);
+    }
+    properties.putAll(settings(spec));
+    return properties;
+  }
+
+  /** Returns what every broker is told beside its role, names, addresses and paths. */
+  Map<String, String> settings(ClusterSpec spec) {
+    Map<String, String> settings = new TreeMap<>();
+    settings.put("flushDiskType", spec.flush().property());
+    settings.put("mappedFileSizeCommitLog", COMMIT_LOG_FILE_BYTES);
+    // Writes go on although the disk of this machine is three quarters full.
+    settings.put("diskMaxUsedSpaceRatio", "95");
+    if (slavesRefuseReads) {
+      // The replicas are compared by reading each of them.
+      settings.put("slaveReadEnable", "true");
+    }
+    settings.putAll(spec.brokerProperties());
+    return settings;
+  }
+
+  /** Properties of one NameServer. */
+  Map<String, String> nameServer(ClusterSpec spec, PlannedNode server, Addresses addresses) {
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put("listenPort", number(addresses.bound(server, ports.nameServer())));
+    properties.put("bindAddress", addresses.bindAddress(server));
+    if (spec.controllers().contains(server)) {
+      properties.put(ClusterSpec.EMBEDDED_CONTROLLERS, "true");
+      properties.putAll(controller(spec, server, addresses));
+    }
+    properties.putAll(spec.nameServerProperties());
+    return properties;
+  }
+
+  /** Properties of one controller, standalone or in a NameServer. */
+  Map<String, String> controller(ClusterSpec spec, PlannedNode self, Addresses addresses) {
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put("bindAddress", addresses.bindAddress(self));
+    properties.put("controllerStorePath", addresses.store(self).toString());
+    switch (spec.controllerType()) {
+      case DLEDGER -> {
+        properties.put("controllerDLegerGroup", CONTROLLER_GROUP);
+        properties.put(
+            "controllerDLegerPeers",
+            peers(spec.controllers(), self, ports.controller(), addresses));
+        properties.put("controllerDLegerSelfId", dledgerId(self));
+        properties.put("mappedFileSize", CONTROLLER_FILE_BYTES);
+      }
+      case JRAFT -> {
+        properties.put("jRaftGroupId", CONTROLLER_GROUP);
+        properties.put("jRaftServerId", address(self, self, ports.controllerRaft(), addresses));
+        properties.put(
+            "jRaftInitConf",
+            String.join(",", controllers(spec, self, ports.controllerRaft(), addresses)));
+        properties.put(
+            "jRaftControllerRPCAddr",
+            String.join(",", controllers(spec, self, ports.controller(), addresses)));
+      }
+    }
+    properties.putAll(spec.nameServerProperties());
+    return properties;
+  }
+
+  /**
+   * Returns the text of a property file that {@link java.util.Properties#load} reads back as the
+   * same map. The text is ASCII, since RocketMQ reads Latin-1.
+   */
+  static String text(Map<String, String> properties) {
+    StringBuilder text = new StringBuilder();
+    properties.forEach(
+        (key, value) -> {
+          escape(key, true, text);
+          text.append('=');
+          escape(value, false, text);
+          text.append('\n');
+        });
+    return text.toString();
+  }
+
+  private static void escape(String word, boolean key, StringBuilder text) {
+    for (int i = 0; i < word.length(); i++) {
+      char letter = word.charAt(i);
+      if (letter < ' ' || letter > '~') {
+        text.append("\\u%04x".formatted((int) letter));
+      } else {
+        if (letter == '\\'
+            || (letter == ' ' && (key || i == 0))
+            || (key && "=:#!".indexOf(letter) >= 0)) {
+          text.append('\\');
+        }
+        text.append(letter);
+      }
+    }
+  }
+
+  private void dledger(
+      ClusterSpec spec, PlannedNode broker, Addresses addresses, Map<String, String> properties) {
+    properties.put("enableDLegerCommitLog", "true");
+    properties.put("dLegerGroup", broker.group());
+    properties.put("dLegerPeers", peers(group(spec, broker), broker, ports.raft(), addresses));
+    properties.put("dLegerSelfId", broker.name());
+  }
+
+  private static void masterAndSlaves(
+      ClusterSpec spec, PlannedNode broker, Map<String, String> properties) {
+    PlannedNode master = group(spec, broker).getFirst();
+    boolean sync = spec.topology() == Topology.SYNC_MASTER;
+    if (broker.equals(master)) {
+      properties.put("brokerRole", sync ? "SYNC_MASTER" : "ASYNC_MASTER");
+    } else {
+      properties.put("brokerRole", "SLAVE");
+    }
+  }
+
+  private void controlled(
+      ClusterSpec spec, PlannedNode broker, Addresses addresses, Map<String, String> properties) {
+    properties.put("enableControllerMode", "true");
+    properties.put(
+        "controllerAddr",
+        String.join(";", controllers(spec, broker, ports.controller(), addresses)));
+  }
+
+  private List<String> controllers(
+      ClusterSpec spec, PlannedNode from, Port port, Addresses addresses) {
+    return spec.controllers().stream().map(to -> address(from, to, port, addresses)).toList();
+  }
+
+  private static String brokerId(ClusterSpec spec, PlannedNode broker) {
+    return switch (spec.topology()) {
+      case SINGLE, DLEDGER -> "0";
+      case ASYNC_MASTER, SYNC_MASTER -> Integer.toString(group(spec, broker).indexOf(broker));
+      case CONTROLLER -> "-1";
+    };
+  }
+
+  private String nameServers(ClusterSpec spec, PlannedNode from, Addresses addresses) {
+    return spec.members(NodeKind.NAMESERVER).stream()
+        .map(
+            server ->
+                host(from, server, addresses)
+                    + ":"
+                    + addresses.seen(from, server, ports.nameServer()))
+        .collect(Collectors.joining(";"));
+  }
+
+  /** A member list in DLedger's form, {@code n0-n0:40911;n1-n1:40911}; ids must begin with n. */
+  private String peers(
+      List<PlannedNode> members, PlannedNode self, Port port, Addresses addresses) {
+    return members.stream()
+        .map(peer -> dledgerId(peer) + "-" + address(self, peer, port, addresses))
+        .collect(Collectors.joining(";"));
+  }
+
+  private static String dledgerId(PlannedNode node) {
+    return "n" + node.name().replaceAll("\\D", "");
+  }
+
+  private String address(PlannedNode from, PlannedNode to, Port port, Addresses addresses) {
+    return host(from, to, addresses)
+        + ":"
+        + (from.equals(to) ? addresses.bound(to, port) : addresses.seen(from, to, port));
+  }
+
+  private String host(PlannedNode from, PlannedNode to, Addresses addresses) {
+    return plain ? addresses.host(from, to) : to.name();
+  }
+
+  private static List<PlannedNode> group(ClusterSpec spec, PlannedNode broker) {
+    return spec.members(NodeKind.BROKER).stream()
+        .filter(member -> member.group().equals(broker.group()))
+        .toList();
+  }
+
+  private static String number(int port) {
+    return Integer.toString(port);
+  }
+}

@@ -1,0 +1,103 @@
+package org.ordeal.cluster.systems;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.ordeal.cluster.SystemProvider;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.model.failure.UsageException;
+
+/** {@code dist:<directory>}: an unpacked binary release of RocketMQ, or of a build of it. */
+public final class DistributionProvider implements SystemProvider {
+
+  @Override
+  public String scheme() {
+    return "dist";
+  }
+
+  @Override
+  public String usage() {
+    return "dist:<directory>";
+  }
+
+  @Override
+  public String description() {
+    return "an unpacked binary release, with its jars in lib/";
+  }
+
+  @Override
+  public List<String> known() {
+    return List.of();
+  }
+
+  @Override
+  public Optional<SystemUnderTest> outline(String argument) {
+    return Optional.of(new ApacheSystem(scheme() + ":" + argument, "", List.of()));
+  }
+
+  @Override
+  public SystemUnderTest resolve(String directory, Consumer<String> progress) {
+    if (directory.isEmpty()) {
+      throw new UsageException("The system 'dist' needs a directory: dist:<directory>.");
+    }
+    return release(scheme() + ":" + directory, Path.of(directory).toAbsolutePath().normalize());
+  }
+
+  /**
+   * The release in a directory.
+   *
+   * @param name what the system is called
+   * @throws UsageException where it is none
+   */
+  public static SystemUnderTest release(String name, Path directory) {
+    Path lib = directory.resolve("lib");
+    List<Path> jars;
+    try (Stream<Path> files = Files.list(lib)) {
+      jars = files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+    } catch (IOException e) {
+      throw new UsageException(
+          "There is no unpacked release in %s: its folder lib/ could not be read (%s)."
+              .formatted(directory, e),
+          e);
+    }
+    for (String part : List.of("namesrv", "broker")) {
+      if (jars.stream().noneMatch(jar -> String.valueOf(jar.getFileName()).contains(part))) {
+        throw new UsageException(
+            "The release in %s has no %s jar in its folder lib/.".formatted(directory, part));
+      }
+    }
+    return new ApacheSystem(name, Digests.of(jars), jars, configuration(directory));
+  }
+
+  /**
+   * Returns the text files below {@code conf/}. Each node gets a copy, since brokers write there.
+   */
+  private static Map<String, String> configuration(Path release) {
+    Path conf = release.resolve("conf");
+    Map<String, String> texts = new TreeMap<>();
+    if (!Files.isDirectory(conf)) {
+      return texts;
+    }
+    try (Stream<Path> files = Files.walk(conf, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        try {
+          texts.put(release.relativize(file).toString(), Files.readString(file));
+        } catch (CharacterCodingException binary) {
+          // Such as a key store: nobody speaks TLS in a run.
+        }
+      }
+    } catch (IOException | UncheckedIOException e) {
+      throw new UsageException("The folder %s could not be read: %s.".formatted(conf, e), e);
+    }
+    return texts;
+  }
+}

@@ -1,0 +1,91 @@
+package org.ordeal.cluster.systems;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.PlannedNode;
+
+/**
+ * Commands to a DLedger group: requests of {@code DLedgerRequestCode}, which travel as JSON in the
+ * body of a remoting command.
+ *
+ * @param addresses where the harness dials each broker's DLedger port
+ */
+record DledgerCommands(Function<PlannedNode, InetSocketAddress> addresses)
+    implements GroupCommands {
+
+  private static final int METADATA = 50_000;
+  private static final int LEADERSHIP_TRANSFER = 51_005;
+  private static final int SUCCESS = 200;
+  private static final Duration BOUND = Duration.ofSeconds(10);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  @Override
+  public void transferLeadership(PlannedNode leader, PlannedNode successor) throws FaultException {
+    JsonNode known = call(leader, METADATA, request(leader));
+    call(
+        leader,
+        LEADERSHIP_TRANSFER,
+        request(leader)
+            .put("term", known.path("term").asLong())
+            .put("transferId", leader.name())
+            .put("transfereeId", successor.name()));
+  }
+
+  @Override
+  public boolean changesMembers() {
+    return false;
+  }
+
+  @Override
+  public Map<String, String> members(PlannedNode leader) throws FaultException {
+    Map<String, String> members = new TreeMap<>();
+    call(leader, METADATA, request(leader))
+        .path("peers")
+        .properties()
+        .forEach(peer -> members.put(peer.getKey(), peer.getValue().asText()));
+    return members;
+  }
+
+  @Override
+  public void remove(PlannedNode leader, PlannedNode member) throws FaultException {
+    throw new FaultException("DLedger has no command that removes a member.");
+  }
+
+  @Override
+  public void add(PlannedNode leader, PlannedNode member, String address) throws FaultException {
+    throw new FaultException("DLedger has no command that adds a member.");
+  }
+
+  private static ObjectNode request(PlannedNode to) {
+    return JSON.createObjectNode().put("group", to.group()).put("remoteId", to.name());
+  }
+
+  private JsonNode call(PlannedNode to, int code, ObjectNode request) throws FaultException {
+    try {
+      RemotingCall.Answer answer =
+          RemotingCall.call(
+              addresses.apply(to), code, Map.of(), JSON.writeValueAsBytes(request), BOUND);
+      JsonNode body = JSON.readTree(answer.body());
+      if (body.path("code").asInt() != SUCCESS) {
+        throw new FaultException(
+            "%s refused DLedger's request %d %s: code %s."
+                .formatted(to.name(), code, request, body.path("code")));
+      }
+      return body;
+    } catch (IOException e) {
+      throw new FaultException(
+          "%s did not answer DLedger's request %d %s: %s.".formatted(to.name(), code, request, e),
+          e);
+    }
+  }
+}

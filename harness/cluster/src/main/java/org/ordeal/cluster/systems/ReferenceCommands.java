@@ -1,0 +1,87 @@
+package org.ordeal.cluster.systems;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.PlannedNode;
+
+/**
+ * Commands to a group of reference brokers, by requests of its own.
+ *
+ * @param addresses where the harness dials each broker
+ */
+record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
+    implements GroupCommands {
+
+  private static final int TRANSFER_LEADERSHIP = 9_001;
+  private static final int ADD_MEMBER = 9_002;
+  private static final int REMOVE_MEMBER = 9_003;
+  private static final int SHOW_GROUP = 9_004;
+
+  /** A member that is added must catch up first. */
+  private static final Duration BOUND = Duration.ofSeconds(70);
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  @Override
+  public void transferLeadership(PlannedNode leader, PlannedNode successor) throws FaultException {
+    call(leader, TRANSFER_LEADERSHIP, Map.of("member", successor.name()));
+  }
+
+  @Override
+  public boolean changesMembers() {
+    return true;
+  }
+
+  @Override
+  public Map<String, String> members(PlannedNode leader) throws FaultException {
+    try {
+      Map<String, String> members = new TreeMap<>();
+      for (JsonNode member :
+          JSON.readTree(call(leader, SHOW_GROUP, Map.of()).body()).path("members")) {
+        // Such as n0-n0:40911.
+        String[] parts = member.asText().split("-", 2);
+        members.put(parts[0], parts[parts.length - 1]);
+      }
+      return members;
+    } catch (IOException e) {
+      throw new FaultException(
+          "%s does not say who belongs to its group: %s.".formatted(leader.name(), e.getMessage()),
+          e);
+    }
+  }
+
+  @Override
+  public void remove(PlannedNode leader, PlannedNode member) throws FaultException {
+    call(leader, REMOVE_MEMBER, Map.of("member", member.name()));
+  }
+
+  @Override
+  public void add(PlannedNode leader, PlannedNode member, String address) throws FaultException {
+    call(leader, ADD_MEMBER, Map.of("member", member.name(), "address", address));
+  }
+
+  private RemotingCall.Answer call(PlannedNode leader, int code, Map<String, String> fields)
+      throws FaultException {
+    try {
+      RemotingCall.Answer answer =
+          RemotingCall.call(addresses.apply(leader), code, fields, new byte[0], BOUND);
+      if (!answer.succeeded()) {
+        throw new FaultException(
+            "%s refused request %d %s: %s".formatted(leader.name(), code, fields, answer.remark()));
+      }
+      return answer;
+    } catch (IOException e) {
+      throw new FaultException(
+          "%s did not answer request %d %s: %s.".formatted(leader.name(), code, fields, e), e);
+    }
+  }
+}

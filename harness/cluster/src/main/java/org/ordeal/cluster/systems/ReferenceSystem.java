@@ -1,0 +1,109 @@
+package org.ordeal.cluster.systems;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.ordeal.cluster.Addresses;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.Port;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.NodeKind;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.model.configuration.Topology;
+
+/**
+ * The reference broker. It heeds {@code bindAddress} on every port.
+ *
+ * @param name as on the command line
+ * @param digest SHA-256 over its classes and jars
+ * @param classPath classes and jars
+ * @param aotCache an ahead-of-time cache of the class path, which need not exist
+ */
+record ReferenceSystem(String name, String digest, List<Path> classPath, Path aotCache)
+    implements SystemUnderTest {
+
+  private static final ApachePorts PORTS = new ApachePorts(false, Port.Protocol.BOLT);
+  private static final Set<Topology> TOPOLOGIES = EnumSet.of(Topology.SINGLE, Topology.DLEDGER);
+
+  /**
+   * The ahead-of-time cache lies where it was made to lie: all JVMs share its pages, and none has
+   * to correct 46 MB of addresses while its group wants a leader.
+   */
+  private static final List<String> SHARED_CACHE =
+      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+
+  ReferenceSystem {
+    classPath = List.copyOf(classPath);
+  }
+
+  @Override
+  public Optional<String> refusal(ClusterSpec spec) {
+    if (TOPOLOGIES.contains(spec.topology())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The system reference has no topology %s; it has %s."
+            .formatted(
+                spec.topology().label(),
+                TOPOLOGIES.stream().map(Topology::label).collect(Collectors.joining(" and "))));
+  }
+
+  @Override
+  public List<Port> ports(ClusterSpec spec, PlannedNode node) {
+    // It has no second port for urgent requests: clients ask for that only where they are told to.
+    // A group of one has no peers and listens for none.
+    return PORTS.of(spec, node).stream()
+        .filter(port -> !port.name().equals("vip"))
+        .filter(port -> spec.nodes() > 1 || !port.name().equals("raft"))
+        .toList();
+  }
+
+  @Override
+  public Map<String, String> settings(ClusterSpec spec) {
+    return new BrokerProperties(PORTS, false).settings(spec);
+  }
+
+  @Override
+  public Optional<GroupCommands> commands(
+      ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
+    return spec.nodes() > 1
+        ? Optional.of(new ReferenceCommands(broker -> addresses.apply(broker, PORTS.listen())))
+        : Optional.empty();
+  }
+
+  @Override
+  public NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses) {
+    BrokerProperties properties = new BrokerProperties(PORTS, false);
+    boolean broker = node.kind() == NodeKind.BROKER;
+    String file = broker ? "broker.conf" : "namesrv.conf";
+    Path home = addresses.directory(node);
+    List<String> flags = new ArrayList<>(SHARED_CACHE);
+    flags.add("-Duser.home=" + home);
+    if (!broker) {
+      flags.add("-Xms16m"); // as bin/mqnamesrv does
+    }
+    return new NodeProgram(
+        broker ? "org.ordeal.broker.BrokerMain" : "org.ordeal.nameserver.NameServerMain",
+        classPath,
+        JvmFlags.of(node.kind(), flags),
+        List.of("-c", home.resolve(file).toString()),
+        Map.of(),
+        Map.of(
+            file,
+            BrokerProperties.text(
+                broker
+                    ? properties.broker(spec, node, addresses)
+                    : properties.nameServer(spec, node, addresses))),
+        null,
+        aotCache);
+  }
+}

@@ -1,0 +1,120 @@
+package org.ordeal.conformance;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs Apache's {@code mqadmin} in one JVM for all commands, one at a time. The JVM starts with the
+ * first command. Safe for use by several threads.
+ */
+final class AdminTool implements CaseRun.Tools, AutoCloseable {
+
+  private final Target target;
+  private final ReentrantLock lock = new ReentrantLock();
+  private @Nullable Session session;
+
+  private record Session(Process process, BufferedReader out, PrintWriter in, Path home) {}
+
+  AdminTool(Target target) {
+    this.target = target;
+  }
+
+  @Override
+  public String run(String commandLine) throws InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      Session running = session;
+      if (running == null || !running.process().isAlive()) {
+        end();
+        running = start();
+        session = running;
+      }
+      running.in().println(commandLine);
+      StringBuilder printed = new StringBuilder();
+      String line = running.out().readLine();
+      while (line != null && !line.equals(AdminProgram.END)) {
+        printed.append(line).append('\n');
+        line = running.out().readLine();
+      }
+      return line == null ? printed.append("mqadmin has ended").toString() : printed.toString();
+    } catch (IOException e) {
+      throw new IllegalStateException("mqadmin could not be run: " + e.getMessage(), e);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private Session start() throws IOException {
+    Path home = Files.createTempDirectory("ordeal-mqadmin-");
+    Path hosts = Files.writeString(home.resolve("hosts"), hosts());
+    Process process =
+        new ProcessBuilder(
+                List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-Xmx128m",
+                    "--enable-native-access=ALL-UNNAMED",
+                    "--sun-misc-unsafe-memory-access=allow",
+                    "-Duser.home=" + home, // its logs go there
+                    "-Djdk.net.hosts.file=" + hosts,
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    AdminProgram.class.getName()))
+            .redirectError(home.resolve("errors").toFile())
+            .start();
+    return new Session(
+        process,
+        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8)),
+        new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8),
+        home);
+  }
+
+  /** The broker's name may be known to its own cluster only. */
+  private String hosts() {
+    InetSocketAddress broker = target.broker();
+    String announced = target.announced();
+    String name = announced.substring(0, Math.max(0, announced.lastIndexOf(':')));
+    return "127.0.0.1 localhost\n%s %s\n"
+        .formatted(
+            broker.getAddress() == null ? "127.0.0.1" : broker.getAddress().getHostAddress(), name);
+  }
+
+  private void end() {
+    Session ended = session;
+    session = null;
+    if (ended == null) {
+      return;
+    }
+    ended.process().destroyForcibly().onExit().join();
+    try (Stream<Path> files = Files.walk(ended.home())) {
+      for (Path file :
+          files.sorted(java.util.Comparator.reverseOrder()).collect(Collectors.toList())) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      // A log file in the directory for temporary files remains.
+    }
+  }
+
+  @Override
+  public void close() {
+    lock.lock();
+    try {
+      end();
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package org.ordeal.conformance;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceReport.Comparison;
+import org.ordeal.reports.ConformanceReport.Difference;
+import org.ordeal.reports.ConformanceReport.Outcome;
+
+/**
+ * Compares what a system answered with the recorded answers of Apache RocketMQ. Where two versions
+ * differ, a system must be like one of them throughout the case. A chosen difference passes only if
+ * the system answers exactly as recorded for it. Immutable.
+ */
+final class AnswerComparison {
+
+  /** Version under which the reference broker's own answers are recorded. */
+  static final String REFERENCE = "reference";
+
+  private final Map<String, RecordedAnswers> recorded;
+  private final Map<String, String> chosen;
+
+  /**
+   * A judge.
+   *
+   * @param recorded recorded answers by area
+   * @param chosen reasons of chosen differences by id of the case, see {@link #reason}
+   */
+  AnswerComparison(Map<String, RecordedAnswers> recorded, Map<String, String> chosen) {
+    this.recorded = Map.copyOf(recorded);
+    this.chosen = Collections.unmodifiableMap(new LinkedHashMap<>(chosen));
+  }
+
+  /** Returns the judge of a system: only the reference broker has chosen differences. */
+  static AnswerComparison of(List<Area> areas, String system) {
+    return new AnswerComparison(
+        areas.stream().map(Area::name).collect(Collectors.toMap(name -> name, RecordedAnswers::of)),
+        system.equals(REFERENCE) ? chosen() : Map.of());
+  }
+
+  /** Returns the reasons of the reference broker's chosen differences by id of the case. */
+  static Map<String, String> chosen() {
+    Map<String, String> chosen = new LinkedHashMap<>();
+    Tree.map(CaseFiles.document("differences.yaml").get("differences"))
+        .forEach((id, reason) -> chosen.put(id, String.valueOf(reason).strip()));
+    return chosen;
+  }
+
+  /** Compares one pass of a case. */
+  Case judge(Transcript transcript) {
+    if (!transcript.problem().isEmpty()) {
+      return result(transcript, Outcome.DIFFERENT, List.of(), List.of(), transcript.problem());
+    }
+    ConformanceCase of = transcript.conformanceCase();
+    Map<String, Answers> versions =
+        recorded.containsKey(of.area()) ? recorded.get(of.area()).of(of) : Map.of();
+    Answers answers = transcript.answers();
+    List<String> like = new ArrayList<>();
+    List<Difference> nearest = null;
+    for (Map.Entry<String, Answers> version : versions.entrySet()) {
+      if (!version.getKey().equals(REFERENCE)) {
+        List<Difference> differences = version.getValue().differences(answers);
+        if (differences.isEmpty()) {
+          like.add(version.getKey());
+        }
+        nearest = nearest == null || differences.size() <= nearest.size() ? differences : nearest;
+      }
+    }
+    if (nearest == null) {
+      return result(transcript, Outcome.UNRECORDED, like, List.of(), "No answers are recorded.");
+    }
+    if (!like.isEmpty()) {
+      return result(transcript, Outcome.SAME, like, List.of(), "");
+    }
+    Optional<String> reason = reason(chosen, of.id());
+    Answers own = versions.get(REFERENCE);
+    if (reason.isPresent() && own != null && own.differences(answers).isEmpty()) {
+      return result(transcript, Outcome.CHOSEN, like, nearest, reason.get());
+    }
+    return result(transcript, Outcome.DIFFERENT, like, nearest, "");
+  }
+
+  /**
+   * Returns the reason of a chosen difference: the first that applies.
+   *
+   * @param chosen reasons by id of the case; {@code *} stands for any letters
+   */
+  static Optional<String> reason(Map<String, String> chosen, String id) {
+    return chosen.entrySet().stream()
+        .filter(entry -> id.matches(Pattern.quote(entry.getKey()).replace("*", "\\E.*\\Q")))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  private static Case result(
+      Transcript transcript,
+      Outcome outcome,
+      List<String> like,
+      List<Difference> differences,
+      String note) {
+    ConformanceCase of = transcript.conformanceCase();
+    return new Case(
+        of.area(),
+        of.name(),
+        of.shows(),
+        new Comparison(outcome, like, differences, note, 1, outcome == Outcome.DIFFERENT ? 1 : 0),
+        transcript.seconds());
+  }
+}

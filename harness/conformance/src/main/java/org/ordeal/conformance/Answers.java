@@ -1,0 +1,69 @@
+package org.ordeal.conformance;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.ordeal.reports.ConformanceReport.Difference;
+
+/**
+ * Answers to the steps of a case, as names and values. In expected answers, a value may also be a
+ * reference to an earlier answer ({@code <0 position>}) or a {@link Variable}; see {@link
+ * Recorder}.
+ *
+ * @param steps names and values of each answer, in order
+ */
+public record Answers(List<Map<String, String>> steps) {
+
+  public Answers {
+    steps = List.copyOf(steps);
+  }
+
+  /** Returns what differs if these are the expected answers. */
+  List<Difference> differences(Answers actual) {
+    if (steps.size() != actual.steps.size()) {
+      return List.of(
+          new Difference(
+              1, "answers", Integer.toString(steps.size()), Integer.toString(actual.steps.size())));
+    }
+    List<Difference> differences = new ArrayList<>();
+    for (int step = 0; step < steps.size(); step++) {
+      Map<String, String> expected = steps.get(step);
+      Map<String, String> answer = actual.steps.get(step);
+      Set<String> paths = new TreeSet<>(expected.keySet());
+      paths.addAll(answer.keySet());
+      for (String path : paths) {
+        String wanted = expected.get(path);
+        String got = answer.get(path);
+        if (wanted == null || got == null || !matches(wanted, got, actual)) {
+          differences.add(
+              new Difference(
+                  step + 1,
+                  path,
+                  wanted == null ? "absent" : wanted,
+                  got == null ? "absent" : got));
+        }
+      }
+    }
+    return differences;
+  }
+
+  private static boolean matches(String wanted, String got, Answers actual) {
+    if (!wanted.startsWith("<") || !wanted.endsWith(">")) {
+      return wanted.equals(got);
+    }
+    int blank = wanted.indexOf(' ');
+    if (blank > 0 && wanted.substring(1, blank).matches("\\d+")) {
+      int earlier = Integer.parseInt(wanted.substring(1, blank));
+      return got.equals(
+          actual.steps.get(earlier).get(wanted.substring(blank + 1, wanted.length() - 1)));
+    }
+    for (Variable type : Variable.values()) {
+      if (wanted.equals(type.token())) {
+        return type.holds(got);
+      }
+    }
+    return wanted.equals(Variable.ANY) || wanted.equals(got);
+  }
+}

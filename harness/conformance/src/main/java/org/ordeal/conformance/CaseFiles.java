@@ -1,0 +1,163 @@
+package org.ordeal.conformance;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+/**
+ * Reads the files of cases, {@code cases/AREA.yaml}.
+ *
+ * <p>A case with {@code each} is a table: it stands for one case per row, in which {@code @column}
+ * is replaced by the row's value.
+ */
+public final class CaseFiles {
+
+  private CaseFiles() {}
+
+  /**
+   * One area.
+   *
+   * @param name as on the command line
+   * @param title for people
+   * @param demands what the protocol demands, as Markdown
+   * @param entries in order
+   */
+  public record Area(String name, String title, String demands, List<Entry> entries) {
+
+    /** Returns the cases of all entries. */
+    public List<ConformanceCase> cases() {
+      return entries.stream().flatMap(entry -> entry.cases().stream()).toList();
+    }
+
+    /** Returns the area with no other cases than these. */
+    Area only(List<String> ids) {
+      return new Area(
+          name,
+          title,
+          demands,
+          entries.stream()
+              .map(
+                  entry ->
+                      new Entry(
+                          entry.name(),
+                          entry.shows(),
+                          entry.cases().stream().filter(each -> ids.contains(each.id())).toList()))
+              .toList());
+    }
+  }
+
+  /**
+   * An entry of the file.
+   *
+   * @param name name of its case, or the common beginning of the names of a table's cases
+   * @param shows its sentence, in which {@code @column} stands for the values of a table
+   * @param cases one, or one per row
+   */
+  record Entry(String name, String shows, List<ConformanceCase> cases) {
+
+    /** Returns what distinguishes a case from the others of its table; empty if it is alone. */
+    String row(ConformanceCase of) {
+      return of.name().equals(name) ? "" : of.name().substring(name.length() + 1);
+    }
+  }
+
+  /**
+   * Reads a document of this package.
+   *
+   * @throws IllegalStateException where it is not on the class path or is no YAML
+   */
+  static Map<String, Object> document(String name) {
+    return Tree.map(new Yaml(new SafeConstructor(new LoaderOptions())).load(resource(name)));
+  }
+
+  /** Returns the text of a file of this package. */
+  static String resource(String name) {
+    try (InputStream in = CaseFiles.class.getResourceAsStream(name)) {
+      if (in == null) {
+        throw new IllegalStateException(name + " is missing from the class path.");
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new IllegalStateException(name + " cannot be read.", e);
+    }
+  }
+
+  /** Reads an area: its title, what the protocol demands, and its cases in order. */
+  public static Area area(String name) {
+    Map<String, Object> document = document("cases/" + name + ".yaml");
+    List<Entry> entries = new ArrayList<>();
+    Tree.map(document.get("cases"))
+        .forEach((title, body) -> entries.add(entry(name, title, Tree.map(body))));
+    return new Area(
+        name,
+        String.valueOf(document.get("title")),
+        String.valueOf(document.get("demands")).strip(),
+        List.copyOf(entries));
+  }
+
+  private static Entry entry(String area, String title, Map<String, Object> source) {
+    List<ConformanceCase> cases = new ArrayList<>();
+    if (source.remove("each") instanceof List<?> rows) {
+      for (Object row : rows) {
+        Map<String, Object> values =
+            row instanceof Map<?, ?> ? Tree.map(row) : Map.of("value", row);
+        Object suffix = values.getOrDefault("name", values.get("value"));
+        cases.add(read(area, title + "-" + suffix, Tree.map(replace(source, values))));
+      }
+    } else {
+      cases.add(read(area, title, source));
+    }
+    return new Entry(title, String.valueOf(source.get("shows")), List.copyOf(cases));
+  }
+
+  private static ConformanceCase read(String area, String name, Map<String, Object> source) {
+    try {
+      return new ConformanceCase(
+          area,
+          name,
+          String.valueOf(source.get("shows")),
+          steps(source.get("given")),
+          steps(source.get("steps")));
+    } catch (RuntimeException e) {
+      throw new IllegalStateException("The case %s/%s: %s".formatted(area, name, e), e);
+    }
+  }
+
+  private static List<Step> steps(@Nullable Object source) {
+    return source instanceof List<?> list ? list.stream().map(Step::read).toList() : List.of();
+  }
+
+  private static Object replace(Object source, Map<String, Object> values) {
+    return switch (source) {
+      case Map<?, ?> map -> {
+        Map<String, Object> replaced = new LinkedHashMap<>();
+        Tree.map(map)
+            .forEach(
+                (key, value) ->
+                    replaced.put(String.valueOf(replace(key, values)), replace(value, values)));
+        yield replaced;
+      }
+      case List<?> list -> list.stream().map(each -> replace(each, values)).toList();
+      case String text -> {
+        Object whole = text.startsWith("@") ? values.get(text.substring(1)) : null;
+        if (whole != null) {
+          yield whole;
+        }
+        String replaced = text;
+        for (Map.Entry<String, Object> value : values.entrySet()) {
+          replaced = replaced.replace("@" + value.getKey(), String.valueOf(value.getValue()));
+        }
+        yield replaced;
+      }
+      default -> source;
+    };
+  }
+}

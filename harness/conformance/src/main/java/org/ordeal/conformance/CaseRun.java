@@ -1,0 +1,352 @@
+package org.ordeal.conformance;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.cluster.wire.WireFormat;
+import org.ordeal.conformance.RequestTemplates.BodyKind;
+import org.ordeal.conformance.RequestTemplates.Receiver;
+import org.ordeal.conformance.RequestTemplates.Template;
+
+/**
+ * Runs one case: sends its requests in order and keeps what came back. Not thread-safe; several
+ * cases run at once, each in a thread of its own.
+ *
+ * <p>Beside the request templates, a step can be
+ *
+ * <ul>
+ *   <li>{@code answer}: the answer to an earlier step with {@code begin}
+ *   <li>{@code request}: a request that the broker sends to this client: the next one, or the next
+ *       with a {@code code}
+ *   <li>{@code disconnect}: closes the client's connection to the broker
+ *   <li>{@code frame}: any bytes in place of a request
+ *   <li>{@code mqadmin}: a command line of Apache's tool
+ * </ul>
+ */
+final class CaseRun implements AutoCloseable {
+
+  /** Steps that are no request of a template. */
+  static final Set<String> CALLS = Set.of("answer", "request", "disconnect", "frame", "mqadmin");
+
+  /** A code that nobody serves: every server answers it at once. */
+  private static final int UNSERVED = 9_999;
+
+  /** Answer of a broker that is too busy. */
+  private static final String BUSY = "2";
+
+  private static final Set<String> SENDS = Set.of("send", "sendLong", "sendBatch");
+
+  /** Properties of messages that are not delivered at once. */
+  private static final Pattern HELD_BACK = Pattern.compile("TRAN_MSG|DELAY|TIMER_|sysFlag=4");
+
+  private static final long VISIBLE_MILLIS = 5;
+
+  /** Stands in {@code until} for a value that the answer shall not have. */
+  private static final String ABSENT = "absent";
+
+  private static final long REPEAT_MILLIS = 50;
+
+  /** Time in which a server takes up a request that it shall hold: nothing tells when it has. */
+  private static final long HOLD_MILLIS = 250;
+
+  private final ConformanceCase conformanceCase;
+  private final RequestTemplates templates;
+  private final Target target;
+  private final Names names;
+  private final Tools tools;
+  private final Duration patience;
+  private final RequestWriter writer;
+  private final Map<String, WireConnection> connections = new HashMap<>();
+  private final Map<String, Pending> pending = new HashMap<>();
+  private final AtomicInteger opaque = new AtomicInteger();
+
+  private record Pending(WireConnection connection, int opaque, BodyKind kind) {}
+
+  private record Seen(Observation observation, BodyKind kind) {}
+
+  /** Runs command lines of {@code mqadmin}. */
+  interface Tools {
+    /** Returns what the command printed. */
+    String run(String commandLine) throws InterruptedException;
+  }
+
+  /**
+   * A run of a case.
+   *
+   * @param patience bound of every wait
+   */
+  CaseRun(
+      ConformanceCase conformanceCase,
+      RequestTemplates templates,
+      Target target,
+      Names names,
+      Tools tools,
+      Duration patience) {
+    this.conformanceCase = conformanceCase;
+    this.templates = templates;
+    this.target = target;
+    this.names = names;
+    this.tools = tools;
+    this.patience = patience;
+    this.writer = new RequestWriter(names);
+  }
+
+  /** Runs all steps. */
+  Transcript run() throws InterruptedException {
+    long begun = System.nanoTime();
+    List<Transcript.Entry> entries = new ArrayList<>();
+    String problem = "";
+    try {
+      for (Step step : conformanceCase.given()) {
+        Transcript.Entry entry = take(step, entries.size());
+        if (!"0".equals(entry.values(UnaryOperator.identity()).get("code"))) {
+          problem =
+              "The set-up failed: %s was answered %s."
+                  .formatted(step.call(), entry.values(UnaryOperator.identity()));
+          break;
+        }
+      }
+      long first = System.nanoTime();
+      for (Step step : problem.isEmpty() ? conformanceCase.steps() : List.<Step>of()) {
+        entries.add(timed(step, entries.size(), first));
+      }
+    } catch (IOException e) {
+      problem = "%s cannot be reached: %s.".formatted(target.broker(), e);
+    }
+    return new Transcript(
+        conformanceCase, names, entries, problem, (System.nanoTime() - begun) / 1e9);
+  }
+
+  private Transcript.Entry timed(Step step, int number, long firstStepNanos)
+      throws IOException, InterruptedException {
+    long begun = System.nanoTime();
+    Transcript.Entry entry = take(step, number);
+    long ended = System.nanoTime();
+    Step.Window window = step.options().window();
+    if (ended - firstStepNanos < window.notBeforeMillis() * 1_000_000L) {
+      return entry.came(Transcript.Timing.TOO_EARLY);
+    }
+    boolean late = ended - begun > window.withinMillis() * 1_000_000L;
+    return late && entry.timing() == Transcript.Timing.IN_TIME
+        ? entry.came(Transcript.Timing.TOO_LATE)
+        : entry;
+  }
+
+  private Transcript.Entry take(Step step, int number) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + patience.toNanos();
+    while (true) {
+      names.begin(number);
+      Seen seen = once(step);
+      Transcript.Entry entry =
+          new Transcript.Entry(
+              step,
+              seen.observation(),
+              seen.kind(),
+              names.resolve(step.options().about()),
+              Transcript.Timing.IN_TIME);
+      Map<String, String> values = entry.values(UnaryOperator.identity());
+      boolean held =
+          step.options().until().entrySet().stream()
+              .allMatch(
+                  wanted ->
+                      names
+                          .resolve(wanted.getValue())
+                          .equals(values.getOrDefault(wanted.getKey(), ABSENT)));
+      // A held request cannot be sent again from here: the whole case is tried again.
+      boolean repeatable = !step.call().equals("answer");
+      if (repeatable && BUSY.equals(values.get("code")) && System.nanoTime() < deadline) {
+        // The broker has not looked at the request, and asks to be asked again.
+        Thread.sleep(REPEAT_MILLIS);
+        continue;
+      }
+      if (held || !repeatable || System.nanoTime() > deadline) {
+        awaitVisible(step, values, deadline);
+        names.remember(step.options().label(), values);
+        return held ? entry : entry.came(Transcript.Timing.NEVER);
+      }
+      Thread.sleep(REPEAT_MILLIS);
+    }
+  }
+
+  /**
+   * Waits until a message that was sent can be consumed: brokers may acknowledge it earlier.
+   * Messages that come later, or perhaps never, are not awaited.
+   */
+  private void awaitVisible(Step step, Map<String, String> answer, long deadline)
+      throws IOException, InterruptedException {
+    long offset = number(answer, "fields.queueOffset");
+    boolean sent =
+        SENDS.contains(step.call())
+            && "0".equals(answer.get("code"))
+            && offset >= 0
+            && answer.containsKey("fields.queueId");
+    if (!sent || HELD_BACK.matcher(String.valueOf(step.arguments())).find()) {
+      return;
+    }
+    long end =
+        offset + answer.keySet().stream().filter(path -> path.startsWith("fields.msgId")).count();
+    Map<String, Object> queue = new LinkedHashMap<>(Map.of("queue", answer.get("fields.queueId")));
+    if (step.arguments().containsKey("topic")) {
+      queue.put("topic", step.arguments().get("topic"));
+    }
+    Step question = new Step("maxOffset", queue, step.options());
+    while (System.nanoTime() < deadline) {
+      Map<String, String> now =
+          AnswerView.of(once(question).observation(), BodyKind.NONE, "", UnaryOperator.identity());
+      if (number(now, "fields.offset") >= end) {
+        return;
+      }
+      Thread.sleep(VISIBLE_MILLIS);
+    }
+  }
+
+  /** Returns a value of an answer; -1 if it is missing or no number, which the judge reports. */
+  private static long number(Map<String, String> answer, String path) {
+    String value = answer.getOrDefault(path, "");
+    return value.matches("\\d{1,18}") ? Long.parseLong(value) : -1;
+  }
+
+  private Seen once(Step step) throws IOException, InterruptedException {
+    Map<String, Object> arguments = step.arguments();
+    return switch (step.call()) {
+      case "answer" -> {
+        Pending begun = pending.remove(text(arguments, "of"));
+        if (begun == null) {
+          throw new IllegalArgumentException("No step began " + arguments.get("of") + ".");
+        }
+        yield new Seen(
+            Observation.of(begun.connection().answer(begun.opaque(), patience)), begun.kind());
+      }
+      case "request" -> pushed(step);
+      case "disconnect" -> {
+        connection(step, Receiver.BROKER).close();
+        connections.remove(step.options().client() + "/" + Receiver.BROKER);
+        yield new Seen(
+            new Observation(Observation.Outcome.ANSWERED, WireAnswer.success(new byte[0])),
+            BodyKind.NONE);
+      }
+      case "frame" -> frame(step);
+      case "mqadmin" -> {
+        String printed = tools.run(names.resolve(text(arguments, "text")));
+        yield new Seen(
+            new Observation(
+                Observation.Outcome.ANSWERED,
+                WireAnswer.success(printed.getBytes(StandardCharsets.UTF_8))),
+            BodyKind.TEXT);
+      }
+      default ->
+          ask(
+              step,
+              templates
+                  .find(step.call())
+                  .orElseThrow(
+                      () -> new IllegalArgumentException("There is no request " + step.call())));
+    };
+  }
+
+  private Seen ask(Step step, Template template) throws IOException, InterruptedException {
+    int number = opaque.incrementAndGet();
+    RequestWriter.Request request = writer.request(template, step.arguments(), number);
+    WireConnection connection = connection(step, template.to());
+    connection.send(request.frame());
+    if (request.oneWay()) {
+      return new Seen(fenced(connection, number), template.answer());
+    }
+    if (step.options().begin()) {
+      Thread.sleep(HOLD_MILLIS);
+      pending.put(step.options().label(), new Pending(connection, number, template.answer()));
+      return new Seen(new Observation(Observation.Outcome.BEGUN, null), template.answer());
+    }
+    return new Seen(Observation.of(connection.answer(number, patience)), template.answer());
+  }
+
+  /** Sends a request behind the one in question: its answer shows that the other has none. */
+  private Observation fenced(WireConnection connection, int number) throws InterruptedException {
+    int fence = opaque.incrementAndGet();
+    connection.send(
+        WireFormat.frame(
+            Map.of("code", UNSERVED, "language", "JAVA", "opaque", fence, "flag", 0),
+            new byte[0],
+            false));
+    WireConnection.Arrival behind = connection.answer(fence, patience);
+    // A server may refuse the fence at once, and answer the other request from a worker thread.
+    WireConnection.Arrival answer = connection.answer(number, Duration.ofMillis(HOLD_MILLIS));
+    if (answer.command().isPresent() || behind.command().isEmpty()) {
+      return Observation.of(answer);
+    }
+    return new Observation(Observation.Outcome.IGNORED, null);
+  }
+
+  private Seen pushed(Step step) throws IOException, InterruptedException {
+    WireConnection connection = connection(step, Receiver.BROKER);
+    int code = (Integer) step.arguments().getOrDefault("code", 0);
+    Observation observation = Observation.of(connection.request(code, patience));
+    WireAnswer request = observation.answer();
+    if (request != null && step.arguments().containsKey("reply")) {
+      Map<String, Object> reply = Tree.map(step.arguments().get("reply"));
+      connection.send(
+          WireFormat.frame(
+              Map.of(
+                  "code",
+                  reply.getOrDefault("code", 0),
+                  "language",
+                  "JAVA",
+                  "opaque",
+                  request.opaque(),
+                  "flag",
+                  1),
+              writer.bytes(reply.getOrDefault("body", "")),
+              false));
+    }
+    return new Seen(
+        observation, BodyKind.named(step.arguments().getOrDefault("body", BodyKind.JSON)));
+  }
+
+  private Seen frame(Step step) throws IOException, InterruptedException {
+    Map<String, Object> arguments = step.arguments();
+    int number = opaque.incrementAndGet();
+    names.set("opaque", Integer.toString(number));
+    byte[] header = writer.bytes(arguments.getOrDefault("header", ""));
+    byte[] body = writer.bytes(arguments.getOrDefault("body", ""));
+    int length = (Integer) arguments.getOrDefault("length", 4 + header.length + body.length);
+    int format = (Integer) arguments.getOrDefault("format", 0);
+    int headerLength = (Integer) arguments.getOrDefault("headerLength", header.length);
+    WireConnection connection =
+        connection(
+            step, "nameserver".equals(arguments.get("to")) ? Receiver.NAMESERVER : Receiver.BROKER);
+    connection.send(WireFormat.frame(length, format << 24 | headerLength, header, body));
+    return new Seen(fenced(connection, number), BodyKind.NONE);
+  }
+
+  private WireConnection connection(Step step, Receiver to) throws IOException {
+    String name = step.options().client() + "/" + to;
+    WireConnection connection = connections.get(name);
+    if (connection == null) {
+      connection =
+          new WireConnection(
+              to == Receiver.BROKER ? target.broker() : target.nameServer(), patience);
+      connections.put(name, connection);
+    }
+    return connection;
+  }
+
+  private static String text(Map<String, Object> arguments, String name) {
+    return String.valueOf(arguments.getOrDefault(name, ""));
+  }
+
+  @Override
+  public void close() {
+    connections.values().forEach(WireConnection::close);
+  }
+}

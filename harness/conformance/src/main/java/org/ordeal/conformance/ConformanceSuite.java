@@ -1,0 +1,195 @@
+package org.ordeal.conformance;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.reports.ConformanceReport.Case;
+
+/**
+ * The cases and the recorded answers of Apache RocketMQ. Immutable; safe for use by several
+ * threads.
+ */
+public final class ConformanceSuite {
+
+  /** Cases that run at once: most of them wait. */
+  private static final int AT_ONCE = 32;
+
+  private static final int PASS_LETTERS = 6;
+
+  /** Bound of every wait: only a broken system reaches it. */
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** The same for cases that are run again, so that one silent case costs less than 3 minutes. */
+  private static final Duration PATIENCE_AGAIN = Duration.ofSeconds(30);
+
+  private final RequestTemplates templates = new RequestTemplates();
+  private final List<Area> areas;
+
+  private ConformanceSuite(List<Area> areas) {
+    this.areas = areas;
+  }
+
+  /** Returns the names of all areas, in order of importance. */
+  public static List<String> areaNames() {
+    return CaseFiles.document("areas.yaml").get("areas") instanceof List<?> names
+        ? names.stream().map(String::valueOf).toList()
+        : List.of();
+  }
+
+  /**
+   * Reads the cases of some areas.
+   *
+   * @param names the areas; empty for all
+   * @throws UsageException where there is no such area
+   */
+  public static ConformanceSuite of(List<String> names) {
+    List<String> known = areaNames();
+    for (String name : names) {
+      if (!known.contains(name)) {
+        throw UsageException.unknownName("area", name, known);
+      }
+    }
+    return new ConformanceSuite(
+        (names.isEmpty() ? known : names).stream().map(CaseFiles::area).toList());
+  }
+
+  /**
+   * Reads single cases.
+   *
+   * @param ids area and name of each, such as {@code sending/first}
+   * @throws UsageException where there is no such case
+   */
+  public static ConformanceSuite ofCases(List<String> ids) {
+    ConformanceSuite suite =
+        of(ids.stream().map(id -> id.replaceFirst("/.*", "")).distinct().toList());
+    List<String> known = suite.cases().stream().map(ConformanceCase::id).toList();
+    for (String id : ids) {
+      if (!known.contains(id)) {
+        throw UsageException.unknownName("case", id, known);
+      }
+    }
+    return new ConformanceSuite(suite.areas.stream().map(area -> area.only(ids)).toList());
+  }
+
+  /** Returns all cases, in order. */
+  public List<ConformanceCase> cases() {
+    return areas.stream().flatMap(area -> area.cases().stream()).toList();
+  }
+
+  /** Returns the judge of a system. */
+  AnswerComparison judge(Target target) {
+    return AnswerComparison.of(areas, target.system());
+  }
+
+  /**
+   * Runs all cases against a broker and compares the answers with Apache's. A case that differs is
+   * run again, see {@link Tries}.
+   *
+   * @param progress takes each result as soon as it is known, from one thread at a time
+   * @return one result per case, those that were run again last
+   */
+  public List<Case> run(Target target, Consumer<Case> progress) throws InterruptedException {
+    List<Case> results = new ArrayList<>();
+    run(
+        target,
+        cases(),
+        decided -> {
+          progress.accept(decided.result());
+          results.add(decided.result());
+        });
+    return results;
+  }
+
+  /** Runs some cases, and again those that differ. */
+  void run(Target target, List<ConformanceCase> cases, Consumer<Tries.Try> progress)
+      throws InterruptedException {
+    new Tries(
+            judge(target),
+            (some, again, transcripts) ->
+                transcripts(target, some, again ? PATIENCE_AGAIN : PATIENCE, transcripts))
+        .run(cases, progress);
+  }
+
+  /** Returns the pages of the areas and their index, as Markdown by name of the file. */
+  public static Map<String, String> pages() {
+    return AreaPages.of(areaNames().stream().map(CaseFiles::area).toList());
+  }
+
+  /**
+   * Runs some cases once.
+   *
+   * @param patience bound of every wait
+   * @param progress takes what came back, in order of the cases
+   */
+  private void transcripts(
+      Target target, List<ConformanceCase> cases, Duration patience, Consumer<Transcript> progress)
+      throws InterruptedException {
+    String pass =
+        Integer.toString(
+                RandomGenerator.getDefault().nextInt(1 << 30, Integer.MAX_VALUE),
+                Character.MAX_RADIX)
+            .substring(0, PASS_LETTERS);
+    Semaphore places = new Semaphore(AT_ONCE);
+    try (AdminTool tool = new AdminTool(target);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<Transcript>> running = new ArrayList<>();
+      for (int i = 0; i < cases.size(); i++) {
+        ConformanceCase each = cases.get(i);
+        Names names = new Names(target, pass, i);
+        running.add(
+            threads.submit(
+                () -> {
+                  places.acquire();
+                  try (CaseRun run = new CaseRun(each, templates, target, names, tool, patience)) {
+                    return run.run();
+                  } finally {
+                    places.release();
+                  }
+                }));
+      }
+      try {
+        for (Future<Transcript> transcript : running) {
+          progress.accept(transcript.get());
+        }
+      } finally {
+        threads.shutdownNow(); // after a failure, the others need not go on
+      }
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("A case cannot be run: " + e.getCause(), e);
+    }
+  }
+
+  /**
+   * Records the answers of a version of Apache RocketMQ, or of the reference broker for chosen
+   * differences.
+   *
+   * @param version such as {@code 5.5.0}, or {@code reference}
+   * @param passes how often each case is run, at least 2 to see what varies
+   * @param directory of the recorded answers in the sources
+   * @param progress takes a line for whoever waits
+   * @return a sentence for each case that could not be recorded
+   * @throws IOException where the answers cannot be written
+   */
+  public List<String> record(
+      Target target, String version, int passes, Path directory, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    Recording recording = new Recording(areas, version, directory);
+    for (int pass = 1; pass <= passes; pass++) {
+      transcripts(target, cases(), PATIENCE, recording::add);
+      progress.accept("pass %d of %d of %s is recorded".formatted(pass, passes, version));
+    }
+    return recording.write(directory, passes);
+  }
+}

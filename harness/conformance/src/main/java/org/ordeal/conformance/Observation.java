@@ -1,0 +1,42 @@
+package org.ordeal.conformance;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireConnection;
+
+/**
+ * Result of one step: what the server did.
+ *
+ * @param outcome what happened
+ * @param answer what came; null unless something did
+ */
+record Observation(Outcome outcome, @Nullable WireAnswer answer) {
+
+  /** Reaction of a server to a request. */
+  enum Outcome {
+    /** It answered, or sent the request that was awaited. */
+    ANSWERED,
+    /** It closed the connection. */
+    CLOSED,
+    /** Its answer is awaited by a later step. */
+    BEGUN,
+    /** It answered a later request on the same connection, and not this one. */
+    IGNORED,
+    /** Nothing came in time. */
+    SILENT
+  }
+
+  static Observation of(WireConnection.Arrival arrival) {
+    return new Observation(
+        arrival.command().isPresent()
+            ? Outcome.ANSWERED
+            : arrival.closed() ? Outcome.CLOSED : Outcome.SILENT,
+        arrival.command().orElse(null));
+  }
+
+  /** Returns what came. */
+  Optional<WireAnswer> command() {
+    return Optional.ofNullable(answer);
+  }
+}

@@ -1,0 +1,113 @@
+package org.ordeal.conformance;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The recorded answers of an area, {@code answers/AREA.json}: for each case and version the
+ * expected answers, one line each. Versions that answer alike share an entry ({@code "5.1.0,
+ * 5.5.0"}).
+ *
+ * @param cases name of the case to version to expected answers
+ */
+public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String BOTH = ", ";
+
+  /** Reads the answers of an area from the class path; empty where there are none yet. */
+  public static RecordedAnswers of(String area) {
+    String name = "answers/" + area + ".json";
+    return CaseFiles.class.getResource(name) == null
+        ? new RecordedAnswers(Map.of())
+        : parse(CaseFiles.resource(name));
+  }
+
+  /** Reads the answers of an area from a directory; empty where there are none yet. */
+  public static RecordedAnswers read(Path directory, String area) throws IOException {
+    Path file = directory.resolve(area + ".json");
+    return Files.exists(file) ? parse(Files.readString(file)) : new RecordedAnswers(Map.of());
+  }
+
+  private static RecordedAnswers parse(String text) {
+    try {
+      Map<String, Map<String, List<Map<String, String>>>> stored =
+          JSON.readValue(text, new TypeReference<>() {});
+      Map<String, Map<String, Answers>> cases = new TreeMap<>();
+      stored.forEach(
+          (name, entries) -> {
+            Map<String, Answers> versions = new TreeMap<>();
+            entries.forEach(
+                (joined, steps) -> {
+                  for (String version : joined.split(BOTH)) {
+                    versions.put(version, new Answers(steps));
+                  }
+                });
+            cases.put(name, versions);
+          });
+      return new RecordedAnswers(cases);
+    } catch (IOException e) {
+      throw new IllegalStateException("The recorded answers are no JSON: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the answers of each version to a case; empty where none are recorded. */
+  public Map<String, Answers> of(ConformanceCase conformanceCase) {
+    return cases.getOrDefault(conformanceCase.name(), Map.of());
+  }
+
+  /** Writes them, one answer a line, so that a change shows in a comparison of two commits. */
+  void write(Path directory, String area) throws IOException {
+    StringBuilder text = new StringBuilder("{");
+    String between = "\n";
+    for (Map.Entry<String, Map<String, Answers>> each : cases.entrySet()) {
+      text.append(between).append(JSON.writeValueAsString(each.getKey())).append(": {");
+      between = ",\n";
+      String comma = "\n";
+      for (Map.Entry<String, Answers> version : joined(each.getValue()).entrySet()) {
+        text.append(comma)
+            .append("  ")
+            .append(JSON.writeValueAsString(version.getKey()))
+            .append(": [");
+        comma = ",\n";
+        String next = "\n    ";
+        for (Map<String, String> answer : version.getValue().steps()) {
+          text.append(next).append(JSON.writeValueAsString(new TreeMap<>(answer)));
+          next = ",\n    ";
+        }
+        text.append(']');
+      }
+      text.append('}');
+    }
+    Files.createDirectories(directory);
+    Files.writeString(directory.resolve(area + ".json"), text.append("\n}\n").toString());
+  }
+
+  private static Map<String, Answers> joined(Map<String, Answers> versions) {
+    Map<String, Answers> joined = new LinkedHashMap<>();
+    new TreeMap<>(versions)
+        .forEach(
+            (version, answers) -> {
+              String same =
+                  joined.entrySet().stream()
+                      .filter(entry -> entry.getValue().equals(answers))
+                      .map(Map.Entry::getKey)
+                      .findFirst()
+                      .orElse("");
+              if (same.isEmpty()) {
+                joined.put(version, answers);
+              } else {
+                joined.remove(same);
+                joined.put(same + BOTH + version, answers);
+              }
+            });
+    return joined;
+  }
+}

@@ -1,0 +1,86 @@
+package org.ordeal.conformance;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.reports.ConformanceReport.Outcome;
+
+/**
+ * Collects several passes of cases against one version and writes the expected answers. Of the
+ * reference broker, only differences from Apache's are written. Not thread-safe.
+ */
+final class Recording {
+
+  private final List<Area> areas;
+  private final String version;
+  private final AnswerComparison apache;
+  private final Map<String, List<Answers>> passes = new HashMap<>();
+  private final List<String> problems = new ArrayList<>();
+
+  /** Makes one that compares the reference broker with the answers in a directory. */
+  Recording(List<Area> areas, String version, Path directory) throws IOException {
+    this.areas = areas;
+    this.version = version;
+    Map<String, RecordedAnswers> recorded = new HashMap<>();
+    for (Area area : areas) {
+      recorded.put(area.name(), RecordedAnswers.read(directory, area.name()));
+    }
+    this.apache = new AnswerComparison(recorded, Map.of());
+  }
+
+  /** Adds one pass of a case. */
+  void add(Transcript transcript) {
+    String id = transcript.conformanceCase().id();
+    if (!transcript.problem().isEmpty()) {
+      problems.add(id + ": " + transcript.problem());
+    } else if (transcript.entries().stream().anyMatch(Recording::mistimed)) {
+      problems.add(id + ": an answer came too early or not at all.");
+    } else if (version.equals(AnswerComparison.REFERENCE)
+        && apache.judge(transcript).comparison().outcome() == Outcome.UNRECORDED) {
+      problems.add(id + ": record the answers of Apache RocketMQ into this directory first.");
+    } else if (!version.equals(AnswerComparison.REFERENCE) || !apache.judge(transcript).passed()) {
+      passes.computeIfAbsent(id, each -> new ArrayList<>()).add(transcript.answers());
+    }
+  }
+
+  private static boolean mistimed(Transcript.Entry entry) {
+    return entry.timing() != Transcript.Timing.IN_TIME
+        || entry.observation().outcome() == Observation.Outcome.SILENT;
+  }
+
+  /**
+   * Replaces the recorded answers of this version.
+   *
+   * @param directory of the recorded answers in the sources
+   * @param complete how many passes a case must have
+   * @return a sentence for each case that could not be recorded
+   */
+  List<String> write(Path directory, int complete) throws IOException {
+    for (Area area : areas) {
+      RecordedAnswers before = RecordedAnswers.read(directory, area.name());
+      Map<String, Map<String, Answers>> cases = new TreeMap<>();
+      for (ConformanceCase each : area.cases()) {
+        Map<String, Answers> versions = new TreeMap<>(before.of(each));
+        versions.remove(version);
+        List<Answers> answers = passes.getOrDefault(each.id(), List.of());
+        if (!answers.isEmpty() && answers.size() < complete) {
+          problems.add(each.id() + ": it differs from Apache's in some passes only.");
+        } else if (!answers.isEmpty()) {
+          try {
+            versions.put(version, Recorder.merge(answers));
+          } catch (IllegalStateException e) {
+            problems.add(each.id() + ": " + e.getMessage());
+          }
+        }
+        cases.put(each.name(), versions);
+      }
+      new RecordedAnswers(cases).write(directory, area.name());
+    }
+    return List.copyOf(problems);
+  }
+}

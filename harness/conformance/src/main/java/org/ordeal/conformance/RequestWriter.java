@@ -1,0 +1,166 @@
+package org.ordeal.conformance;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.ordeal.cluster.wire.WireFormat;
+import org.ordeal.conformance.RequestTemplates.Template;
+
+/**
+ * Makes the bytes of requests from their templates, the arguments of a step and the names of the
+ * pass. Not thread-safe.
+ *
+ * <p>A step may give, beside fields: {@code body}; {@code header}, which replaces any value of the
+ * header; {@code binary}, for the binary header format. A field that is null is left out. A field
+ * that is a map becomes a property string.
+ */
+final class RequestWriter {
+
+  /** Version of the protocol that the requests name: 5.1.0. */
+  private static final int CLIENT_VERSION = 477;
+
+  private static final int ONE_WAY = 2;
+  private static final char VALUE = 1;
+  private static final char END = 2;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Names names;
+
+  /**
+   * A request that is ready to be sent.
+   *
+   * @param frame all its bytes; not copied
+   * @param oneWay whether it asks for no answer
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Request(byte[] frame, boolean oneWay) {}
+
+  RequestWriter(Names names) {
+    this.names = names;
+  }
+
+  /**
+   * Returns a request.
+   *
+   * @param opaque its number on its connection
+   */
+  Request request(Template template, Map<String, Object> arguments, int opaque) {
+    Map<String, Object> header = Tree.map(arguments.get("header"));
+    boolean binary = Boolean.TRUE.equals(arguments.get("binary"));
+    header.putIfAbsent("code", template.code());
+    header.putIfAbsent("language", "JAVA");
+    header.putIfAbsent("version", CLIENT_VERSION);
+    header.putIfAbsent("opaque", opaque);
+    header.putIfAbsent("flag", 0);
+    header.putIfAbsent("extFields", fields(template, arguments));
+    header.putIfAbsent("serializeTypeCurrentRPC", binary ? "ROCKETMQ" : "JSON");
+    byte[] body = bytes(arguments.getOrDefault("body", template.body()));
+    return new Request(
+        WireFormat.frame(header, body, binary),
+        header.get("flag") instanceof Integer flag && (flag & ONE_WAY) == ONE_WAY);
+  }
+
+  private Map<String, String> fields(Template template, Map<String, Object> arguments) {
+    Map<String, Object> fields = new LinkedHashMap<>(template.fields());
+    arguments.forEach(
+        (name, value) -> {
+          String field = String.valueOf(template.names().getOrDefault(name, name));
+          if (List.of("body", "header", "binary").contains(name)) {
+            return;
+          }
+          if (value instanceof Tree.Absent) {
+            fields.remove(field);
+          } else if (value instanceof Map<?, ?> && fields.get(field) instanceof Map<?, ?> given) {
+            Map<String, Object> merged = Tree.map(given);
+            merged.putAll(Tree.map(value));
+            fields.put(field, merged);
+          } else {
+            fields.put(field, value);
+          }
+        });
+    Map<String, String> resolved = new LinkedHashMap<>();
+    fields.forEach((name, value) -> resolved.put(name, field(value)));
+    return resolved;
+  }
+
+  /** Returns the text of a field: a map is a property string, as messages have it. */
+  private String field(Object value) {
+    if (value instanceof Map<?, ?> map && !map.containsKey("size")) {
+      return Tree.map(map).entrySet().stream()
+          .filter(property -> !(property.getValue() instanceof Tree.Absent))
+          .map(property -> property.getKey() + VALUE + field(property.getValue()) + END)
+          .collect(Collectors.joining());
+    }
+    return value instanceof Map<?, ?>
+        ? new String(bytes(value), StandardCharsets.UTF_8)
+        : names.resolve(String.valueOf(value));
+  }
+
+  /**
+   * Returns the bytes of a body.
+   *
+   * @param source a text, {@code size} letters, {@code hex} digits, the messages of a {@code
+   *     batch}, or any other map as JSON
+   */
+  byte[] bytes(Object source) {
+    if (source instanceof Tree.Absent) {
+      return new byte[0];
+    }
+    if (!(source instanceof Map<?, ?> map)) {
+      return names.resolve(String.valueOf(source)).getBytes(StandardCharsets.UTF_8);
+    }
+    if (map.get("size") instanceof Integer size) {
+      return "x".repeat(size).getBytes(StandardCharsets.UTF_8);
+    }
+    if (map.get("hex") instanceof String hex) {
+      return HexFormat.of().parseHex(hex);
+    }
+    if (map.get("batch") instanceof List<?> messages) {
+      return batch(messages);
+    }
+    try {
+      return JSON.writeValueAsBytes(resolved(map));
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("This body cannot be written: " + source, e);
+    }
+  }
+
+  private byte[] batch(List<?> messages) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (Object each : messages) {
+      Map<String, Object> source = Tree.map(each);
+      out.writeBytes(
+          StoredMessages.forBatch(
+              bytes(source.getOrDefault("body", "")),
+              field(source.getOrDefault("properties", Map.of()))));
+    }
+    return out.toByteArray();
+  }
+
+  private Object resolved(Object value) {
+    return switch (value) {
+      case Map<?, ?> map when map.size() == 1 && map.get("size") instanceof Integer size ->
+          "x".repeat(size);
+      case Map<?, ?> map -> {
+        Map<String, Object> resolved = new LinkedHashMap<>();
+        Tree.map(map)
+            .forEach(
+                (name, entry) -> {
+                  if (!(entry instanceof Tree.Absent)) {
+                    resolved.put(names.resolve(name), resolved(entry));
+                  }
+                });
+        yield resolved;
+      }
+      case List<?> list -> list.stream().map(this::resolved).toList();
+      case String text -> names.resolve(text);
+      default -> value;
+    };
+  }
+}

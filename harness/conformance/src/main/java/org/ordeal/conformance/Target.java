@@ -1,0 +1,38 @@
+package org.ordeal.conformance;
+
+import java.net.InetSocketAddress;
+
+/**
+ * A broker and its NameServer.
+ *
+ * @param system name of the system, such as {@code rocketmq:5.5.0}; may be empty
+ * @param nameServer where the NameServer is dialled
+ * @param broker where the broker is dialled
+ * @param announced the broker's address as the NameServer tells it
+ * @param brokerName name of the broker
+ * @param clusterName name of its cluster
+ */
+public record Target(
+    String system,
+    InetSocketAddress nameServer,
+    InetSocketAddress broker,
+    String announced,
+    String brokerName,
+    String clusterName) {
+
+  /** Returns the NameServer's address as tools take it. */
+  String nameServerText() {
+    return nameServer.getHostString() + ":" + nameServer.getPort();
+  }
+
+  /**
+   * Returns the address at which the broker is dialled, which may differ from the announced one.
+   */
+  String brokerText() {
+    return (broker.getAddress() == null
+            ? broker.getHostString()
+            : broker.getAddress().getHostAddress())
+        + ":"
+        + broker.getPort();
+  }
+}

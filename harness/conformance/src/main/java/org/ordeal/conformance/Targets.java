@@ -1,0 +1,136 @@
+package org.ordeal.conformance;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.ClusterRuntime.Launch;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.wire.LenientJson;
+import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.EnvironmentException;
+
+/** Finds or starts the broker that is tested. */
+public final class Targets {
+
+  /** Id of a broker that accepts writes. */
+  private static final String MASTER = "0";
+
+  private static final Duration BOUND = Duration.ofSeconds(20);
+
+  /**
+   * Settings under which the answers are recorded: no case waits for minutes, and Apache's threads,
+   * each of which has buffers for the largest message, fit into a small JVM.
+   */
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "maxMessageSize", "262144",
+          "transactionCheckInterval", "1000",
+          "transactionTimeOut", "1000",
+          "recallMessageEnable", "true",
+          "enablePropertyFilter", "true");
+
+  private Targets() {}
+
+  /** Returns the broker settings under which the answers are recorded. */
+  public static Map<String, String> settings() {
+    return SETTINGS;
+  }
+
+  /**
+   * Starts a broker and a NameServer.
+   *
+   * @param properties of the broker, beside {@link #settings()} and in place of them
+   * @param directory where their files go
+   * @param progress takes a line for whoever waits
+   * @throws ClusterException where they do not serve in time
+   */
+  public static RunningCluster launch(
+      SystemUnderTest system,
+      Map<String, String> properties,
+      Path directory,
+      Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    Map<String, String> settings = new TreeMap<>(SETTINGS);
+    settings.putAll(properties);
+    return Runtimes.named("process")
+        .launch(
+            new Launch(
+                system,
+                new ClusterSpec(Topology.SINGLE, Flush.ASYNC, 1, 1, 1, 0, settings, Map.of()),
+                (client, addresses) -> {
+                  throw new IllegalStateException("There are no client nodes.");
+                },
+                directory,
+                System.nanoTime(),
+                null,
+                progress));
+  }
+
+  /** Returns the broker of a cluster that {@link #launch} started. */
+  public static Target of(RunningCluster cluster) {
+    return discover(
+        cluster.system().name(),
+        cluster.node("ns0").address().orElseThrow(),
+        cluster.node("n0").address().orElseThrow());
+  }
+
+  /**
+   * Asks a NameServer for its broker.
+   *
+   * @param system name of the system, possibly empty
+   * @param broker where the broker is dialled; null for the address that the NameServer tells
+   * @throws EnvironmentException where nobody answers, or there is no broker
+   */
+  public static Target discover(
+      String system, InetSocketAddress nameServer, @Nullable InetSocketAddress broker) {
+    try {
+      RemotingCall.Answer answer =
+          RemotingCall.call(
+              nameServer, RemotingCall.GET_BROKER_CLUSTER_INFO, Map.of(), new byte[0], BOUND);
+      Map<String, Object> table =
+          Tree.map(Tree.map(LenientJson.parse(answer.body())).get("brokerAddrTable"));
+      for (Object each : table.values()) {
+        Map<String, Object> found = Tree.map(each);
+        Map<String, Object> addresses = Tree.map(found.get("brokerAddrs"));
+        // Apache's JSON has numbers as keys, that of others strings.
+        String announced =
+            String.valueOf(addresses.getOrDefault(MASTER, addresses.get('"' + MASTER + '"')));
+        int colon = announced.lastIndexOf(':');
+        if (colon > 0) {
+          InetSocketAddress told =
+              new InetSocketAddress(
+                  announced.substring(0, colon), Integer.parseInt(announced.substring(colon + 1)));
+          if (broker == null && told.isUnresolved()) {
+            throw new EnvironmentException(
+                "The broker announces the address %s, which this machine cannot resolve; name one with --broker."
+                    .formatted(announced));
+          }
+          return new Target(
+              system,
+              nameServer,
+              broker == null ? told : broker,
+              announced,
+              String.valueOf(found.get("brokerName")),
+              String.valueOf(found.get("cluster")));
+        }
+      }
+      throw new EnvironmentException(
+          "The NameServer at %s knows no master broker.".formatted(nameServer));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new EnvironmentException(
+          "The NameServer at %s did not say which brokers there are: %s.".formatted(nameServer, e),
+          e);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package org.ordeal.conformance;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.ordeal.conformance.RequestTemplates.BodyKind;
+
+/**
+ * Everything that came back in one pass of a case. The raw answers are kept, so that a test can
+ * change one byte and judge again.
+ *
+ * @param conformanceCase the case
+ * @param names names of the pass
+ * @param entries one per step, fewer where a problem ended the case
+ * @param problem why the case could not be run, or empty
+ * @param seconds how long it took
+ */
+record Transcript(
+    ConformanceCase conformanceCase,
+    Names names,
+    List<Entry> entries,
+    String problem,
+    double seconds) {
+
+  Transcript {
+    entries = List.copyOf(entries);
+  }
+
+  /** Time of an answer, compared with what its step expects. */
+  enum Timing {
+    IN_TIME("in time"),
+    TOO_EARLY("too early"),
+    TOO_LATE("too late"),
+    NEVER("in vain");
+
+    private final String words;
+
+    Timing(String words) {
+      this.words = words;
+    }
+  }
+
+  /**
+   * Result of one step.
+   *
+   * @param step the step
+   * @param observation what came
+   * @param kind kind of the answer's body
+   * @param about text that compared entries contain; empty for all
+   * @param timing when the awaited answer came
+   */
+  record Entry(Step step, Observation observation, BodyKind kind, String about, Timing timing) {
+
+    /** Returns the same result with another timing. */
+    Entry came(Timing other) {
+      return new Entry(step, observation, kind, about, other);
+    }
+
+    /** Returns the names and values that are compared. */
+    Map<String, String> values(UnaryOperator<String> hide) {
+      Map<String, String> values = new TreeMap<>(AnswerView.of(observation, kind, about, hide));
+      if (timing != Timing.IN_TIME) {
+        values.put("awaited", timing.words);
+      }
+      for (String ignored : step.options().ignore()) {
+        values.keySet().removeIf(path -> path.matches(ignored));
+      }
+      return values;
+    }
+  }
+
+  /** Returns what is compared. */
+  Answers answers() {
+    return new Answers(entries.stream().map(entry -> entry.values(names::hide)).toList());
+  }
+}

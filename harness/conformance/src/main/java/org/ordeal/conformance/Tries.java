@@ -1,0 +1,134 @@
+package org.ordeal.conformance;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceReport.Comparison;
+import org.ordeal.reports.ConformanceReport.Outcome;
+
+/**
+ * Runs cases until each has a result. A case that differs is run again, since a broker may have
+ * been too slow for it once. It is run until {@value #ENOUGH} tries differ or {@value #ENOUGH} do
+ * not: a broker that is always wrong still fails, and one that is wrong now and then is {@link
+ * Outcome#UNSTEADY}, not the same. Not thread-safe.
+ */
+final class Tries {
+
+  /** So many tries with the same result decide about a case that has differed. */
+  static final int ENOUGH = 3;
+
+  private final AnswerComparison judge;
+  private final Pass pass;
+  private final Map<String, List<Try>> tries = new HashMap<>();
+
+  /** Runs cases once. */
+  interface Pass {
+    /**
+     * Runs cases under names that no earlier pass has used.
+     *
+     * @param again whether these cases have differed before
+     * @param progress takes what came back, one transcript per case
+     */
+    void run(List<ConformanceCase> cases, boolean again, Consumer<Transcript> progress)
+        throws InterruptedException;
+  }
+
+  /**
+   * One try of a case.
+   *
+   * @param transcript everything that came back
+   * @param result its comparison, or that of all tries in the last one
+   */
+  record Try(Transcript transcript, Case result) {
+
+    private boolean differs() {
+      return result.comparison().outcome() == Outcome.DIFFERENT;
+    }
+
+    /** Returns whether all differences are in answers that have their step's {@code raceCode}. */
+    private boolean differsOnlyByRace() {
+      List<Step> steps = transcript.conformanceCase().steps();
+      var differences = result.comparison().differences();
+      List<Integer> raced =
+          differences.stream()
+              .filter(each -> each.value().equals("code") && each.answer() <= steps.size())
+              .filter(
+                  each -> each.actual().equals(steps.get(each.answer() - 1).options().raceCode()))
+              .map(each -> each.answer())
+              .toList();
+      return !raced.isEmpty()
+          && differences.stream().allMatch(each -> raced.contains(each.answer()));
+    }
+  }
+
+  Tries(AnswerComparison judge, Pass pass) {
+    this.judge = judge;
+    this.pass = pass;
+  }
+
+  /**
+   * Runs cases until all have a result.
+   *
+   * @param progress takes the deciding try of each case as soon as it is known
+   */
+  void run(List<ConformanceCase> cases, Consumer<Try> progress) throws InterruptedException {
+    List<ConformanceCase> open = cases;
+    while (!open.isEmpty()) {
+      List<ConformanceCase> undecided = new ArrayList<>();
+      pass.run(
+          open,
+          !tries.isEmpty(),
+          transcript -> {
+            ConformanceCase of = transcript.conformanceCase();
+            List<Try> all = tries.computeIfAbsent(of.id(), id -> new ArrayList<>());
+            all.add(new Try(transcript, judge.judge(transcript)));
+            decided(all).ifPresentOrElse(progress, () -> undecided.add(of));
+          });
+      open = undecided;
+    }
+  }
+
+  private static Optional<Try> decided(List<Try> tries) {
+    List<Try> different = tries.stream().filter(Try::differs).toList();
+    List<Try> others = tries.stream().filter(each -> !each.differs()).toList();
+    if (different.isEmpty()) {
+      return Optional.of(others.getFirst());
+    }
+    if (different.size() == ENOUGH) {
+      return Optional.of(summary(different.getLast(), different, tries.size()));
+    }
+    return others.size() == ENOUGH
+        ? Optional.of(summary(others.getLast(), different, tries.size()))
+        : Optional.empty();
+  }
+
+  /** Returns the deciding try with the differences of another one, and how often it differed. */
+  private static Try summary(Try deciding, List<Try> differing, int all) {
+    Try different = differing.getLast();
+    int differed = differing.size();
+    Case result = deciding.result();
+    Comparison comparison = result.comparison();
+    boolean racy = differing.stream().allMatch(Try::differsOnlyByRace);
+    Outcome outcome = result.passed() && !racy ? Outcome.UNSTEADY : comparison.outcome();
+    String note = different.result().comparison().note();
+    return new Try(
+        deciding.transcript(),
+        new Case(
+            result.area(),
+            result.name(),
+            result.shows(),
+            new Comparison(
+                outcome,
+                comparison.like(),
+                different.result().comparison().differences(),
+                "Differed in %d of %d tries.%s"
+                    .formatted(differed, all, note.isEmpty() ? "" : " " + note),
+                all,
+                differed),
+            result.seconds()));
+  }
+}

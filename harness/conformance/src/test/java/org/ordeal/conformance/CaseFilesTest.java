@@ -1,0 +1,59 @@
+package org.ordeal.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The files of cases, without a broker: whatever they name is there. */
+class CaseFilesTest {
+
+  private static final InetSocketAddress NOWHERE = InetSocketAddress.createUnresolved("none", 1);
+
+  private final List<ConformanceCase> cases = ConformanceSuite.of(List.of()).cases();
+
+  @Test
+  void shouldHaveHundredsOfCasesWithNamesOfTheirOwn() {
+    Set<String> ids = new HashSet<>();
+    assertThat(cases).hasSizeGreaterThan(400).allMatch(each -> ids.add(each.id()));
+  }
+
+  @Test
+  void shouldUseOnlyRequestsAndValuesThatThereAre() {
+    RequestTemplates templates = new RequestTemplates();
+    for (ConformanceCase each : cases) {
+      Names names = new Names(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c"), "abcdef", 0);
+      RequestWriter writer = new RequestWriter(names);
+      for (Step step : Stream.concat(each.given().stream(), each.steps().stream()).toList()) {
+        names.begin(0);
+        if (!CaseRun.CALLS.contains(step.call())) {
+          assertThat(templates.find(step.call()))
+              .as("request %s of %s", step.call(), each.id())
+              .hasValueSatisfying(
+                  template ->
+                      assertThat(writer.request(template, step.arguments(), 1).frame())
+                          .isNotEmpty());
+        }
+        names.remember(step.options().label(), Map.of());
+      }
+    }
+  }
+
+  @Test
+  void shouldHaveAReasonForEachDifferenceAndNoOther() {
+    Map<String, String> chosen = AnswerComparison.chosen();
+    Set<String> used = new HashSet<>();
+    for (ConformanceCase each : cases) {
+      if (RecordedAnswers.of(each.area()).of(each).containsKey(AnswerComparison.REFERENCE)) {
+        assertThat(AnswerComparison.reason(chosen, each.id())).as(each.id()).isPresent();
+        AnswerComparison.reason(chosen, each.id()).ifPresent(used::add);
+      }
+    }
+    assertThat(chosen.values()).allMatch(used::contains);
+  }
+}

@@ -1,0 +1,171 @@
+package org.ordeal.detection;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.ordeal.cli.Console;
+import org.ordeal.cli.Runs;
+import org.ordeal.cli.Version;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
+import org.ordeal.runner.run.Interruption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal detect}: how many seeded bugs are caught, and how many alarms are false. */
+@Command(
+    name = "detect",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Measures whether Ordeal notices what is wrong: runs reference brokers with a known bug each,"
+          + " and sound ones under difficult conditions.",
+      "Needs a checkout of the repository. An interrupted benchmark continues when the same command"
+          + " is called again.",
+      "Exit code: 0 every bug was caught by an anomaly that names it, and no alarm was false; 1 a bug"
+          + " survived or an alarm was false; 2 a bug was caught by other anomalies only, was never"
+          + " reached, or its runs were inconclusive."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  ordeal detect",
+      "  ordeal detect ack-before-fsync stale-leader",
+      "  ordeal detect --blind --seeds 10"
+    })
+public final class DetectCommand implements Callable<Integer> {
+
+  @Parameters(
+      paramLabel = "NAME",
+      arity = "0..*",
+      description = "Mutants and controls. Default: all.")
+  private List<String> names = List.of();
+
+  @Option(
+      names = "--blind",
+      description =
+          "Draw the faults of mutants from the seed, as 'ordeal run --faults mixed' does. Default: use the schedule that was"
+              + " written for the bug.")
+  private boolean blind;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      defaultValue = "3",
+      description =
+          "Largest number of runs of each; a bug that is caught is not run again. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private int seeds;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      defaultValue = "store/detection",
+      description = "Where results and runs go. Default: ${DEFAULT-VALUE}.")
+  private Path directory;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    if (seeds < 1) {
+      throw new UsageException("--seeds must be at least 1.");
+    }
+    List<Subject> subjects =
+        names.isEmpty() ? Subjects.all() : names.stream().map(Subjects::named).toList();
+    ClusterRuntime runtime = Runtimes.named("process");
+    runtime
+        .missing()
+        .ifPresent(
+            sentence -> {
+              throw new EnvironmentException(sentence);
+            });
+    Console console = Console.of(spec, false);
+    Supplier<String> build =
+        () ->
+            Digests.ofClassPath(System.getProperty("java.class.path"))
+                + Systems.resolve("reference", console::say).digest();
+    return new Runs(console)
+        .interruptible(interruption -> run(subjects, build, runtime, interruption, console))
+        .number();
+  }
+
+  private ExitCode run(
+      List<Subject> subjects,
+      Supplier<String> build,
+      ClusterRuntime runtime,
+      Interruption interruption,
+      Console console) {
+    Benchmark benchmark =
+        new Benchmark(
+            directory,
+            build,
+            new MutantRuns(directory.resolve("runs"), runtime, interruption),
+            console::say);
+    List<Score> scores = new ArrayList<>();
+    Mode mode = blind ? Mode.BLIND : Mode.DIRECTED;
+    try {
+      for (Subject subject : subjects) {
+        // Controls differ in their faults: with drawn ones they would all be the same.
+        Mode own = subject.control() ? Mode.DIRECTED : mode;
+        scores.add(new Score(subject, benchmark.of(subject, own, seeds)));
+      }
+    } catch (InterruptedException asked) {
+      console.say("The benchmark was interrupted; the same command continues it.");
+    }
+    write(scores, mode);
+    Predicate<Score> control = score -> score.subject().control();
+    console.result(
+        "%s: %d of %d mutants caught, %d of %d controls quiet. %s"
+            .formatted(
+                mode.label(),
+                scores.stream().filter(control.negate()).filter(Score::good).count(),
+                subjects.stream().filter(subject -> !subject.control()).count(),
+                scores.stream().filter(control).filter(Score::good).count(),
+                subjects.stream().filter(Subject::control).count(),
+                directory.resolve(file(mode) + ".md")));
+    return exitCode(scores, subjects.size());
+  }
+
+  private static ExitCode exitCode(List<Score> scores, int wanted) {
+    List<Outcome> outcomes = scores.stream().map(Score::outcome).toList();
+    if (outcomes.contains(Outcome.SURVIVED) || outcomes.contains(Outcome.FALSE_ALARM)) {
+      return ExitCode.BROKEN;
+    }
+    return scores.size() == wanted && scores.stream().allMatch(Score::good)
+        ? ExitCode.PASS
+        : ExitCode.INCONCLUSIVE;
+  }
+
+  private static String file(Mode mode) {
+    return "detection-" + mode.label();
+  }
+
+  private void write(List<Score> scores, Mode mode) {
+    try {
+      Files.createDirectories(directory);
+      Documents.write(
+          directory.resolve(file(mode) + ".json"),
+          scores.stream().flatMap(score -> score.trials().stream()).toList());
+      Documents.writeText(
+          directory.resolve(file(mode) + ".md"),
+          "Measured by Ordeal %s.%n%n%s".formatted(Version.build(), Score.table(scores)));
+    } catch (IOException unwritable) {
+      throw new EnvironmentException(
+          "The results cannot be written to %s: %s.".formatted(directory, unwritable.getMessage()),
+          unwritable);
+    }
+  }
+}

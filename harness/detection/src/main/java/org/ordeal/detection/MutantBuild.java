@@ -1,0 +1,130 @@
+package org.ordeal.detection;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
+
+/** Compiles the classes in which a mutant differs from the reference broker. */
+public final class MutantBuild {
+
+  /** Classes that edits may use; {@code Reached} counts how often the wrong code ran. */
+  private static final String PARTS = "test/java/org/ordeal/mutants";
+
+  private MutantBuild() {}
+
+  /**
+   * Compiles a mutant.
+   *
+   * @param classPath the reference broker
+   * @param target an empty directory for the sources ({@code src}) and the classes ({@code
+   *     classes})
+   * @return the directory to put before the class path
+   * @throws UsageException where an edit does not fit in exactly one place, or does not compile
+   */
+  public static Path compile(Subject mutant, List<Path> classPath, Path target) {
+    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    if (compiler == null) {
+      throw new EnvironmentException("Mutants are compiled, and this Java has no compiler.");
+    }
+    Path classes = target.resolve("classes");
+    try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
+      Files.createDirectories(classes);
+      List<Path> sources = edited(mutant, target.resolve("src"));
+      try (Stream<Path> parts = Files.list(Subjects.sources().resolve(PARTS))) {
+        parts.filter(MutantBuild::isClass).forEach(sources::add);
+      }
+      StringWriter said = new StringWriter();
+      boolean compiled =
+          compiler
+              .getTask(
+                  said,
+                  files,
+                  null,
+                  List.of(
+                      "-proc:none",
+                      "-nowarn",
+                      "-g",
+                      "-parameters",
+                      "-d",
+                      classes.toString(),
+                      "-cp",
+                      classPath.stream().map(Path::toString).collect(Collectors.joining(":"))),
+                  null,
+                  files.getJavaFileObjectsFromPaths(sources))
+              .call();
+      if (!compiled) {
+        throw new UsageException(
+            "The mutant %s does not compile:%n%s".formatted(mutant.id(), said));
+      }
+      return classes;
+    } catch (IOException unwritable) {
+      throw new EnvironmentException(
+          "The mutant %s cannot be compiled in %s: %s."
+              .formatted(mutant.id(), target, unwritable.getMessage()),
+          unwritable);
+    }
+  }
+
+  /** Returns a digest of a mutant's own code: its edits, and the classes that these may use. */
+  static String digest(Subject mutant) {
+    Path parts = Subjects.sources().resolve(PARTS);
+    return MutantProvider.digest(Documents.text(mutant) + Digests.ofClassPath(parts.toString()));
+  }
+
+  private static boolean isClass(Path file) {
+    String name = file.getFileName().toString();
+    return name.endsWith(".java") && !name.endsWith("Test.java") && !name.startsWith("package-");
+  }
+
+  private static List<Path> edited(Subject mutant, Path target) throws IOException {
+    Map<String, String> texts = new HashMap<>();
+    for (Subject.Edit edit : mutant.code().edits()) {
+      String text = texts.get(edit.file());
+      if (text == null) {
+        text = Files.readString(Subjects.sources().resolve("main/java").resolve(edit.file()));
+      }
+      texts.put(edit.file(), apply(mutant.id(), edit, text));
+    }
+    List<Path> sources = new ArrayList<>();
+    for (Map.Entry<String, String> text : texts.entrySet()) {
+      Path source = target.resolve(text.getKey());
+      Files.createDirectories(source.getParent());
+      sources.add(Files.writeString(source, text.getValue()));
+    }
+    return sources;
+  }
+
+  /** Applies an edit. White space counts as in Java: it may be wrapped in another way. */
+  static String apply(String mutant, Subject.Edit edit, String text) {
+    Pattern find =
+        Pattern.compile(
+            Arrays.stream(edit.find().strip().split("\\s+"))
+                .map(Pattern::quote)
+                .collect(Collectors.joining("\\s+")));
+    List<MatchResult> places = find.matcher(text).results().toList();
+    if (places.size() != 1) {
+      throw new UsageException(
+          "The mutant %s does not fit: %s has this text %d times, and it must have it once:%n%s"
+              .formatted(mutant, edit.file(), places.size(), edit.find()));
+    }
+    MatchResult place = places.getFirst();
+    return text.substring(0, place.start()) + edit.replace().strip() + text.substring(place.end());
+  }
+}

@@ -1,0 +1,124 @@
+package org.ordeal.detection;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.SystemProvider;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.model.failure.EnvironmentException;
+
+/** {@code mutant:<name>}: the reference broker with a known bug, compiled from the source tree. */
+public final class MutantProvider implements SystemProvider {
+
+  @Override
+  public String scheme() {
+    return "mutant";
+  }
+
+  @Override
+  public String usage() {
+    return "mutant:<name>";
+  }
+
+  @Override
+  public String description() {
+    return "the reference broker with a known bug, from a checkout; see 'ordeal detect'";
+  }
+
+  @Override
+  public List<String> known() {
+    return Subjects.mutants().stream().map(name -> "mutant:" + name).toList();
+  }
+
+  @Override
+  public SystemUnderTest resolve(String argument, Consumer<String> progress) {
+    Subject subject = Subjects.named(argument);
+    SystemUnderTest sound = new ReferenceProvider().resolve("", progress);
+    if (subject.code().edits().isEmpty()) {
+      return sound;
+    }
+    String digest = digest(sound.digest() + MutantBuild.digest(subject));
+    return new MutantSystem(
+        "mutant:" + argument,
+        digest,
+        sound,
+        classes(subject, digest.substring(0, 16)),
+        cache(sound, progress));
+  }
+
+  private static Path builds() {
+    return ReferenceProvider.home().resolve("reference-broker/target/mutants");
+  }
+
+  /** Trains the cache where the harness has one itself: a few runs in a test do not repay it. */
+  private static LibraryCache cache(SystemUnderTest sound, Consumer<String> progress) {
+    LibraryCache cache =
+        new LibraryCache(
+            builds().resolve("libraries-" + digest(sound.digest()).substring(0, 16)),
+            ReferenceProvider.classPath());
+    try {
+      if (NodeProgram.ownAotCache().isPresent()) {
+        cache.train();
+      }
+    } catch (IOException unwritable) {
+      progress.accept("Mutants start without a cache: %s.".formatted(unwritable.getMessage()));
+    } catch (InterruptedException asked) {
+      Thread.currentThread().interrupt();
+    }
+    return cache;
+  }
+
+  /** Returns the classes of this very build of a mutant; another process may make them as well. */
+  private static Path classes(Subject subject, String digest) {
+    Path builds = builds();
+    Path build = builds.resolve(subject.id() + "-" + digest);
+    if (Files.isDirectory(build)) {
+      return build;
+    }
+    try {
+      Files.createDirectories(builds);
+      Path place = Files.createTempDirectory(builds, "build");
+      Path classes = MutantBuild.compile(subject, ReferenceProvider.classPath(), place);
+      try {
+        Files.move(classes, build);
+      } catch (IOException madeByAnother) {
+        if (!Files.isDirectory(build)) {
+          throw madeByAnother;
+        }
+      }
+      delete(place);
+      return build;
+    } catch (IOException unwritable) {
+      throw new EnvironmentException(
+          "Mutants cannot be compiled in %s: %s.".formatted(builds, unwritable.getMessage()),
+          unwritable);
+    }
+  }
+
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  static String digest(String text) {
+    try {
+      return HexFormat.of()
+          .formatHex(
+              MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("Every Java platform has SHA-256.", e);
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package org.ordeal.detection;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.ordeal.cluster.Addresses;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.Port;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.model.store.RunDirectory;
+
+/**
+ * The reference broker with some classes replaced.
+ *
+ * @param sound the broker without the bug
+ * @param classes what is put before its own classes
+ * @param cache shortens the start
+ */
+record MutantSystem(
+    String name, String digest, SystemUnderTest sound, Path classes, LibraryCache cache)
+    implements SystemUnderTest {
+
+  /** File in the directory of a node: how often its wrong code ran, as a number of 8 bytes. */
+  private static final String COUNTER = "mutant.reached";
+
+  /** Returns how often the wrong code ran in a run, on all nodes together. */
+  static long reached(RunDirectory run) throws IOException {
+    long sum = 0;
+    try (Stream<Path> nodes = Files.list(run.file("nodes"))) {
+      for (Path node : nodes.toList()) {
+        Path counter = node.resolve(COUNTER);
+        if (Files.isRegularFile(counter)) {
+          sum +=
+              ByteBuffer.wrap(Files.readAllBytes(counter)).order(ByteOrder.nativeOrder()).getLong();
+        }
+      }
+    }
+    return sum;
+  }
+
+  @Override
+  public Optional<String> refusal(ClusterSpec spec) {
+    return sound.refusal(spec);
+  }
+
+  @Override
+  public List<Port> ports(ClusterSpec spec, PlannedNode node) {
+    return sound.ports(spec, node);
+  }
+
+  @Override
+  public Map<String, String> settings(ClusterSpec spec) {
+    return sound.settings(spec);
+  }
+
+  @Override
+  public Optional<GroupCommands> commands(
+      ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
+    return sound.commands(spec, addresses);
+  }
+
+  @Override
+  public NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses) {
+    NodeProgram program = sound.program(spec, node, addresses);
+
+    List<String> flags = new ArrayList<>(program.jvmFlags());
+    flags.add("-Dordeal.mutant.counter=" + addresses.directory(node).resolve(COUNTER));
+    return new NodeProgram(
+        program.mainClass(),
+        cache.classPath(classes),
+        flags,
+        program.arguments(),
+        program.environment(),
+        program.files(),
+        program.javaHome(),
+        cache.file());
+  }
+}

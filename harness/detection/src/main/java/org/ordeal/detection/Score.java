@@ -1,0 +1,69 @@
+package org.ordeal.detection;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Outcome of all runs of one mutant or control.
+ *
+ * @param trials in order of their seeds, at least one
+ */
+public record Score(Subject subject, List<Trial> trials) {
+
+  public Score {
+    trials = List.copyOf(trials);
+  }
+
+  /** Returns the best outcome of a mutant, and the worst of a control: only all runs are quiet. */
+  public Outcome outcome() {
+    List<Outcome> outcomes = trials.stream().map(Trial::outcome).toList();
+    if (outcomes.contains(Outcome.FALSE_ALARM)) {
+      return Outcome.FALSE_ALARM;
+    }
+    return subject.control() && outcomes.contains(Outcome.VOID)
+        ? Outcome.VOID
+        : outcomes.stream().min(Comparator.naturalOrder()).orElse(Outcome.VOID);
+  }
+
+  /** Returns whether this is what a good harness shows. */
+  public boolean good() {
+    return outcome() == Outcome.CAUGHT || outcome() == Outcome.QUIET;
+  }
+
+  /** The table of mutants or of controls in Markdown. */
+  public static String table(List<Score> scores) {
+    StringBuilder text = new StringBuilder();
+    List<Score> mutants = scores.stream().filter(score -> !score.subject.control()).toList();
+    if (!mutants.isEmpty()) {
+      text.append("| mutant | what is wrong | outcome | anomalies | runs | seconds |\n");
+      text.append("|---|---|---|---|---|---|\n");
+      mutants.forEach(score -> text.append(score.row()));
+    }
+    List<Score> controls = scores.stream().filter(score -> score.subject.control()).toList();
+    if (!controls.isEmpty()) {
+      text.append(mutants.isEmpty() ? "" : "\n");
+      text.append("| control | what it does | outcome | anomalies | runs | seconds |\n");
+      text.append("|---|---|---|---|---|---|\n");
+      controls.forEach(score -> text.append(score.row()));
+    }
+    return text.toString();
+  }
+
+  private String row() {
+    return "| `%s` | %s | %s | %s | %d | %.0f |%n"
+        .formatted(
+            subject.id(),
+            subject.summary(),
+            outcome().words(),
+            trials.stream()
+                .flatMap(trial -> trial.anomalies().stream())
+                .collect(Collectors.toCollection(TreeSet::new))
+                .stream()
+                .map(name -> "`" + name + "`")
+                .collect(Collectors.joining(", ")),
+            trials.size(),
+            trials.stream().mapToDouble(Trial::seconds).sum());
+  }
+}

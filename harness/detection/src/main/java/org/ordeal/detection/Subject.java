@@ -1,0 +1,131 @@
+package org.ordeal.detection;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.runner.plan.FaultRequest;
+
+/**
+ * A mutant, which Ordeal must catch, or a control, in which it must find nothing.
+ *
+ * @param id name, which is that of its file
+ * @param summary what the broker does, as a sentence
+ * @param promise the promise that this breaks; empty for a control
+ * @param anomalies names of the anomalies that name the bug, {@code unrecovered} among them; empty
+ *     for a control
+ * @param from the real bugs that it is drawn from
+ * @param code how it differs from the reference broker
+ * @param scenario the run that reveals it
+ */
+public record Subject(
+    String id,
+    String summary,
+    String promise,
+    List<String> anomalies,
+    List<String> from,
+    Code code,
+    Scenario scenario) {
+
+  public Subject {
+    promise = Objects.requireNonNullElse(promise, "");
+    anomalies = List.copyOf(Objects.requireNonNullElse(anomalies, List.of()));
+    from = List.copyOf(Objects.requireNonNullElse(from, List.of()));
+    code = Objects.requireNonNullElse(code, new Code(List.of(), ""));
+  }
+
+  /** Returns whether nothing is wrong with it. */
+  public boolean control() {
+    return anomalies.isEmpty();
+  }
+
+  /**
+   * Difference to the reference broker.
+   *
+   * @param edits changes of its source
+   * @param proof a test of the reference broker, as {@code class#method}, that fails with the edits
+   *     and only with them
+   */
+  public record Code(List<Edit> edits, String proof) {
+    public Code {
+      edits = List.copyOf(Objects.requireNonNullElse(edits, List.of()));
+      proof = Objects.requireNonNullElse(proof, "");
+    }
+  }
+
+  /**
+   * Replacement of a text that a source file has in exactly one place.
+   *
+   * @param file path below {@code src/main/java}
+   */
+  public record Edit(String file, String find, String replace) {}
+
+  /**
+   * A run, directed at one bug.
+   *
+   * @param seconds how long the load runs
+   * @param nameServers NameServers
+   * @param clients client nodes; 0 for one
+   * @param rate operations a second, all clients together; null for what the cluster carries, so
+   *     that faults hit one that answers
+   * @param messageBytes length of a message's body; null for the workload's own
+   * @param require as the option of {@code ordeal run}; {@code documented} where absent
+   * @param properties settings of every broker
+   * @param faults in order of start
+   */
+  public record Scenario(
+      String workload,
+      String topology,
+      String flush,
+      int seconds,
+      int nameServers,
+      int clients,
+      @Nullable Integer rate,
+      @Nullable Integer messageBytes,
+      String require,
+      Map<String, String> properties,
+      List<Step> faults) {
+
+    public Scenario {
+      topology = Objects.requireNonNullElse(topology, "dledger");
+      flush = Objects.requireNonNullElse(flush, "sync");
+      nameServers = Math.max(1, nameServers);
+      clients = Math.max(1, clients);
+      require = Objects.requireNonNullElse(require, "documented");
+      properties = Map.copyOf(Objects.requireNonNullElse(properties, Map.of()));
+      faults = List.copyOf(Objects.requireNonNullElse(faults, List.of()));
+    }
+
+    /** The schedule, for a seed that decides what it leaves open. */
+    public Schedule schedule(long seed) {
+      return new Schedule(seed, seconds * 1_000L, faults.stream().map(Step::entry).toList());
+    }
+  }
+
+  /**
+   * One fault of a scenario.
+   *
+   * @param fault as on the command line, with a target
+   * @param at start in milliseconds since the start of the load; an estimate where there is an
+   *     event
+   * @param lasts milliseconds
+   * @param when the event that starts it; null where the clock does
+   */
+  public record Step(String fault, long at, long lasts, @Nullable Trigger when) {
+
+    Schedule.Entry entry() {
+      FaultRequest request = FaultRequest.parse(List.of(fault)).getFirst();
+      return new Schedule.Entry(
+          at,
+          lasts,
+          request.fault(),
+          Objects.requireNonNullElse(request.target(), "one"),
+          List.of(),
+          request.attributes(),
+          when,
+          List.of());
+    }
+  }
+}

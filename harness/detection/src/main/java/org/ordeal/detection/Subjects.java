@@ -1,0 +1,111 @@
+package org.ordeal.detection;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+
+/** The mutants and controls of a source tree. A release has none. */
+public final class Subjects {
+  private static final ObjectMapper JSON = JsonMapper.builder().build();
+  private static final String SUFFIX = ".yaml";
+
+  private Subjects() {}
+
+  static Path sources() {
+    return ReferenceProvider.home().resolve("reference-broker/src");
+  }
+
+  private static Path directory() {
+    return sources().resolve("test/detection");
+  }
+
+  /** Returns whether there are any. */
+  public static boolean available() {
+    return Files.isDirectory(directory());
+  }
+
+  /** Returns the names of the mutants in order. */
+  public static List<String> mutants() {
+    return available() ? names("mutants") : List.of();
+  }
+
+  /**
+   * Returns all mutants and then all controls, in order of their names.
+   *
+   * @throws EnvironmentException in a release
+   */
+  public static List<Subject> all() {
+    requireSources();
+    List<Subject> all = new ArrayList<>();
+    for (String kind : List.of("mutants", "controls")) {
+      names(kind).forEach(name -> all.add(read(kind, name)));
+    }
+    return List.copyOf(all);
+  }
+
+  /**
+   * Finds a mutant or a control by its name.
+   *
+   * @throws UsageException where there is none
+   * @throws EnvironmentException in a release
+   */
+  public static Subject named(String name) {
+    requireSources();
+    for (String kind : List.of("mutants", "controls")) {
+      if (names(kind).contains(name)) {
+        return read(kind, name);
+      }
+    }
+    List<String> known = new ArrayList<>(names("mutants"));
+    known.addAll(names("controls"));
+    throw UsageException.unknownName("mutant", name, known);
+  }
+
+  private static void requireSources() {
+    if (!available()) {
+      throw new EnvironmentException(
+          "There are no mutants in %s: they are compiled from the source tree, and a release has none. Use a checkout of the repository."
+              .formatted(ReferenceProvider.home()));
+    }
+  }
+
+  private static List<String> names(String kind) {
+    Path folder = directory().resolve(kind);
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(file -> file.endsWith(SUFFIX))
+          .map(file -> file.substring(0, file.length() - SUFFIX.length()))
+          .sorted()
+          .toList();
+    } catch (IOException unreadable) {
+      throw new EnvironmentException("%s cannot be read.".formatted(folder), unreadable);
+    }
+  }
+
+  private static Subject read(String kind, String name) {
+    Path file = directory().resolve(kind).resolve(name + SUFFIX);
+    try (InputStream text = Files.newInputStream(file)) {
+      Map<String, Object> fields = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+      fields.put("id", name);
+      return JSON.convertValue(fields, Subject.class);
+    } catch (IOException | YAMLException | IllegalArgumentException corrupt) {
+      throw new UsageException(
+          "%s describes no mutant: %s".formatted(file, corrupt.getMessage()), corrupt);
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package org.ordeal.detection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+
+class BenchmarkTest {
+
+  @TempDir private Path directory;
+  private final List<String> ran = new ArrayList<>();
+
+  private static Subject subject(String id, String... anomalies) {
+    Subject.Scenario scenario =
+        new Subject.Scenario(
+            "durability", "single", "sync", 5, 1, 1, 10, null, "documented", Map.of(), List.of());
+    return new Subject(
+        id,
+        "It loses messages.",
+        "",
+        List.of(anomalies),
+        List.of(),
+        new Subject.Code(List.of(), ""),
+        scenario);
+  }
+
+  private Benchmark benchmark(String build, Outcome... outcomes) {
+    return benchmark(() -> build, outcomes);
+  }
+
+  private Benchmark benchmark(Supplier<String> build, Outcome... outcomes) {
+    return new Benchmark(
+        directory,
+        build,
+        (subject, mode, seed, digest) -> {
+          ran.add(subject.id() + seed);
+          Outcome outcome = outcomes[(int) seed - 1];
+          return new Trial(subject.id(), mode, seed, digest, outcome, List.of(), 1, 2, "run");
+        },
+        _ -> {});
+  }
+
+  @Test
+  void shouldNotKeepARunDuringWhichTheBuildChanged() {
+    Benchmark benchmark = benchmark(() -> "after %d runs".formatted(ran.size()), Outcome.CAUGHT);
+    assertThatThrownBy(() -> benchmark.of(subject("m", "lost"), Mode.DIRECTED, 1))
+        .hasMessageContaining("built anew");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldStopAtTheFirstCatchAndGoOnWhereItWasInterrupted() throws Exception {
+    Subject mutant = subject("m", "lost");
+    Outcome[] outcomes = {Outcome.SURVIVED, Outcome.CAUGHT, Outcome.VOID};
+
+    assertThat(benchmark("a", outcomes).of(mutant, Mode.DIRECTED, 1)).hasSize(1);
+    List<Trial> trials = benchmark("a", outcomes).of(mutant, Mode.DIRECTED, 3);
+
+    assertThat(ran).containsExactly("m1", "m2");
+    assertThat(new Score(mutant, trials).outcome()).isEqualTo(Outcome.CAUGHT);
+    assertThat(Score.table(List.of(new Score(mutant, trials)))).contains("| caught |", "| 2 | 4 |");
+
+    // What another build has shown is no evidence of this one.
+    benchmark("b", outcomes).of(mutant, Mode.DIRECTED, 3);
+    assertThat(ran).containsExactly("m1", "m2", "m1", "m2");
+  }
+
+  @Test
+  void shouldRepeatWhatProvedNothing() throws Exception {
+    assertThat(benchmark("a", Outcome.VOID).of(subject("m", "lost"), Mode.BLIND, 1)).hasSize(1);
+    assertThat(ran).containsExactly("m1", "m1", "m1");
+    benchmark("a", Outcome.CAUGHT).of(subject("m", "lost"), Mode.BLIND, 1);
+    assertThat(ran).hasSize(4);
+  }
+
+  @Test
+  void shouldCountTheWorstRunOfAControl() throws Exception {
+    Subject control = subject("c");
+    List<Trial> trials =
+        benchmark("a", Outcome.QUIET, Outcome.FALSE_ALARM, Outcome.QUIET)
+            .of(control, Mode.DIRECTED, 3);
+    assertThat(trials).hasSize(3);
+    assertThat(new Score(control, trials).outcome()).isEqualTo(Outcome.FALSE_ALARM);
+    assertThat(new Score(control, trials).good()).isFalse();
+  }
+
+  /** Runs that proved nothing are no quiet ones. */
+  @ParameterizedTest
+  @CsvSource({"QUIET, true", "VOID, false"})
+  void shouldCallAControlQuietOnlyIfAllItsRunsAre(Outcome last, boolean good) throws Exception {
+    Subject control = subject("c");
+    List<Trial> trials =
+        benchmark("a", Outcome.QUIET, last, last, last).of(control, Mode.DIRECTED, 2);
+    assertThat(new Score(control, trials).good()).isEqualTo(good);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FAIL, lost, 5, caught",
+    "FAIL, duplicate, 5, caught by another",
+    "PASS, '', 5, survived",
+    "PASS, '', 0, not reached",
+    "UNKNOWN, '', 5, void",
+    "FAIL, lost, 0, false alarm"
+  })
+  void shouldTellABlindCheckFromAWeakWorkload(
+      Verdict verdict, String found, long reached, String outcome) {
+    Results results = results(verdict);
+    Set<String> names = found.isEmpty() ? Set.of() : Set.of(found);
+    assertThat(Outcome.of(subject("m", "lost"), results, names, reached).words())
+        .isEqualTo(outcome);
+  }
+
+  private static Results results(Verdict verdict) {
+    return new Results(
+        verdict,
+        0,
+        "",
+        MessageCounts.of(Map.of()),
+        List.of(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  @Test
+  void shouldHaveAnOutcomeForEachCase() {
+    assertThat(Arrays.stream(Outcome.values()).map(Outcome::words)).doesNotHaveDuplicates();
+  }
+}

@@ -1,0 +1,48 @@
+package org.ordeal.detection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.cli.Main;
+import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.faults.disk.FuseSupport;
+
+/**
+ * Brokers with a known bug are caught on a real cluster, by anomalies that name the bug; the whole
+ * set is run by {@code ordeal detect}. Without this a pass would mean nothing.
+ */
+class DetectionIT {
+
+  /** On a busy machine a leader may be deposed before the fault is in force. */
+  private static final String ATTEMPTS = "4";
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldCatchLostMessagesAndStaleReads() {
+    assumeThat(ReferenceProvider.home().resolve("reference-broker/target/lib"))
+        .as("the reference broker must be packaged: mvn package -pl reference-broker")
+        .isDirectory();
+    assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
+    StringWriter said = new StringWriter();
+
+    int code =
+        Main.execute(
+            new PrintWriter(said, true),
+            new PrintWriter(said, true),
+            "detect",
+            "ack-before-fsync",
+            "stale-leader",
+            "--seeds",
+            ATTEMPTS,
+            "--dir",
+            directory.toString());
+
+    assertThat(code).as(said.toString()).isZero();
+  }
+}

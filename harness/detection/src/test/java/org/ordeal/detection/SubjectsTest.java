@@ -1,0 +1,89 @@
+package org.ordeal.detection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.model.failure.UsageException;
+
+class SubjectsTest {
+
+  private static final Path HOME = ReferenceProvider.home();
+
+  @Test
+  void shouldNameAnomaliesThatThereAreAndFitTheSourceInOnePlace() throws IOException {
+    Set<String> known =
+        Arrays.stream(AnomalyKind.values()).map(AnomalyKind::id).collect(Collectors.toSet());
+    known.add("unrecovered");
+    assertThat(Subjects.all()).isNotEmpty();
+    for (Subject subject : Subjects.all()) {
+      assertThat(known).as(subject.id()).containsAll(subject.anomalies());
+      assertThat(subject.summary()).as(subject.id()).endsWith(".");
+      assertThat(subject.control()).as(subject.id()).isEqualTo(subject.code().proof().isEmpty());
+      assertThat(subject.scenario().schedule(1).durationMillis()).as(subject.id()).isPositive();
+      for (Subject.Edit edit : subject.code().edits()) {
+        Path source = HOME.resolve("reference-broker/src/main/java").resolve(edit.file());
+        String text = Files.readString(source);
+        assertThat(MutantBuild.apply(subject.id(), edit, text)).isNotEqualTo(text);
+      }
+    }
+  }
+
+  @Test
+  void shouldRefuseAnEditThatFitsNowhereOrTwice() {
+    Subject.Edit edit = new Subject.Edit("A.java", "force( file )", "");
+    assertThat(MutantBuild.apply("m", edit, "a force(\n    file ) b")).isEqualTo("a  b");
+    assertThatThrownBy(() -> MutantBuild.apply("m", edit, "write(file)"))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("0 times");
+    assertThatThrownBy(() -> MutantBuild.apply("m", edit, "force( file ) force( file )"))
+        .hasMessageContaining("2 times");
+    assertThatThrownBy(() -> Subjects.named("no-such"))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("no-such");
+  }
+
+  /** Looks into the broker's jar where it is packaged, and into what jars are made of. */
+  @Test
+  void shouldShipNoMutant() throws IOException {
+    Set<String> shipped = new TreeSet<>();
+    for (String module : List.of("reference-broker", "harness/runner")) {
+      Path target = HOME.resolve(module).resolve("target");
+      try (Stream<Path> files = Files.list(target);
+          Stream<Path> classes = Files.walk(target.resolve("classes"))) {
+        classes.forEach(file -> shipped.add(target.resolve("classes").relativize(file).toString()));
+        for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {
+          try (ZipFile zip = new ZipFile(jar.toFile())) {
+            zip.stream().map(ZipEntry::getName).forEach(shipped::add);
+          }
+        }
+      }
+    }
+    assertThat(shipped).contains("org/ordeal/broker/BrokerMain.class");
+    assertThat(shipped).noneMatch(name -> name.contains("mutants"));
+    String archive =
+        Files.readString(HOME.resolve("harness/distribution/src/assembly/release.xml"));
+    assertThat(archive).contains("reference-broker/target/lib").doesNotContain("src/test");
+  }
+
+  @Test
+  void shouldTakeTheAttributesOfAFault() {
+    Subject.Step step = new Subject.Step("power-loss:one@keep=0.5", 10, 20, null);
+    assertThat(step.entry().attributes()).isEqualTo(Map.of("keep", "0.5"));
+    assertThat(step.entry().target()).isEqualTo("one");
+  }
+}

@@ -1,0 +1,94 @@
+package org.ordeal.lint.deployment;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Sentences on what is taken for granted about a cluster although its files do not say it. */
+public final class Assumptions {
+
+  /** Keys that all members of a group must agree on. */
+  public static final List<String> MODES = List.of("enableControllerMode", "enableDLegerCommitLog");
+
+  /** Keys that a promise depends on. */
+  static final List<String> PROMISING =
+      List.of(
+          "brokerRole",
+          "flushDiskType",
+          "enableControllerMode",
+          "enableDLegerCommitLog",
+          "allAckInSyncStateSet",
+          "inSyncReplicas",
+          "minInSyncReplicas",
+          "transientStorePoolEnable",
+          "enableSlaveActingMaster",
+          "duplicationEnable",
+          "flushIntervalCommitLog",
+          Deployment.UNCLEAN);
+
+  private Assumptions() {}
+
+  /** Returns a sentence for each key of a promise that is a placeholder in some file. */
+  static List<String> ofPlaceholders(List<PropertyLines> files) {
+    return PROMISING.stream()
+        .filter(key -> files.stream().anyMatch(f -> PropertyLines.placeholder(f.value(key, ""))))
+        .map("The files leave %s open; its default is assumed."::formatted)
+        .toList();
+  }
+
+  /** Returns a sentence for each mode that only some members of a group are in. */
+  static List<String> ofModes(Collection<List<PropertyLines>> groups) {
+    List<String> assumed = new ArrayList<>();
+    for (List<PropertyLines> group : groups) {
+      for (String key : MODES) {
+        if (group.stream().map(broker -> broker.isTrue(key)).distinct().count() > 1) {
+          assumed.add(
+              "Only some brokers of %s have %s=true; all are assumed to."
+                  .formatted(group.getFirst().group(), key));
+        }
+      }
+    }
+    return assumed;
+  }
+
+  /** Returns what is assumed of the containers that read files. */
+  static List<String> ofContainers(List<PropertyLines> files, Release release) {
+    List<String> assumed = new ArrayList<>();
+    Set<String> changed = new TreeSet<>();
+    for (PropertyLines file : files) {
+      if (file.pods().stream().anyMatch(pods -> pods.launch().isGuess())) {
+        assumed.add(
+            "By its name, %s is assumed to be the file that is read.".formatted(file.name()));
+      }
+      file.pods().stream()
+          .filter(pods -> pods.launch().start() == Launch.Start.SCRIPT)
+          .forEach(pods -> changed.addAll(pods.changes(file).keySet()));
+    }
+    if (!changed.isEmpty()) {
+      assumed.add(
+          "A start script is assumed to set %s as the pods' manifests say."
+              .formatted(String.join(", ", changed)));
+    }
+    if (!release.version().isEmpty()) {
+      imageVersions(files)
+          .filter(version -> !version.equals(release.version()))
+          .map(
+              version ->
+                  "Your image has RocketMQ %s, which is assumed to behave as %s does; the system rocketmq:%s is yours."
+                      .formatted(version, release.version(), version))
+          .forEach(assumed::add);
+    }
+    return assumed;
+  }
+
+  private static Stream<String> imageVersions(List<PropertyLines> files) {
+    return files.stream()
+        .flatMap(file -> file.pods().stream())
+        .map(pods -> pods.launch().image().version())
+        .filter(version -> !version.isEmpty())
+        .distinct();
+  }
+}

@@ -1,0 +1,280 @@
+package org.ordeal.lint.deployment;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ordeal.lint.deployment.ComposeHosts.Service;
+import org.ordeal.lint.deployment.Manifest.Embedded;
+import org.ordeal.lint.deployment.Manifest.Reader;
+
+/** Reads the brokers of a Compose file into its manifest, by the Compose Specification. */
+final class ComposeServices {
+
+  /** {@code [[ADDRESS:]PUBLISHED:]PORT[/PROTOCOL]}. */
+  private static final Pattern PORT = Pattern.compile("(?:(?:.*:)?(\\d{1,5}):)?(\\d{1,5})(/\\w+)?");
+
+  /** {@code [SOURCE:]TARGET[:OPTIONS]}; a source may have colons, in a variable or a drive. */
+  private static final Pattern VOLUME = Pattern.compile("(?:(.*):)?(/[^:]*)(?::[\\w,]+)?");
+
+  private static final String CONFIGURATION = ".*(\\.(conf|properties|json|xml|ya?ml|sh)|/conf/?)";
+
+  private final Manifest manifest;
+  private final YamlValue document;
+  private final Map<String, YamlValue> services;
+
+  ComposeServices(Manifest manifest, YamlValue document) {
+    this.manifest = manifest;
+    this.document = document;
+    this.services = document.at("services").fields();
+  }
+
+  void read() {
+    if (!services.isEmpty() && document.at("include").isPresent()) {
+      manifest.partialServices().add("");
+    }
+    document
+        .at("configs")
+        .fields()
+        .forEach(
+            (name, config) -> {
+              YamlValue text = config.at("content");
+              if (text.isPresent()) {
+                manifest.embedded().add(new Embedded(name, name, text.text(), text.firstLine()));
+              }
+            });
+    services.forEach(this::service);
+  }
+
+  private void service(String name, YamlValue service) {
+    Container container = container(service);
+    boolean ofRocketmq = container.image().name().contains("rocketmq");
+    // A file that overrides or extends another tells only a part of a service.
+    boolean whole =
+        (service.at("image").isPresent() || service.at("build").isPresent())
+            && !service.at("extends").isPresent()
+            && !service.at("volumes_from").isPresent();
+    if (whole && (container.runsBroker() || (ofRocketmq && container.mayBeBroker(name)))) {
+      broker(name, service, container);
+    } else if (container.runsOther()) {
+      List<FileMount> mounts = mounts(service);
+      mounts.forEach(mount -> manifest.companionFiles().add(mount.source()));
+      container
+          .command()
+          .flatMap(word -> mounts.stream().flatMap(mount -> mount.sourceOf(word).stream()))
+          .forEach(manifest.companionFiles()::add);
+    } else if (!whole) {
+      manifest.partialServices().add(name);
+    } else if (service.at("volumes").isPresent()
+        && (ofRocketmq || service.at("build").isPresent())) {
+      manifest.partialServices().add("");
+    }
+  }
+
+  /**
+   * An entry of {@code volumes}.
+   *
+   * @param source as it is written; empty for an anonymous volume
+   */
+  private record Volume(String source, String target, boolean persistent) {
+    static Volume of(YamlValue volume) {
+      Matcher parts = VOLUME.matcher(volume.text().replaceAll("\\$\\{(\\w+)[^}]*}", "\\${$1}"));
+      return parts.matches()
+          ? new Volume(Objects.requireNonNullElse(parts.group(1), ""), parts.group(2), true)
+          : new Volume(
+              volume.at("source").text(),
+              volume.at("target").text(),
+              !volume.at("type").text().equals("tmpfs"));
+    }
+  }
+
+  private static Stream<Volume> volumes(YamlValue service) {
+    return service.at("volumes").items().stream()
+        .map(Volume::of)
+        .filter(volume -> volume.target.startsWith("/"));
+  }
+
+  private List<FileMount> mounts(YamlValue service) {
+    return Stream.concat(
+            configs(service).stream(),
+            volumes(service).map(volume -> new FileMount(onDisk(volume.source), volume.target)))
+        .toList();
+  }
+
+  private Volumes data(YamlValue service) {
+    return new Volumes(
+        Stream.concat(
+                volumes(service)
+                    .filter(volume -> !volume.target.matches(CONFIGURATION))
+                    .map(
+                        volume ->
+                            new Volumes.Mount(
+                                shared(volume.source), volume.target, volume.persistent)),
+                service.at("tmpfs").texts().stream()
+                    .map(tmpfs -> new Volumes.Mount("", tmpfs.replaceFirst(":.*", ""), false)))
+            .toList());
+  }
+
+  /** Returns one spelling of a source by which two services can be compared. */
+  private String shared(String source) {
+    return onDisk(source).isEmpty() && !PropertyLines.placeholder(source) ? source : onDisk(source);
+  }
+
+  private void broker(String name, YamlValue service, Container container) {
+    Map<String, String> variables = manifest.settingsIn(container.environment());
+    List<FileMount> mounts = mounts(service);
+    BrokerPods pods =
+        new BrokerPods(
+            new BrokerPods.Declaration(BrokerPods.Platform.COMPOSE, manifest.name(), name),
+            OptionalInt.of(1),
+            container.mayRunAny(mounts.stream().map(FileMount::target))
+                ? Launch.byScript(container.image())
+                : Launch.of(
+                    container, BrokerPods.hasSettings(variables) || container.hasMoreVariables()),
+            variables,
+            data(service),
+            hosts(name, service));
+    Set<String> sources =
+        mounts.stream()
+            .map(FileMount::source)
+            .filter(s -> !s.isEmpty())
+            .collect(Collectors.toSet());
+    manifest.mention(container);
+    manifest.add(
+        new Reader(pods, sources, mounts, Set.of(), container.command().toList()),
+        List.of(service.at("entrypoint"), service.at("command")),
+        service.at("environment").fields());
+  }
+
+  private List<FileMount> configs(YamlValue service) {
+    List<FileMount> mounts = new ArrayList<>();
+    for (YamlValue use : service.at("configs").items()) {
+      String name = use.text().isEmpty() ? use.at("source").text() : use.text();
+      YamlValue config = document.at("configs", name);
+      String file = config.at("file").text();
+      mounts.add(
+          new FileMount(
+              config.at("content").isPresent()
+                  ? FileMount.inMap(name) + "/" + name
+                  : onDisk(file.startsWith("/") || file.isEmpty() ? file : "./" + file),
+              use.at("target").isPresent() ? use.at("target").text() : name));
+    }
+    return mounts;
+  }
+
+  /** Returns the absolute path of a source; empty for a named volume or a variable. */
+  private String onDisk(String source) {
+    String path = source.replaceFirst("^\\$(PWD|\\{PWD})(?=/)", ".");
+    if (!path.matches("[./].*") || PropertyLines.placeholder(path)) {
+      return "";
+    }
+    try {
+      return Path.of(manifest.name()).toAbsolutePath().resolveSibling(path).normalize().toString();
+    } catch (InvalidPathException foreign) {
+      return "";
+    }
+  }
+
+  private static Container container(YamlValue service) {
+    Map<String, String> environment = new HashMap<>();
+    service.at("environment").fields().forEach((name, v) -> environment.put(name, v.text()));
+    for (String variable : service.at("environment").each().toList()) {
+      String[] parts = variable.split("=", 2);
+      environment.put(parts[0], parts.length == 2 ? parts[1] : "${" + parts[0] + "}");
+    }
+    return new Container(
+        new Image(service.at("build").isPresent() ? "" : service.at("image").text()),
+        words(service.at("entrypoint")),
+        words(service.at("command")),
+        environment,
+        service.at("env_file").isPresent(),
+        service.at("working_dir").text(),
+        service.at("user").text());
+  }
+
+  private static List<String> words(YamlValue command) {
+    return command.text().isEmpty() ? command.texts() : CommandWords.of(command.text());
+  }
+
+  private Hosts hosts(String name, YamlValue broker) {
+    if (services.values().stream().anyMatch(other -> other.at("extends").isPresent())
+        || services.values().stream()
+            .anyMatch(other -> other.at("network_mode").text().matches("(service|container):.*"))) {
+      return Hosts.UNKNOWN;
+    }
+    Service own = seen(name, broker, broker);
+    boolean open =
+        document.at("include").isPresent()
+            || Stream.of("extra_hosts", "external_links", "dns", "dns_search")
+                .anyMatch(key -> broker.at(key).isPresent())
+            || own.networks().stream()
+                .map(network -> document.at("networks", network))
+                .anyMatch(network -> network.at("external").isPresent());
+    return new ComposeHosts(
+        services.entrySet().stream()
+            .map(other -> seen(other.getKey(), other.getValue(), broker))
+            .toList(),
+        own,
+        open);
+  }
+
+  /** Returns a service as a broker sees it. */
+  private static Service seen(String name, YamlValue service, YamlValue broker) {
+    Set<String> names = new HashSet<>(List.of(name));
+    Stream.of("container_name", "hostname").forEach(key -> names.add(service.at(key).text()));
+    Map<String, YamlValue> joined = service.at("networks").fields();
+    joined.values().forEach(network -> names.addAll(network.at("aliases").texts()));
+    for (String link : broker.at("links").texts()) {
+      if (link.startsWith(name + ":")) {
+        names.add(link.substring(name.length() + 1));
+      }
+    }
+    Set<String> networks = new HashSet<>(joined.keySet());
+    networks.addAll(service.at("networks").texts());
+    if (networks.isEmpty() && !service.at("network_mode").isPresent()) {
+      networks.add("default");
+    }
+    Set<Integer> ports = new HashSet<>();
+    Map<Integer, Integer> published = new HashMap<>();
+    for (Matcher port : ports(service)) {
+      ports.add(Integer.valueOf(port.group(2)));
+      if (port.group(1) != null) {
+        published.put(Integer.valueOf(port.group(1)), Integer.valueOf(port.group(2)));
+      }
+    }
+    if (container(service).command().anyMatch(word -> word.contains("mqnamesrv"))) {
+      ports.add(Machine.NAMESRV_PORT);
+    }
+    return new Service(
+        name,
+        names.stream().map(one -> one.toLowerCase(Locale.ROOT)).collect(Collectors.toSet()),
+        networks,
+        ports,
+        published);
+  }
+
+  private static List<Matcher> ports(YamlValue service) {
+    return Stream.concat(
+            service.at("ports").items().stream(), service.at("expose").items().stream())
+        .map(
+            port ->
+                port.text().isEmpty()
+                    ? (port.at("published").text() + ":" + port.at("target").text())
+                        .replaceFirst("^:", "")
+                    : port.text())
+        .map(PORT::matcher)
+        .filter(Matcher::matches)
+        .toList();
+  }
+}

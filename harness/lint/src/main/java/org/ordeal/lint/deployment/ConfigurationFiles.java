@@ -1,0 +1,285 @@
+package org.ordeal.lint.deployment;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.failure.UsageException;
+
+/**
+ * Finds the configuration of RocketMQ in property files, in the proxy's JSON, in Kubernetes
+ * ConfigMaps, behind Compose files and in folders of these. For one reading, by one thread.
+ */
+final class ConfigurationFiles {
+
+  /** Keys that tell a RocketMQ file from others with the same ending. */
+  private static final int KEYS_THAT_TELL = 2;
+
+  /**
+   * Share of the keys, one in so many, that RocketMQ must know at least. Apache Pulsar's {@code
+   * broker.conf} has some of the same names.
+   */
+  private static final int KNOWN_ONE_IN = 4;
+
+  /** Keys from which on a file that was named alone is judged by that share. */
+  private static final int LONG_FILE = 10;
+
+  private static final Path STANDARD_INPUT = Path.of("-");
+
+  private static final Pattern MANIFEST = Pattern.compile("(?m)^(apiVersion: |services:\\s*$)");
+
+  private final KnownKeys keys;
+  private final Manifests manifests = new Manifests();
+
+  ConfigurationFiles(KnownKeys keys) {
+    this.keys = keys;
+  }
+
+  /**
+   * Reads files and folders.
+   *
+   * @throws UsageException where one is missing or unreadable, or nothing in it is RocketMQ's
+   */
+  List<PropertyLines> read(List<Path> paths) {
+    List<PropertyLines> files = new ArrayList<>();
+    for (Path path : paths) {
+      if (Files.isDirectory(path)) {
+        long before = manifests.readers().count();
+        List<PropertyLines> found = folder(path);
+        if (found.isEmpty() && Files.exists(path.resolve("Chart.yaml"))) {
+          throw new UsageException(
+              "The folder %s is a Helm chart: render it first, with 'helm template'."
+                  .formatted(path));
+        }
+        if (found.isEmpty() && manifests.readers().count() == before) {
+          throw nothingIn(path);
+        }
+        files.addAll(found);
+      } else if (Files.isRegularFile(path) || isPipe(path)) {
+        List<PropertyLines> found = file(path);
+        found.forEach(this::refuseForeign);
+        files.addAll(found);
+      } else {
+        throw new UsageException("Cannot lint %s: there is no such file.".formatted(path));
+      }
+    }
+    for (Path mounted : manifests.missingFiles()) {
+      file(shortened(mounted)).stream().filter(this::ofRocketmq).forEach(files::add);
+    }
+    for (Path mounted : manifests.missingCompanions()) {
+      file(shortened(mounted)).stream()
+          .filter(file -> file.kind() != Kind.BROKER && ofRocketmq(file))
+          .forEach(files::add);
+    }
+    files.removeIf(
+        file ->
+            paths.stream().noneMatch(path -> path.toString().equals(file.name()))
+                && manifests.isSpare(file));
+    files.addAll(
+        manifests.brokersWithoutFile(files.stream().noneMatch(file -> file.kind() == Kind.BROKER)));
+    if (files.isEmpty()) {
+      throw manifests
+          .readers()
+          .findFirst()
+          .map(
+              reader ->
+                  new UsageException(
+                      "Cannot lint %s: the file that %s reads is not at hand; copy it from a running container."
+                          .formatted(reader.pods().manifest(), reader.pods().name())))
+          .orElseGet(() -> nothingIn(paths.getFirst()));
+    }
+    files.forEach(ConfigurationFiles::refuseTemplate);
+    return files.stream().map(manifests::complete).toList();
+  }
+
+  private static UsageException nothingIn(Path path) {
+    return new UsageException(
+        (Files.isDirectory(path)
+                ? "The folder %s has no configuration of RocketMQ: no .conf, .properties, .json or .yaml file with its keys."
+                : "Cannot lint %s: it has no ConfigMap with a configuration of RocketMQ, and no broker of a Compose file.")
+            .formatted(path));
+  }
+
+  private static Path shortened(Path absolute) {
+    Path here = Path.of("").toAbsolutePath();
+    return absolute.startsWith(here) ? here.relativize(absolute) : absolute;
+  }
+
+  /** Returns whether a path can be read only once, as the standard input can. */
+  static boolean isPipe(Path path) {
+    return path.equals(STANDARD_INPUT)
+        || (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path));
+  }
+
+  private List<PropertyLines> folder(Path folder) {
+    List<PropertyLines> found = new ArrayList<>();
+    for (Path candidate : FolderListing.of(folder, FolderListing::isOpen).files()) {
+      List<PropertyLines> files =
+          candidate.toString().matches(".*\\.(conf|properties)")
+              ? file(candidate)
+              : ifAny(candidate);
+      files.stream().filter(this::ofRocketmq).forEach(found::add);
+    }
+    return found;
+  }
+
+  /** Reads JSON or YAML, which may be another tool's, or a template that is neither. */
+  private List<PropertyLines> ifAny(Path path) {
+    Manifest manifest;
+    try {
+      if (path.toString().endsWith(".json")) {
+        return file(path);
+      }
+      manifest = new Manifest(path.toString(), text(path), keys);
+    } catch (UsageException | IOException foreign) {
+      return List.of();
+    }
+    return configMaps(manifest);
+  }
+
+  private void refuseForeign(PropertyLines file) {
+    if (file.entries().size() >= LONG_FILE && !ofRocketmq(file)) {
+      throw new UsageException(
+          "Cannot lint %s: it is no configuration of RocketMQ, which knows %d of its %d keys."
+              .formatted(file.name(), known(file), file.entries().size()));
+    }
+  }
+
+  /** A line such as <code>{{ if .Values.sync }}</code> leaves open which of the others count. */
+  private static void refuseTemplate(PropertyLines file) {
+    for (Entry entry : file.entries()) {
+      if (entry.key().startsWith("{{") || entry.key().startsWith("{%")) {
+        throw new UsageException(
+            "Cannot lint %s:%d: it is a template; render it first."
+                .formatted(file.name(), entry.line()));
+      }
+    }
+  }
+
+  private boolean ofRocketmq(PropertyLines file) {
+    if (file.name().endsWith("rmq-proxy.json")) {
+      return true;
+    }
+    int size = file.entries().size();
+    long known = known(file);
+    return known >= Math.min(KEYS_THAT_TELL, Math.max(1, size)) && known * KNOWN_ONE_IN >= size;
+  }
+
+  private long known(PropertyLines file) {
+    return file.entries().stream().filter(entry -> keys.knows(file.kind(), entry.key())).count();
+  }
+
+  private List<PropertyLines> file(Path path) {
+    String name = path.toString();
+    try {
+      String text = text(path);
+      if (name.endsWith(".json") || (isPipe(path) && text.matches("(?s)\\s*\\{\\s*\".*"))) {
+        return List.of(proxy(name, text, 1));
+      }
+      if (name.endsWith(".yaml") || name.endsWith(".yml") || MANIFEST.matcher(text).find()) {
+        return configMaps(new Manifest(name, text, keys));
+      }
+      PropertyLines file = PropertyLines.parse(name, text);
+      manifests.addFile(path, file);
+      return List.of(file);
+    } catch (IOException e) {
+      throw new UsageException("Cannot read %s: %s.".formatted(path, e.getMessage()), e);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Reads UTF-8, and anything else as RocketMQ does: comments in GBK do no harm. */
+  private static String text(Path path) throws IOException {
+    byte[] bytes =
+        path.equals(STANDARD_INPUT) ? System.in.readAllBytes() : Files.readAllBytes(path);
+    String text;
+    try {
+      text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException otherEncoding) {
+      text = new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+    if (text.isBlank() && isPipe(path)) {
+      throw new UsageException("Cannot lint %s: nothing came from it.".formatted(path));
+    }
+    if (text.indexOf(0) >= 0) {
+      throw new UsageException(
+          "Cannot lint %s: it is binary or UTF-16, so it is no property file.".formatted(path));
+    }
+    return text;
+  }
+
+  /**
+   * Reads the proxy's JSON: one object of single values. Of a nested one only the key counts.
+   *
+   * @param start line of the file on which the text begins
+   */
+  private static PropertyLines proxy(String name, String text, int start) {
+    List<Entry> entries = new ArrayList<>();
+    try (JsonParser json = new ObjectMapper().createParser(text)) {
+      if (json.nextToken() != JsonToken.START_OBJECT) {
+        throw new UsageException("Cannot lint %s: it holds no JSON object.".formatted(name));
+      }
+      while (json.nextToken() == JsonToken.FIELD_NAME) {
+        String key = json.currentName();
+        int line = json.currentTokenLocation().getLineNr() + start - 1;
+        json.nextToken();
+        entries.add(new Entry(line, key, json.getText()));
+        json.skipChildren();
+      }
+    } catch (JsonProcessingException e) {
+      throw new UsageException(
+          "Cannot lint %s:%d: it is no JSON: %s."
+              .formatted(name, e.getLocation().getLineNr(), e.getOriginalMessage()),
+          e);
+    } catch (IOException e) {
+      throw new UsageException("Cannot read %s: %s.".formatted(name, e.getMessage()), e);
+    }
+    return new PropertyLines(name, Kind.PROXY, entries, List.of());
+  }
+
+  /** Reads the files in the ConfigMaps of a manifest. */
+  private List<PropertyLines> configMaps(Manifest manifest) {
+    manifests.add(manifest);
+    List<PropertyLines> files = new ArrayList<>();
+    for (Manifest.Embedded entry : manifest.embedded()) {
+      Optional<PropertyLines> file = embedded(manifest.name() + "#" + entry.key(), entry);
+      file.ifPresent(files::add);
+      file.ifPresentOrElse(
+          found -> manifests.addFile(manifest, entry, found),
+          () -> manifests.addScript(manifest, entry));
+    }
+    return files;
+  }
+
+  private Optional<PropertyLines> embedded(String name, Manifest.Embedded entry) {
+    if (entry.key().endsWith(".sh") || entry.text().startsWith("#!")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+              entry.text().stripLeading().startsWith("{")
+                  ? proxy(name, entry.text(), entry.line())
+                  : PropertyLines.parse(name, entry.text(), entry.line()))
+          .filter(file -> ofRocketmq(file) && !file.entries().isEmpty());
+    } catch (UsageException | IllegalArgumentException unreadable) {
+      if (!entry.isWritten() && entry.key().matches("(?i).*(broker|namesrv|controller|proxy).*")) {
+        throw new UsageException(String.valueOf(unreadable.getMessage()), unreadable);
+      }
+      return Optional.empty(); // a ConfigMap may hold anything
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package org.ordeal.lint.deployment;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A container as a manifest or a Compose file declares it. An empty text or list leaves the choice
+ * to the image. Immutable.
+ *
+ * @param entryPoint what replaces the entry point of the image
+ * @param environment variables; a value from elsewhere is a placeholder
+ * @param hasMoreVariables whether it gets further variables from a file or a ConfigMap
+ */
+record Container(
+    Image image,
+    List<String> entryPoint,
+    List<String> arguments,
+    Map<String, String> environment,
+    boolean hasMoreVariables,
+    String workingDirectory,
+    String user) {
+
+  /** The script, and no host such as {@code rmqbroker} or {@code mqbroker:10911}. */
+  private static final Pattern MQBROKER = Pattern.compile("(?<![\\w.-])mqbroker(?![\\w:.-])");
+
+  private static final Pattern OTHER_PROGRAM =
+      Pattern.compile(
+          "\\b(mq(admin|proxy|namesrv|controller)|chown|chmod)\\b|^(nameserver|controller)$");
+
+  Container {
+    entryPoint = List.copyOf(entryPoint);
+    arguments = List.copyOf(arguments);
+    environment = Map.copyOf(environment);
+  }
+
+  /** Returns the entry point and the arguments. */
+  Stream<String> command() {
+    return Stream.concat(entryPoint.stream(), arguments.stream());
+  }
+
+  /** Returns whether its command starts a broker, whatever else it does. */
+  boolean runsBroker() {
+    return command().anyMatch(MQBROKER.asPredicate())
+        || (image.isApaches() && command().limit(1).anyMatch("broker"::equals));
+  }
+
+  /** Returns whether one of some mounted files is a script that its image may call. */
+  boolean mayRunAny(Stream<String> paths) {
+    return !image.isApaches() && paths.anyMatch(path -> path.endsWith(".sh"));
+  }
+
+  /** Returns whether its command names something else than a broker, and no broker. */
+  boolean runsOther() {
+    return !runsBroker() && command().anyMatch(OTHER_PROGRAM.asPredicate());
+  }
+
+  /** Returns whether its name is that of a broker, and its command does not contradict that. */
+  boolean mayBeBroker(String name) {
+    return name.matches("(?i)(?!.*(proxy|export|metric|log|init)).*broker.*") && !runsOther();
+  }
+}

@@ -1,0 +1,372 @@
+package org.ordeal.lint.deployment;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+
+/**
+ * The cluster that a set of files describes. Where its groups differ, topology, flush mode and
+ * properties are those of the group that promises least: a cluster keeps what each of them keeps.
+ * Immutable.
+ *
+ * @param topology how its brokers replicate
+ * @param flush when its masters write to disk
+ * @param sizes brokers of each replication group
+ * @param nameServers number of name servers; 0 where no file tells it
+ * @param origin the file that the properties of the master are from
+ * @param master the properties of the master that promises least
+ * @param controllers the properties of the first NameServer and the first controller
+ */
+public record Deployment(
+    Topology topology,
+    Flush flush,
+    List<Integer> sizes,
+    int nameServers,
+    Origin origin,
+    Map<String, String> master,
+    Map<String, String> controllers) {
+
+  /**
+   * The file of the master that promises least.
+   *
+   * @param file its name
+   * @param weakest name of its group; empty where all groups promise the same
+   * @param differing the keys in which the file of some other broker differs from it
+   * @param assumed what is taken for granted although the files do not say it, a sentence each
+   * @param losesStore whether the store of some broker is deleted with its pod
+   */
+  public record Origin(
+      String file,
+      String weakest,
+      Set<String> differing,
+      List<String> assumed,
+      boolean losesStore) {
+    public Origin {
+      differing = Set.copyOf(differing);
+      assumed = List.copyOf(assumed);
+    }
+  }
+
+  /** Keys that decide topology and flush mode. */
+  private static final List<String> DECIDING =
+      List.of("brokerRole", "flushDiskType", "enableControllerMode", "enableDLegerCommitLog");
+
+  static final String UNCLEAN = "enableElectUncleanMaster";
+
+  private static final Comparator<Deployment> BY_PROMISE =
+      Comparator.<Deployment>comparingInt(deployment -> ClusterWords.kept(deployment).size())
+          .thenComparingLong(ClusterWords::promised);
+
+  public Deployment {
+    sizes = List.copyOf(sizes);
+    master = Map.copyOf(master);
+    controllers = Map.copyOf(controllers);
+  }
+
+  /**
+   * Returns the number of controllers: those that the master dials, or their own peers if these are
+   * fewer; 0 where the files do not tell.
+   */
+  public int controllerCount() {
+    if (topology != Topology.CONTROLLER) {
+      return 0;
+    }
+    String peers =
+        controllers.getOrDefault("controllerType", "").strip().equalsIgnoreCase("jRaft")
+            ? controllers.getOrDefault("jRaftInitConf", "").replace(',', ';')
+            : controllers.getOrDefault("controllerDLegerPeers", "");
+    return IntStream.of(count(master.getOrDefault("controllerAddr", "")), count(peers))
+        .filter(known -> known > 0)
+        .min()
+        .orElse(0);
+  }
+
+  /** Returns the length of a list of addresses; 0 where one placeholder may stand for all. */
+  private static int count(String addresses) {
+    int entries = addresses.strip().split(";").length;
+    return addresses.isBlank() || (entries == 1 && PropertyLines.placeholder(addresses))
+        ? 0
+        : entries;
+  }
+
+  /** Returns the number of replication groups. */
+  public int groups() {
+    return sizes.size();
+  }
+
+  /** Returns the number of brokers in all groups. */
+  int brokers() {
+    return sizes.stream().mapToInt(Integer::intValue).sum();
+  }
+
+  /** Returns what is taken for granted although the files do not say it, a sentence each. */
+  public List<String> assumptions() {
+    return origin.assumed();
+  }
+
+  /** Returns the brokers of a group in a cluster whose groups are all like the weakest. */
+  public int nodes() {
+    return topology == Topology.SINGLE ? 1 : Collections.max(sizes);
+  }
+
+  /**
+   * Reads files and folders.
+   *
+   * @param version the version of RocketMQ that reads them; empty for any
+   * @throws UsageException where one is missing or unreadable, none is a broker's, they describe
+   *     several clusters, or a template leaves topology or flush mode open
+   */
+  public static Deployment read(List<Path> paths, String version) {
+    for (Path path : paths) {
+      if (ConfigurationFiles.isPipe(path)) {
+        throw new UsageException(
+            "A run reads %s more than once: write it to a file.".formatted(path));
+      }
+    }
+    Release release = new Release(KnownKeys.load(), version);
+    List<List<PropertyLines>> clusters = Clusters.read(paths, release);
+    if (clusters.size() > 1) {
+      throw new UsageException(
+          "The files describe %d clusters; name the files of one of them: %s."
+              .formatted(
+                  clusters.size(),
+                  String.join(
+                      ", ", clusters.stream().map(c -> Clusters.folder(c.getFirst())).toList())));
+    }
+    clusters.getFirst().stream()
+        .flatMap(file -> BrokerPods.brokers(file).stream())
+        .forEach(Deployment::refuseTemplate);
+    return of(clusters.getFirst(), release, FolderListing.assumptions(paths, FolderListing::isOpen))
+        .orElseThrow(
+            () -> new UsageException("None of the files %s is a broker's.".formatted(paths)));
+  }
+
+  private static void refuseTemplate(PropertyLines file) {
+    for (String key : DECIDING) {
+      String value = file.value(key, "");
+      if (PropertyLines.placeholder(value)) {
+        throw new UsageException(
+            "%s leaves %s open (%s): fill it in, or give the file that the broker reads."
+                .formatted(file.name(), key, value));
+      }
+    }
+  }
+
+  /**
+   * Returns the cluster of these files; empty where none is a broker's.
+   *
+   * @param unread sentences on what was not read
+   */
+  public static Optional<Deployment> of(
+      List<PropertyLines> written, Release release, List<String> unread) {
+    List<PropertyLines> files =
+        written.stream()
+            .flatMap(file -> BrokerPods.brokers(file).stream())
+            .map(release::heeded)
+            .toList();
+    Map<String, List<PropertyLines>> groups = new LinkedHashMap<>();
+    files.stream()
+        .filter(file -> file.kind() == Kind.BROKER)
+        .forEach(
+            file -> groups.computeIfAbsent(replicasOf(file), _ -> new ArrayList<>()).add(file));
+    if (groups.isEmpty()) {
+      return Optional.empty();
+    }
+    // The file of a slave does not tell what its master promises.
+    if (groups.values().stream().flatMap(List::stream).anyMatch(PropertyLines::mayLead)) {
+      groups.values().removeIf(group -> group.stream().noneMatch(PropertyLines::mayLead));
+    }
+    List<Integer> sizes = groups.values().stream().map(Deployment::size).toList();
+    List<Deployment> byPromise =
+        groups.values().stream()
+            .map(group -> weakestOf(files, group, sizes, release))
+            .sorted(BY_PROMISE)
+            .toList();
+    Deployment weakest = byPromise.getFirst();
+    boolean alike =
+        byPromise.stream()
+            .allMatch(
+                other ->
+                    other.topology == weakest.topology && BY_PROMISE.compare(other, weakest) == 0);
+    List<String> assumed =
+        Stream.of(
+                weakest.assumedBrokers(
+                    written, groups.values().stream().mapToInt(Deployment::shown).sum()),
+                Assumptions.ofContainers(written, release),
+                Assumptions.ofModes(groups.values()),
+                Assumptions.ofPlaceholders(files),
+                unread)
+            .flatMap(List::stream)
+            .toList();
+    return Optional.of(
+        weakest.from(
+            new Origin(
+                weakest.origin.file(),
+                alike ? "" : weakest.origin.weakest(),
+                weakest.origin.differing(),
+                assumed,
+                written.stream().anyMatch(Deployment::losesStore))));
+  }
+
+  /**
+   * Returns what is assumed of the number of brokers.
+   *
+   * @param shown number of brokers that the files tell of
+   */
+  private List<String> assumedBrokers(List<PropertyLines> files, int shown) {
+    List<String> assumed = new ArrayList<>();
+    if (shown < brokers()) {
+      assumed.add(
+          "The files show %d of the %d brokers; the others are assumed."
+              .formatted(shown, brokers()));
+    }
+    if (topology != Topology.SINGLE && files.stream().anyMatch(BrokerPods::groupsAreGuessed)) {
+      assumed.add("The pods are assumed to form groups of %d.".formatted(nodes()));
+    }
+    return assumed;
+  }
+
+  private static boolean losesStore(PropertyLines file) {
+    return file.pods().stream().anyMatch(pods -> pods.loseStore(file));
+  }
+
+  /** Returns the name that a broker shares with those that have the same log. */
+  private static String replicasOf(PropertyLines broker) {
+    return broker.isTrue("enableDLegerCommitLog")
+        ? broker.value("dLegerGroup", broker.group()).strip()
+        : broker.group();
+  }
+
+  /** Returns the brokers of a group; the usual number where a single file implies more. */
+  private static int size(List<PropertyLines> group) {
+    Topology topology = topology(group);
+    return shown(group) > 1 || topology == Topology.DLEDGER
+        ? shown(group)
+        : topology.defaultNodes();
+  }
+
+  /** Returns the brokers of a group that its files tell of. */
+  private static int shown(List<PropertyLines> group) {
+    return switch (topology(group)) {
+      case SINGLE -> 1;
+      case DLEDGER ->
+          Math.max(group.size(), group.getFirst().value("dLegerPeers", "").split(";").length);
+      default -> group.size();
+    };
+  }
+
+  /** Returns the cluster as if all groups were like one, led by its member that promises least. */
+  private static Deployment weakestOf(
+      List<PropertyLines> files, List<PropertyLines> group, List<Integer> sizes, Release release) {
+    Topology topology = topology(group);
+    List<PropertyLines> masters = group.stream().filter(PropertyLines::mayLead).toList();
+    List<Deployment> each = new ArrayList<>();
+    for (PropertyLines master : masters.isEmpty() ? group : masters) {
+      Map<String, String> properties = new TreeMap<>(master.properties());
+      if (topology == Topology.SYNC_MASTER && release.alwaysWaitsForSlave()) {
+        properties.put("inSyncReplicas", "2");
+      }
+      each.add(
+          new Deployment(
+              topology,
+              master.value("flushDiskType", "").equals("SYNC_FLUSH") ? Flush.SYNC : Flush.ASYNC,
+              sizes,
+              nameServers(files, master),
+              new Origin(master.name(), master.group(), differing(files, master), List.of(), false),
+              properties,
+              controllers(files)));
+    }
+    return Collections.min(each, BY_PROMISE);
+  }
+
+  private static Set<String> differing(List<PropertyLines> files, PropertyLines master) {
+    Set<String> keys = new HashSet<>();
+    for (PropertyLines other : files) {
+      if (other.kind() == Kind.BROKER) {
+        Stream.of(master, other)
+            .flatMap(file -> file.properties().keySet().stream())
+            .filter(key -> !master.value(key, "").strip().equals(other.value(key, "").strip()))
+            .forEach(keys::add);
+      }
+    }
+    return keys;
+  }
+
+  /** Returns the settings of the controllers; any of them may lead, and elect uncleanly. */
+  private static Map<String, String> controllers(List<PropertyLines> files) {
+    Map<String, String> properties = firstControllers(files);
+    if (files.stream().anyMatch(file -> file.kind() != Kind.BROKER && file.isTrue(UNCLEAN))) {
+      properties.put(UNCLEAN, "true");
+    }
+    return properties;
+  }
+
+  private static Map<String, String> firstControllers(List<PropertyLines> files) {
+    Optional<PropertyLines> embedded =
+        files.stream().filter(file -> file.isTrue(ClusterSpec.EMBEDDED_CONTROLLERS)).findFirst();
+    Map<String, String> properties = new TreeMap<>();
+    if (embedded.isPresent()) {
+      properties.putAll(embedded.get().properties());
+      properties.remove(ClusterSpec.EMBEDDED_CONTROLLERS);
+      return properties;
+    }
+    first(files, Kind.NAMESRV).ifPresent(properties::putAll);
+    first(files, Kind.CONTROLLER)
+        .ifPresent(
+            standalone -> {
+              properties.putAll(standalone);
+              properties.put(ClusterSpec.EMBEDDED_CONTROLLERS, "false");
+            });
+    return properties;
+  }
+
+  private static Optional<Map<String, String>> first(List<PropertyLines> files, Kind kind) {
+    return files.stream()
+        .filter(file -> file.kind() == kind)
+        .findFirst()
+        .map(PropertyLines::properties);
+  }
+
+  private Deployment from(Origin files) {
+    return new Deployment(topology, flush, sizes, nameServers, files, master, controllers);
+  }
+
+  private static int nameServers(List<PropertyLines> files, PropertyLines master) {
+    int dialled = count(master.value("namesrvAddr", ""));
+    // A NameServer that the brokers do not dial does not know them.
+    return dialled > 0
+        ? dialled
+        : (int) files.stream().filter(f -> f.kind() == Kind.NAMESRV).count();
+  }
+
+  private static Topology topology(List<PropertyLines> brokers) {
+    if (brokers.stream().anyMatch(broker -> broker.isTrue("enableDLegerCommitLog"))) {
+      return Topology.DLEDGER;
+    }
+    if (brokers.stream().anyMatch(broker -> broker.isTrue("enableControllerMode"))) {
+      return Topology.CONTROLLER;
+    }
+    // With a blank behind it, a role is none, and the broker an asynchronous master.
+    List<String> roles = brokers.stream().map(b -> b.value("brokerRole", "")).toList();
+    if (roles.contains("SYNC_MASTER")) {
+      return Topology.SYNC_MASTER;
+    }
+    return roles.contains("SLAVE") ? Topology.ASYNC_MASTER : Topology.SINGLE;
+  }
+}

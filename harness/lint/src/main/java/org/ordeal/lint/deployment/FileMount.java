@@ -1,0 +1,54 @@
+package org.ordeal.lint.deployment;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * A file or directory that appears in a container. Immutable.
+ *
+ * @param source an absolute path on this machine, or what {@link #inMap} returns; empty where it is
+ *     something else, whose files are not known
+ * @param target its absolute path in the container
+ */
+record FileMount(String source, String target) {
+
+  /** Source of a mount that may have any of the files which its pod gets. */
+  static final String ANY = "*";
+
+  FileMount {
+    target = normalize(target);
+  }
+
+  /** Returns the source that stands for a whole ConfigMap; its files are at {@code /KEY} below. */
+  static String inMap(String name) {
+    return "configMap:" + name;
+  }
+
+  /** Returns whether a path is a directory or lies below it. */
+  static boolean isWithin(String path, String directory) {
+    return (path + "/").startsWith(directory.replaceAll("/*$", "") + "/");
+  }
+
+  /** Returns an absolute path of a container without {@code .}, {@code ..} and idle slashes. */
+  static String normalize(String path) {
+    Deque<String> names = new ArrayDeque<>();
+    for (String name : path.split("/")) {
+      switch (name) {
+        case "", "." -> {}
+        case ".." -> names.pollLast();
+        default -> names.add(name);
+      }
+    }
+    return "/" + String.join("/", names);
+  }
+
+  /** Finds the source of a path in the container; it is empty where the files are not known. */
+  Optional<String> sourceOf(String path) {
+    if (!isWithin(path, target)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        source.isEmpty() || source.equals(ANY) ? source : source + path.substring(target.length()));
+  }
+}

@@ -1,0 +1,77 @@
+package org.ordeal.lint.deployment;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.ordeal.model.failure.UsageException;
+
+/**
+ * The files below a folder that may be a configuration. Immutable.
+ *
+ * @param files sorted by path
+ * @param closed the folders that the user may not read, such as the data of containers
+ */
+public record FolderListing(List<Path> files, List<Path> closed) {
+
+  public FolderListing {
+    files = files.stream().sorted().toList();
+    closed = closed.stream().sorted().toList();
+  }
+
+  /**
+   * Lists a folder and those below it, without following links to folders.
+   *
+   * @throws UsageException if the folder itself cannot be read
+   */
+  public static FolderListing of(Path folder, Predicate<Path> readable) {
+    List<Path> entries;
+    try (Stream<Path> listed = Files.list(folder)) {
+      entries = listed.toList();
+    } catch (IOException | UncheckedIOException e) {
+      throw new UsageException("Cannot read %s: %s.".formatted(folder, e.getMessage()), e);
+    }
+    List<Path> files = new ArrayList<>();
+    List<Path> closed = new ArrayList<>();
+    for (Path entry : entries) {
+      if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+        if (Files.isRegularFile(entry)
+            && entry.toString().matches(".*\\.(conf|properties|json|ya?ml)")) {
+          files.add(entry);
+        }
+      } else if (readable.test(entry)) {
+        FolderListing below = of(entry, readable);
+        files.addAll(below.files);
+        closed.addAll(below.closed);
+      } else {
+        closed.add(entry);
+      }
+    }
+    return new FolderListing(files, closed);
+  }
+
+  /** Returns whether this user may list a folder and open its files. */
+  public static boolean isOpen(Path folder) {
+    return Files.isReadable(folder) && Files.isExecutable(folder);
+  }
+
+  /** Returns a sentence on the closed folders below some paths; none where all can be read. */
+  public static List<String> assumptions(List<Path> paths, Predicate<Path> readable) {
+    List<String> closed =
+        paths.stream()
+            .filter(Files::isDirectory)
+            .flatMap(folder -> of(folder, readable).closed.stream())
+            .map(Path::toString)
+            .toList();
+    return closed.isEmpty()
+        ? List.of()
+        : List.of(
+            "You may not read %s; no broker's file is assumed to be there."
+                .formatted(String.join(", ", closed)));
+  }
+}

@@ -1,0 +1,268 @@
+package org.ordeal.lint.deployment;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ordeal.lint.deployment.BrokerPods.Declaration;
+import org.ordeal.lint.deployment.BrokerPods.Platform;
+import org.ordeal.lint.deployment.KubernetesHosts.PodSet;
+import org.ordeal.lint.deployment.KubernetesHosts.Service;
+import org.ordeal.lint.deployment.Manifest.Embedded;
+import org.ordeal.lint.deployment.Manifest.Reader;
+
+/** Reads the ConfigMaps, the brokers' pods and the Services of a manifest into it. */
+final class KubernetesObjects {
+
+  /** Volumes that hold no data. */
+  private static final Set<String> CONFIGURATION =
+      Set.of("configMap", "secret", "projected", "downwardAPI");
+
+  private final Manifest manifest;
+  private final List<Service> services = new ArrayList<>();
+  private final List<PodSet> sets = new ArrayList<>();
+  private boolean renames;
+
+  KubernetesObjects(Manifest manifest) {
+    this.manifest = manifest;
+  }
+
+  List<Service> services() {
+    return services;
+  }
+
+  List<PodSet> sets() {
+    return sets;
+  }
+
+  /** Returns whether it is a kustomization that gives objects other names or namespaces. */
+  boolean renames() {
+    return renames;
+  }
+
+  void read(YamlValue object) {
+    String name = object.at("metadata", "name").text();
+    object
+        .at("data")
+        .fields()
+        .forEach(
+            (key, value) ->
+                manifest.embedded().add(new Embedded(name, key, value.text(), value.firstLine())));
+    renames |=
+        Stream.of("resources", "bases").anyMatch(key -> !object.at(key).items().isEmpty())
+            && Stream.of("namespace", "namePrefix", "nameSuffix")
+                .anyMatch(key -> object.at(key).isPresent());
+    YamlValue spec = object.at("spec");
+    String kind = object.at("kind").text();
+    if (kind.equals("StatefulSet")) {
+      sets.add(new PodSet(name, spec.at("serviceName").text(), spec.at("replicas").count(1)));
+    }
+    switch (kind) {
+      case "StatefulSet", "Deployment", "ReplicaSet", "DaemonSet" ->
+          pods(object, spec.at("replicas").count(1), spec.at("template", "spec"));
+      case "Pod" -> pods(object, 1, spec);
+      case "Broker" -> operatorResource(name, spec);
+      case "Service" -> service(name, namespace(object), spec);
+      default -> {}
+    }
+  }
+
+  private static String namespace(YamlValue object) {
+    String namespace = object.at("metadata", "namespace").text();
+    return PropertyLines.placeholder(namespace) ? "" : namespace;
+  }
+
+  private void service(String name, String namespace, YamlValue spec) {
+    Set<Integer> ports =
+        spec.at("ports")
+            .each("port")
+            .filter(port -> port.matches("\\d{1,5}"))
+            .map(Integer::valueOf)
+            .collect(Collectors.toSet());
+    boolean direct =
+        spec.at("clusterIP").text().equals("None") || spec.at("externalName").isPresent();
+    services.add(new Service(name, namespace, ports, direct));
+  }
+
+  private void pods(YamlValue object, int replicas, YamlValue pod) {
+    Stream.of("initContainers", "containers")
+        .flatMap(part -> pod.at(part).items().stream())
+        .forEach(one -> manifest.mention(container(one, pod)));
+    List<YamlValue> containers = pod.at("containers").items();
+    Stream.concat(
+            containers.stream().filter(one -> runsBroker(one, pod)),
+            containers.stream()
+                .filter(one -> container(one, pod).mayBeBroker(one.at("name").text())))
+        .findFirst()
+        .ifPresent(broker -> brokers(object, replicas, pod, broker));
+  }
+
+  private void brokers(YamlValue object, int replicas, YamlValue pod, YamlValue broker) {
+    Container container = container(broker, pod);
+    Map<String, String> variables = manifest.settingsIn(container.environment());
+    // An init container may write the file that the broker reads.
+    Launch launch =
+        pod.at("initContainers").items().isEmpty()
+                && !container.mayRunAny(broker.at("volumeMounts").each("mountPath"))
+            ? Launch.of(
+                container, BrokerPods.hasSettings(variables) || container.hasMoreVariables())
+            : Launch.byScript(container.image());
+    boolean sharesLoopback =
+        pod.at("containers").items().size() > 1 || pod.at("hostNetwork").text().equals("true");
+    BrokerPods pods =
+        new BrokerPods(
+            new Declaration(
+                Platform.KUBERNETES, manifest.name(), object.at("metadata", "name").text()),
+            OptionalInt.of(replicas),
+            launch,
+            variables,
+            volumes(broker, pod.at("volumes")),
+            pod.at("hostAliases").isPresent() || pod.at("dnsConfig").isPresent()
+                ? Hosts.UNKNOWN
+                : new KubernetesHosts(List.of(), List.of(), namespace(object), sharesLoopback));
+    Map<String, YamlValue> values = new LinkedHashMap<>();
+    broker.at("env").items().forEach(one -> values.put(one.at("name").text(), one.at("value")));
+    manifest.add(
+        reader(pods, broker, pod.at("volumes")),
+        List.of(broker.at("command"), broker.at("args")),
+        values);
+  }
+
+  /** Reads the custom resource of Apache's operator: so many masters, each with so many slaves. */
+  private void operatorResource(String set, YamlValue spec) {
+    manifest.mention(Stream.of("brokerName", "brokerId", "namesrvAddr", "controllerAddr"));
+    boolean persistent = !spec.at("storageMode").text().equalsIgnoreCase("EmptyDir");
+    Volumes store = new Volumes(List.of(new Volumes.Mount("", "/", persistent)));
+    for (int group = 0; group < spec.at("size").count(1); group++) {
+      for (int id = 0; id <= spec.at("replicaPerGroup").count(0); id++) {
+        Map<String, String> variables = manifest.settingsIn(environment(spec));
+        variables.put("brokerName", set + "-" + group);
+        if (spec.at("clusterMode").text().equals("CONTROLLER")) {
+          variables.put("enableControllerMode", "true");
+        } else if (id > 0) {
+          variables.put("brokerRole", "SLAVE");
+        }
+        BrokerPods pod =
+            new BrokerPods(
+                new Declaration(Platform.KUBERNETES, manifest.name(), set),
+                OptionalInt.of(1),
+                Launch.byScript(new Image(spec.at("brokerImage").text())),
+                variables,
+                store,
+                Hosts.UNKNOWN);
+        manifest.readers().add(reader(pod, spec, spec.at("volumes")));
+      }
+    }
+  }
+
+  private static Container container(YamlValue container, YamlValue pod) {
+    YamlValue user = container.at("securityContext", "runAsUser");
+    return new Container(
+        new Image(container.at("image").text()),
+        container.at("command").texts(),
+        container.at("args").texts(),
+        environment(container),
+        container.at("envFrom").isPresent(),
+        container.at("workingDir").text(),
+        (user.isPresent() ? user : pod.at("securityContext", "runAsUser")).text());
+  }
+
+  private static Map<String, String> environment(YamlValue container) {
+    Map<String, String> environment = new HashMap<>();
+    for (YamlValue variable : container.at("env").items()) {
+      String name = variable.at("name").text();
+      environment.put(
+          name,
+          variable.at("valueFrom").isPresent() ? "${" + name + "}" : variable.at("value").text());
+    }
+    return environment;
+  }
+
+  private static boolean runsBroker(YamlValue container, YamlValue pod) {
+    return container.at("ports").each("containerPort").anyMatch("10911"::equals)
+        || container(container, pod).runsBroker();
+  }
+
+  private static Reader reader(BrokerPods pods, YamlValue container, YamlValue volumes) {
+    Stream<String> projected =
+        volumes.items().stream()
+            .flatMap(volume -> volume.at("projected", "sources").each("configMap", "name"));
+    return new Reader(
+        pods,
+        names(Stream.concat(volumes.each("configMap", "name"), projected))
+            .map(FileMount::inMap)
+            .collect(Collectors.toSet()),
+        container.at("volumeMounts").items().stream()
+            .flatMap(mount -> files(mount, volumes))
+            .toList(),
+        names(container.at("envFrom").each("configMapRef", "name")).collect(Collectors.toSet()),
+        hints(container, volumes));
+  }
+
+  private static Stream<String> names(Stream<String> texts) {
+    return texts.filter(text -> !text.isEmpty());
+  }
+
+  /** Returns what one mount brings into a container. */
+  private static Stream<FileMount> files(YamlValue mount, YamlValue volumes) {
+    String target = mount.at("mountPath").text();
+    String part = mount.at("subPath").text();
+    YamlValue volume =
+        volumes.items().stream()
+            .filter(one -> one.at("name").text().equals(mount.at("name").text()))
+            .findFirst()
+            .orElse(YamlValue.ABSENT);
+    YamlValue map = volume.at("configMap");
+    if (volume.at("projected").isPresent() || mount.at("subPathExpr").isPresent()) {
+      return Stream.of(new FileMount(FileMount.ANY, target));
+    }
+    if (!map.isPresent()) {
+      return Stream.of(new FileMount("", target));
+    }
+    String source = FileMount.inMap(map.at("name").text());
+    if (map.at("items").items().isEmpty()) {
+      return Stream.of(new FileMount(part.isEmpty() ? source : source + "/" + part, target));
+    }
+    String root = FileMount.normalize(part);
+    return map.at("items").items().stream()
+        .map(item -> new FileMount(source + "/" + item.at("key").text(), item.at("path").text()))
+        .filter(item -> FileMount.isWithin(item.target(), root))
+        .map(
+            item ->
+                new FileMount(
+                    item.source(), target + "/" + item.target().substring(root.length())));
+  }
+
+  /** A mount without a volume of its name is one of the {@code volumeClaimTemplates}. */
+  private static Volumes volumes(YamlValue container, YamlValue volumes) {
+    Map<String, Set<String>> kinds = new HashMap<>();
+    volumes.items().forEach(one -> kinds.put(one.at("name").text(), one.fields().keySet()));
+    List<Volumes.Mount> mounts = new ArrayList<>();
+    for (YamlValue mount : container.at("volumeMounts").items()) {
+      Set<String> kind = kinds.getOrDefault(mount.at("name").text(), Set.of());
+      if (kind.stream().noneMatch(CONFIGURATION::contains)) {
+        // A volume with nothing but a name is an emptyDir too.
+        boolean temporary =
+            kind.contains("emptyDir") || kind.contains("ephemeral") || kind.size() == 1;
+        mounts.add(new Volumes.Mount("", mount.at("mountPath").text(), !temporary));
+      }
+    }
+    return new Volumes(mounts);
+  }
+
+  private static List<String> hints(YamlValue container, YamlValue volumes) {
+    return Stream.of(
+            container.at("command").each(),
+            container.at("args").each(),
+            container.at("env").each("value"),
+            container.at("volumeMounts").each("subPath"),
+            volumes.items().stream().flatMap(one -> one.at("configMap", "items").each("key")))
+        .flatMap(texts -> texts)
+        .toList();
+  }
+}

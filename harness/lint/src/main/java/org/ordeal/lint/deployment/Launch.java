@@ -1,0 +1,150 @@
+package org.ordeal.lint.deployment;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The way in which a container starts its broker. Immutable.
+ *
+ * @param file absolute path that {@code -c} names; empty where it is not known
+ * @param nameServers what {@code -n} names; empty where there is no such option
+ * @param home the directory below which the broker has its default store; empty where not known
+ * @param isGuess whether the file in question was matched by its name alone
+ */
+public record Launch(
+    Start start,
+    Image image,
+    String file,
+    String nameServers,
+    String home,
+    BrokerCommand command,
+    boolean isGuess) {
+
+  /** Ways in which a container starts its broker. */
+  public enum Start {
+    /** By a script or the image's entry point, which may change the file first. */
+    SCRIPT,
+    /** By {@code mqbroker -c FILE} alone. */
+    DIRECT,
+    /** The same, with a path at which the file in question is not mounted. */
+    OTHER_FILE,
+    /** By {@code mqbroker} without a file. */
+    DEFAULTS
+  }
+
+  private static final String SHELL = "(.*/)?(ba)?sh";
+  private static final Pattern FILE = Pattern.compile(" (?:-c ?|--configFile[ =])(\\S+)");
+  private static final Pattern NAME_SERVERS = Pattern.compile(" (?:-n ?|--namesrvAddr[ =])(\\S+)");
+  private static final Pattern HOME = Pattern.compile("-Duser\\.home=(\\S+)");
+
+  /** The variables that {@code runbroker.sh} hands to Java; the later one wins. */
+  private static final List<String> JAVA_OPTIONS = List.of("JAVA_OPT", "JAVA_OPT_EXT");
+
+  /**
+   * Reads the command of a container.
+   *
+   * @param hasSettings whether it has variables named like keys, which only a script would read
+   */
+  static Launch of(Container container, boolean hasSettings) {
+    boolean apaches = container.image().isApaches();
+    if (apaches
+        && container.command().findAny().isEmpty()
+        && !container.hasMoreVariables()
+        && !container.environment().containsKey("NODE_ROLE")) {
+      return new Launch(
+          Start.SCRIPT, container.image(), "", "", "", new BrokerCommand.Missing(), false);
+    }
+    // Arguments without an entry point go to that of the image, which may be a script.
+    if (container.entryPoint().isEmpty() && !apaches && hasSettings) {
+      return byScript(container.image());
+    }
+    List<String> words = unwrapped(container.command().toList());
+    boolean byShell = words.size() > 1 && words.getFirst().matches(SHELL);
+    int program = byShell ? 1 : 0;
+    if (words.isEmpty()
+        || !words.get(program).matches(apaches ? "(.*/)?mqbroker|broker" : "(.*/)?mqbroker")) {
+      return byScript(container.image());
+    }
+    // mqbroker splits its arguments again.
+    String options = " " + String.join(" ", words.subList(program + 1, words.size()));
+    String rest = NAME_SERVERS.matcher(options).replaceAll("");
+    String file = last(FILE, rest);
+    // The entry point of an image may take this word for an order, and add a file.
+    if (file.isEmpty()
+        && !apaches
+        && container.entryPoint().isEmpty()
+        && container.arguments().getFirst().equals("mqbroker")) {
+      return byScript(container.image());
+    }
+    boolean mayBeOnPath =
+        !apaches || container.hasMoreVariables() || container.environment().containsKey("PATH");
+    return new Launch(
+        file.isEmpty() && !rest.contains("$") ? Start.DEFAULTS : Start.DIRECT,
+        container.image(),
+        absolute(file, container),
+        last(NAME_SERVERS, options),
+        home(container),
+        mayBeOnPath || !words.getFirst().equals("mqbroker")
+            ? BrokerCommand.of(container.image(), options)
+            : new BrokerCommand.NotOnPath(),
+        false);
+  }
+
+  /** Returns the first command that {@code sh -c} runs: a broker does not return. */
+  private static List<String> unwrapped(List<String> command) {
+    List<String> words =
+        command.size() > 2 && command.get(0).matches(SHELL) && command.get(1).equals("-c")
+            ? CommandWords.ofFirstStatement(command.get(2))
+            : command;
+    return words.stream().dropWhile("exec"::equals).toList();
+  }
+
+  static Launch byScript(Image image) {
+    return new Launch(Start.SCRIPT, image, "", "", "", new BrokerCommand.Plausible(), false);
+  }
+
+  /** Returns the same for a file that only has the name of the one which the broker reads. */
+  Launch guessed() {
+    return new Launch(start, image, file, nameServers, home, command, true);
+  }
+
+  /** Returns the same for a file that is not the one which the broker reads. */
+  Launch ofOtherFile() {
+    return new Launch(Start.OTHER_FILE, image, file, nameServers, home, command, false);
+  }
+
+  /** Returns whether the broker ignores the file in question. */
+  public boolean ignoresFile() {
+    return start == Start.DEFAULTS || start == Start.OTHER_FILE;
+  }
+
+  private static String last(Pattern option, String text) {
+    return option.matcher(text).results().map(found -> found.group(1)).reduce("", (_, b) -> b);
+  }
+
+  private static String absolute(String file, Container container) {
+    String directory =
+        container.workingDirectory().isEmpty()
+            ? container.image().workingDirectory()
+            : container.workingDirectory();
+    if (file.isEmpty() || (!file.startsWith("/") && !directory.startsWith("/"))) {
+      return "";
+    }
+    String path = file.startsWith("/") ? file : directory + "/" + file;
+    return PropertyLines.placeholder(path) ? "" : FileMount.normalize(path);
+  }
+
+  private static String home(Container container) {
+    String options =
+        JAVA_OPTIONS.stream()
+            .map(name -> container.environment().getOrDefault(name, ""))
+            .collect(Collectors.joining(" "))
+            .replaceAll("[\"']", "");
+    String named = last(HOME, options);
+    if (container.hasMoreVariables() || PropertyLines.placeholder(options)) {
+      return "";
+    }
+    return named.isEmpty() ? container.image().homeOf(container.user()) : named;
+  }
+}

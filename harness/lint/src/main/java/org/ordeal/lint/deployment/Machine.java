@@ -1,0 +1,131 @@
+package org.ordeal.lint.deployment;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.ordeal.lint.deployment.Finding.Severity;
+import org.ordeal.lint.rules.AddressRules;
+import org.ordeal.model.configuration.KnownKeys.Kind;
+
+/**
+ * The machine that a process runs on, as far as its file says so, and what it takes there.
+ *
+ * @param file the file of the process
+ */
+public record Machine(PropertyLines file) {
+
+  public static final int NAMESRV_PORT = 9876;
+
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final int BROKER_PORT = 10911;
+
+  /**
+   * Returns the address of the machine; empty where the file does not tell it. A process that finds
+   * its name server by a loopback address runs beside it.
+   */
+  public Optional<String> address() {
+    String announced = file.value("brokerIP1", "").strip();
+    if (AddressRules.isFillIn(announced)) {
+      return Optional.empty(); // it will be the address of some machine
+    }
+    return Stream.of(
+            host(file.value("brokerIP1", "")),
+            ownPeer("dLegerPeers", "dLegerSelfId").map(Machine::hostOf),
+            ownPeer("controllerDLegerPeers", "controllerDLegerSelfId").map(Machine::hostOf),
+            host(hostOf(file.value("jRaftServerId", ""))),
+            host(file.value("bindAddress", "")),
+            Arrays.stream(file.value("namesrvAddr", "").split("[;,]"))
+                .map(Machine::hostOf)
+                .filter(Machine::loopback)
+                .findFirst())
+        .flatMap(Optional::stream)
+        .findFirst()
+        .map(host -> loopback(host) ? LOOPBACK : host);
+  }
+
+  /**
+   * Returns how grave it is that another process of this address wants the same port or directory.
+   * Containers announce the address of their machine and share neither. They find name servers by a
+   * short name, by an option or by an address, but not on the loopback interface.
+   */
+  public Severity ofSharing() {
+    if (!file.pods().isEmpty()
+        && file.pods().stream().allMatch(pods -> pods.hosts().isIsolated())) {
+      return Severity.NOTE;
+    }
+    String first = hostOf(file.value("namesrvAddr", "").split("[;,]", -1)[0]);
+    boolean peersOnLoopback =
+        ownPeer("dLegerPeers", "dLegerSelfId")
+            .map(Machine::hostOf)
+            .filter(Machine::loopback)
+            .isPresent();
+    // Only a broker announces an address that it need not have.
+    if (loopback(first) || peersOnLoopback || file.kind() != Kind.BROKER) {
+      return Severity.ERROR;
+    }
+    boolean inPods = file.name().contains("#") || first.matches(".*\\.svc(\\..*)?");
+    return first.contains(".") && !inPods ? Severity.WARNING : Severity.NOTE;
+  }
+
+  private static Optional<String> host(String value) {
+    String host = value.strip();
+    return !AddressRules.isHost(host) || host.equals("0.0.0.0") || PropertyLines.placeholder(host)
+        ? Optional.empty()
+        : Optional.of(host);
+  }
+
+  public static String hostOf(String address) {
+    int colon = address.lastIndexOf(':');
+    return (colon < 0 ? address : address.substring(0, colon)).strip();
+  }
+
+  public static boolean loopback(String host) {
+    return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
+  }
+
+  /** Returns {@code HOST:PORT} of this process in a list of peers. */
+  public Optional<String> ownPeer(String listKey, String selfKey) {
+    String self = file.value(selfKey, "").strip() + "-";
+    return Arrays.stream(file.value(listKey, "").split(";"))
+        .map(String::strip)
+        .filter(peer -> self.length() > 1 && peer.startsWith(self))
+        .map(peer -> peer.substring(self.length()))
+        .findFirst();
+  }
+
+  /** Returns the port at which clients find a broker or a name server. */
+  public int listenPort() {
+    return (int) file.number("listenPort", file.kind() == Kind.BROKER ? BROKER_PORT : NAMESRV_PORT);
+  }
+
+  /** Returns the ports that the process listens on, with the use of each in words. */
+  public Map<Integer, String> ports() {
+    Map<Integer, String> ports = new TreeMap<>();
+    if (file.kind() == Kind.BROKER) {
+      int listen = listenPort();
+      ports.put(listen, "its listenPort");
+      ports.put(listen - 2, "the port of its fast channel (listenPort - 2)");
+      if (!file.isTrue("enableDLegerCommitLog")) {
+        long slaves = file.number("haListenPort", 0);
+        ports.put(
+            slaves > 0 ? (int) slaves : listen + 1,
+            "its port for slaves (%s)".formatted(slaves > 0 ? "haListenPort" : "listenPort + 1"));
+      }
+    } else if (file.kind() == Kind.NAMESRV) {
+      ports.put(listenPort(), "its listenPort");
+    }
+    return ports;
+  }
+
+  /** Returns the port of this process in a list of peers, if it takes part there. */
+  public Optional<Integer> raftPort() {
+    return (file.isTrue("enableDLegerCommitLog")
+            ? ownPeer("dLegerPeers", "dLegerSelfId")
+            : ownPeer("controllerDLegerPeers", "controllerDLegerSelfId"))
+        .map(peer -> peer.substring(peer.lastIndexOf(':') + 1).strip())
+        .filter(port -> port.matches("\\d{1,5}"))
+        .map(Integer::valueOf);
+  }
+}

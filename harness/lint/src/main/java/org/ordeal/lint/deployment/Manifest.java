@@ -1,0 +1,198 @@
+package org.ordeal.lint.deployment;
+
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.failure.UsageException;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Node;
+
+/** The embedded files and the brokers in one file of Kubernetes objects, or one Compose file. */
+final class Manifest {
+
+  private static final Pattern WORD = Pattern.compile("\\w+");
+
+  /** Each service of a Compose file may refer to the same few anchors. */
+  private static final int MOST_ALIASES = 1_000;
+
+  /**
+   * A file in a ConfigMap, or in the {@code configs} of Compose.
+   *
+   * @param map name of the ConfigMap
+   * @param line line of the manifest on which the text begins
+   */
+  record Embedded(String map, String key, String text, int line) {
+    /** Returns whether a command writes it. No name in Kubernetes or Compose has this sign. */
+    boolean isWritten() {
+      return map.contains("#");
+    }
+
+    /** Returns it as the {@linkplain FileMount#source source of a mount}. */
+    String source() {
+      return FileMount.inMap(map) + "/" + key;
+    }
+  }
+
+  /**
+   * Pods, and where they find their configuration.
+   *
+   * @param sources the files, folders and ConfigMaps that any of their containers gets
+   * @param mounts all that the broker's container mounts
+   * @param variableMaps names of the ConfigMaps that their environment is filled from
+   * @param hints the texts by which they may choose a file of these, such as their command
+   */
+  record Reader(
+      BrokerPods pods,
+      Set<String> sources,
+      List<FileMount> mounts,
+      Set<String> variableMaps,
+      List<String> hints) {}
+
+  private final String name;
+  private final Map<String, String> keysByVariable;
+  private final List<Embedded> embedded = new ArrayList<>();
+  private final List<Reader> readers = new ArrayList<>();
+  private final Set<String> words = new HashSet<>();
+  private final KubernetesObjects objects;
+  private final Set<String> partialServices = new HashSet<>();
+  private final Set<String> companionFiles = new TreeSet<>();
+
+  /**
+   * Reads objects, also in lists of them.
+   *
+   * @throws UsageException if the text is no YAML
+   */
+  Manifest(String name, String text, KnownKeys keys) {
+    this.name = name;
+    keysByVariable =
+        keys.names(Kind.BROKER).stream()
+            .sorted()
+            .collect(Collectors.toMap(Manifest::normalize, key -> key, (first, _) -> first));
+    objects = new KubernetesObjects(this);
+    LoaderOptions options = new LoaderOptions();
+    options.setMaxAliasesForCollections(MOST_ALIASES);
+    try {
+      for (Node node : new Yaml(new SafeConstructor(options)).composeAll(new StringReader(text))) {
+        YamlValue document = new YamlValue(node);
+        objects.read(document);
+        document.at("items").items().forEach(objects::read);
+        new ComposeServices(this, document).read();
+      }
+    } catch (YAMLException e) {
+      throw new UsageException(
+          "Cannot lint %s: it is no YAML. A Helm chart has to be rendered first, with 'helm template'."
+              .formatted(name),
+          e);
+    }
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** Returns whether two manifests are in one folder. */
+  boolean isBeside(Manifest other) {
+    return Objects.equals(Path.of(name).getParent(), Path.of(other.name).getParent());
+  }
+
+  List<Embedded> embedded() {
+    return embedded;
+  }
+
+  List<Reader> readers() {
+    return readers;
+  }
+
+  KubernetesObjects objects() {
+    return objects;
+  }
+
+  /**
+   * Adds a reader, with the files that its command writes.
+   *
+   * @param command its entry point and its arguments
+   */
+  void add(Reader reader, List<YamlValue> command, Map<String, YamlValue> variables) {
+    String map = name.replace('/', ' ') + "#" + readers.size();
+    List<Embedded> written = WrittenFiles.of(map, reader.pods().name(), command, variables);
+    embedded.addAll(written);
+    Set<String> sources = new HashSet<>(reader.sources());
+    written.forEach(text -> sources.add(text.source()));
+    readers.add(
+        new Reader(reader.pods(), sources, reader.mounts(), reader.variableMaps(), reader.hints()));
+  }
+
+  /**
+   * Returns the services that may be brokers and are no readers: by name those that are declared in
+   * part, and an empty name for others.
+   */
+  Set<String> partialServices() {
+    return partialServices;
+  }
+
+  /** Returns the sources of what NameServers, controllers and the like mount. */
+  Set<String> companionFiles() {
+    return companionFiles;
+  }
+
+  /** Takes note of the keys that the command or the environment of a container names. */
+  void mention(Container container) {
+    mention(Stream.concat(container.command(), container.environment().keySet().stream()));
+  }
+
+  void mention(Stream<String> texts) {
+    texts
+        .flatMap(text -> WORD.matcher(text).results())
+        .forEach(word -> words.add(normalize(word.group())));
+  }
+
+  /** Returns whether a container's command or environment names a key. */
+  boolean mentions(String key) {
+    return words.contains(normalize(key));
+  }
+
+  /** Returns the broker's keys that variables name, with their values. */
+  Map<String, String> settingsIn(Map<String, String> environment) {
+    Map<String, String> settings = new HashMap<>();
+    environment.forEach(
+        (variable, value) -> {
+          String key = keysByVariable.get(normalize(variable));
+          if (key != null && !value.isEmpty()) {
+            settings.put(key, value);
+          }
+        });
+    return settings;
+  }
+
+  /** Returns the broker's keys that the entries of ConfigMaps name, if used as variables. */
+  Map<String, String> variablesIn(Set<String> maps) {
+    Map<String, String> environment = new HashMap<>();
+    embedded.stream()
+        .filter(entry -> maps.contains(entry.map()))
+        .forEach(entry -> environment.put(entry.key(), entry.text()));
+    return settingsIn(environment);
+  }
+
+  /** Returns one spelling for {@code ROCKETMQ_CONF_brokerRole}, {@code BROKER_ROLE} and the key. */
+  private static String normalize(String word) {
+    return word.toLowerCase(Locale.ROOT)
+        .replaceFirst("^(rocketmq|rmq)_(conf_)?", "")
+        .replace("_", "");
+  }
+}

@@ -1,0 +1,279 @@
+package org.ordeal.lint.deployment;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ordeal.lint.deployment.Launch.Start;
+import org.ordeal.lint.deployment.Manifest.Embedded;
+import org.ordeal.lint.deployment.Manifest.Reader;
+import org.ordeal.lint.deployment.Places.Place;
+import org.ordeal.model.configuration.KnownKeys.Kind;
+
+/**
+ * Joins files with the containers that read them and the scripts that complete them, which may
+ * stand in other manifests. For one reading of files, by one thread.
+ */
+final class Manifests {
+
+  private final List<Manifest> manifests = new ArrayList<>();
+  private final Places places = new Places(manifests);
+  private final Map<Manifest, List<String>> scripts = new LinkedHashMap<>();
+
+  void add(Manifest manifest) {
+    manifests.add(manifest);
+  }
+
+  void addFile(Manifest manifest, Embedded entry, PropertyLines file) {
+    places.add(new Place(manifest, entry.source(), file));
+  }
+
+  void addFile(Path path, PropertyLines file) {
+    places.add(new Place(null, path.toAbsolutePath().normalize().toString(), file));
+  }
+
+  /** Takes note of a text that is no configuration, and may be a start script. */
+  void addScript(Manifest manifest, Embedded entry) {
+    scripts.computeIfAbsent(manifest, _ -> new ArrayList<>()).add(entry.text());
+  }
+
+  Stream<Reader> readers() {
+    return manifests.stream().flatMap(manifest -> manifest.readers().stream());
+  }
+
+  /** Returns the files on disk that brokers read or get, and that were not added. */
+  List<Path> missingFiles() {
+    return missing(
+        readers()
+            .flatMap(
+                reader ->
+                    Stream.concat(
+                        Places.named(reader).stream(), reader.sources().stream().sorted())));
+  }
+
+  /** Returns the same of NameServers and controllers. */
+  List<Path> missingCompanions() {
+    return missing(manifests.stream().flatMap(manifest -> manifest.companionFiles().stream()));
+  }
+
+  private List<Path> missing(Stream<String> sources) {
+    return sources
+        .filter(source -> source.matches("/.*\\.(conf|properties)") && !places.has(source))
+        .distinct()
+        .map(Path::of)
+        .filter(Files::isRegularFile)
+        .toList();
+  }
+
+  /**
+   * Returns a file for each set of brokers that reads none of those at hand, unless it may be
+   * another variant of their cluster. It is empty for brokers that need none, and leaves the flush
+   * mode of others open.
+   *
+   * @param noFiles whether no broker's file is at hand
+   */
+  List<PropertyLines> brokersWithoutFile(boolean noFiles) {
+    List<PropertyLines> files = new ArrayList<>();
+    for (Manifest manifest : manifests) {
+      Map<String, PropertyLines> sets = new LinkedHashMap<>();
+      for (Reader reader : manifest.readers()) {
+        BrokerPods pods = completed(reader, manifest);
+        boolean needsNone = needsNoFile(reader, pods);
+        if (places.read(manifest, reader).isEmpty()
+            && isOfRocketmq(pods)
+            && hasKnownNeighbour(manifest, pods, noFiles)) {
+          PropertyLines file =
+              new PropertyLines(
+                      manifest.name() + "#" + pods.name(), Kind.BROKER, List.of(), List.of())
+                  .with(needsNone ? Map.of() : Map.of("flushDiskType", "${flushDiskType}"))
+                  .readBy(
+                      List.of(
+                          lacksFile(reader) ? pods.launched(pods.launch().ofOtherFile()) : pods));
+          sets.merge(
+              pods.name(),
+              file,
+              (a, b) -> a.readBy(Stream.concat(a.pods().stream(), b.pods().stream()).toList()));
+        }
+      }
+      files.addAll(sets.values());
+    }
+    return files;
+  }
+
+  private static boolean isOfRocketmq(BrokerPods pods) {
+    return pods.launch().start() != Start.SCRIPT
+        || pods.launch().image().name().contains("rocketmq");
+  }
+
+  /** Returns whether the configuration of some broker beside these, or of these, is known. */
+  private boolean hasKnownNeighbour(Manifest own, BrokerPods pods, boolean noFiles) {
+    for (Manifest other : manifests) {
+      for (Reader reader : other.readers()) {
+        BrokerPods neighbour = completed(reader, other);
+        if (neighbour.inCompose() == pods.inCompose()
+            && (pods.inCompose() ? other.equals(own) : other.isBeside(own))
+            && (noFiles
+                ? isOfRocketmq(neighbour) && needsNoFile(reader, neighbour)
+                : !places.read(other, reader).isEmpty())) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether neither a mount nor the image has the file that {@code -c} names. */
+  private static boolean lacksFile(Reader reader) {
+    Launch launch = reader.pods().launch();
+    return !launch.file().isEmpty()
+        && Places.named(reader).isEmpty()
+        && !launch.image().mayHave(launch.file());
+  }
+
+  private static boolean needsNoFile(Reader reader, BrokerPods pods) {
+    return switch (pods.launch().start()) {
+      case DEFAULTS -> true;
+      case DIRECT, OTHER_FILE ->
+          lacksFile(reader)
+              || (pods.launch().image().hasSampleAt(pods.launch().file())
+                  && Places.named(reader).isEmpty());
+      case SCRIPT ->
+          BrokerPods.hasSettings(pods.variables())
+              && reader.sources().stream().noneMatch(s -> s.startsWith(FileMount.inMap("")))
+              && reader.mounts().stream().noneMatch(mount -> mount.target().contains("conf"));
+    };
+  }
+
+  /**
+   * Returns a file with its pods, and with a placeholder for each key that it needs and leaves to a
+   * script. A file that no container gets stays as it is.
+   */
+  PropertyLines complete(PropertyLines file) {
+    return places.stream()
+        .filter(place -> place.file().equals(file))
+        .findFirst()
+        .map(place -> complete(place, pods(place)))
+        .orElse(file);
+  }
+
+  private PropertyLines complete(Place place, List<BrokerPods> pods) {
+    Map<String, String> supplied = new TreeMap<>();
+    needed(place.file())
+        .filter(key -> place.file().get(key) == null && isSupplied(key, place, pods))
+        .forEach(key -> supplied.put(key, "${" + key + "}"));
+    return place.file().with(supplied).readBy(pods);
+  }
+
+  /** Returns the keys without which a process is not one member of its cluster. */
+  private static Stream<String> needed(PropertyLines file) {
+    if (file.kind() != Kind.BROKER) {
+      return Stream.of("controllerDLegerSelfId")
+          .filter(_ -> file.get("controllerDLegerPeers") != null);
+    }
+    List<String> keys = new ArrayList<>(List.of("brokerName", "namesrvAddr"));
+    if (file.isTrue("enableDLegerCommitLog")) {
+      keys.addAll(List.of("dLegerGroup", "dLegerPeers", "dLegerSelfId"));
+    }
+    if (file.isTrue("enableControllerMode")) {
+      keys.add("controllerAddr");
+    }
+    if (!file.mayLead()) {
+      keys.add("brokerId");
+    }
+    return keys.stream();
+  }
+
+  private boolean isSupplied(String key, Place place, List<BrokerPods> pods) {
+    if (!pods.isEmpty() && pods.stream().allMatch(one -> one.launch().start() != Start.SCRIPT)) {
+      return false; // nothing can add a key, and BrokerPods knows of -n and NAMESRV_ADDR
+    }
+    Predicate<String> assigns = Pattern.compile("(?m)^(?!\\s*#).*\\b" + key + "\\b").asPredicate();
+    return manifests.stream()
+        .filter(
+            other ->
+                place.manifest() == null
+                    ? pods.stream().anyMatch(one -> one.manifest().equals(other.name()))
+                    : other.equals(place.manifest()) || !hasFiles(other))
+        .anyMatch(
+            other ->
+                other.mentions(key)
+                    || scripts.getOrDefault(other, List.of()).stream().anyMatch(assigns));
+  }
+
+  /** A manifest with files of its own may be another variant of the cluster. */
+  private boolean hasFiles(Manifest manifest) {
+    return places.stream().anyMatch(place -> manifest.equals(place.manifest()));
+  }
+
+  private List<BrokerPods> pods(Place place) {
+    List<BrokerPods> pods = new ArrayList<>();
+    for (Manifest manifest : manifests) {
+      for (Reader reader : manifest.readers()) {
+        List<Place> read = places.read(manifest, reader);
+        if (read.contains(place)) {
+          BrokerPods readers = completed(reader, manifest).launched(places.launch(reader, place));
+          if (readers.launch().ignoresFile() && isOverridden(reader, manifest)) {
+            readers = readers.launched(Launch.byScript(readers.launch().image()));
+          }
+          // A folder may have several Compose files for the same brokers.
+          boolean again =
+              readers.inCompose()
+                  && !readers.launch().ignoresFile()
+                  && pods.stream().anyMatch(other -> !other.manifest().equals(manifest.name()));
+          pods.add(read.size() == 1 && !again ? readers : readers.uncounted());
+        }
+      }
+    }
+    return pods;
+  }
+
+  private boolean isOverridden(Reader reader, Manifest own) {
+    return manifests.stream()
+        .anyMatch(
+            other -> other.isBeside(own) && other.partialServices().contains(reader.pods().name()));
+  }
+
+  /** Returns pods with the variables and the Services that other manifests declare. */
+  private BrokerPods completed(Reader reader, Manifest own) {
+    BrokerPods pods = reader.pods().withDefaults(mapped(reader, own));
+    if (!(pods.hosts() instanceof KubernetesHosts alone)) {
+      return pods;
+    }
+    List<KubernetesObjects> all = manifests.stream().map(Manifest::objects).toList();
+    return pods.dialling(
+        all.stream().anyMatch(KubernetesObjects::renames)
+            ? Hosts.UNKNOWN
+            : new KubernetesHosts(
+                all.stream().flatMap(objects -> objects.services().stream()).toList(),
+                all.stream().flatMap(objects -> objects.sets().stream()).toList(),
+                alone.namespace(),
+                alone.sharesLoopback()));
+  }
+
+  /** Returns the variables that pods get from whole ConfigMaps; the nearest one counts. */
+  private Map<String, String> mapped(Reader reader, Manifest own) {
+    Map<String, String> variables = new TreeMap<>();
+    manifests.stream()
+        .sorted(
+            Comparator.comparing((Manifest other) -> other.equals(own))
+                .thenComparing(other -> other.isBeside(own)))
+        .forEach(other -> variables.putAll(other.variablesIn(reader.variableMaps())));
+    return variables;
+  }
+
+  /** Returns whether a file is one of a mounted folder, of which the brokers read others. */
+  boolean isSpare(PropertyLines file) {
+    return manifests.stream().allMatch(manifest -> manifest.partialServices().isEmpty())
+        && places.stream()
+            .filter(place -> place.manifest() == null && place.file().equals(file))
+            .filter(place -> place.file().kind() == Kind.BROKER && pods(place).isEmpty())
+            .anyMatch(place -> readers().anyMatch(place::isMountedBy));
+  }
+}

@@ -1,0 +1,152 @@
+package org.ordeal.lint.deployment;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.lint.deployment.Manifest.Embedded;
+import org.ordeal.lint.deployment.Manifest.Reader;
+import org.ordeal.model.configuration.KnownKeys.Kind;
+
+/** Finds out which of the files at hand a container reads. For one reading, by one thread. */
+final class Places {
+
+  /**
+   * A file and where it is.
+   *
+   * @param manifest null for a file on disk
+   * @param source as a {@link FileMount} names it
+   */
+  record Place(@Nullable Manifest manifest, String source, PropertyLines file) {
+    boolean isMountedBy(Reader reader) {
+      return reader.sources().stream().anyMatch(mounted -> FileMount.isWithin(source, mounted));
+    }
+  }
+
+  private final List<Manifest> manifests;
+  private final List<Place> places = new ArrayList<>();
+
+  /** Makes one on a view of the manifests, which grows. */
+  Places(List<Manifest> manifests) {
+    this.manifests = manifests;
+  }
+
+  void add(Place place) {
+    places.add(place);
+  }
+
+  Stream<Place> stream() {
+    return places.stream();
+  }
+
+  boolean has(String source) {
+    return places.stream().anyMatch(place -> place.source.equals(source));
+  }
+
+  /** Finds the source of the file that {@code -c} names; it is empty where it is not known. */
+  static Optional<String> named(Reader reader) {
+    String file = reader.pods().launch().file();
+    return reader.mounts().stream()
+        .filter(mount -> !file.isEmpty() && mount.sourceOf(file).isPresent())
+        .max(Comparator.comparingInt(mount -> mount.target().length()))
+        .flatMap(mount -> mount.sourceOf(file));
+  }
+
+  /** Returns the brokers' files that pods may read: the nearest ones, and of those the named. */
+  List<Place> read(Manifest manifest, Reader reader) {
+    List<Place> brokers = places.stream().filter(p -> p.file.kind() == Kind.BROKER).toList();
+    List<Place> read = brokers.stream().filter(place -> place.isMountedBy(reader)).toList();
+    Optional<String> named = named(reader).filter(Places::isKnown);
+    if (named.isPresent() && !isMissing(named.get(), reader)) {
+      read = read.stream().filter(place -> place.source.equals(named.get())).toList();
+    }
+    if (read.isEmpty()) {
+      return copied(reader, brokers);
+    }
+    read = prefer(read, place -> place.manifest != null && place.manifest.isBeside(manifest));
+    read = prefer(read, place -> manifest.equals(place.manifest));
+    return prefer(
+        read,
+        place -> {
+          String name = "(?<![\\w.-])" + Pattern.quote(lastName(place.source)) + "(?![\\w.-])";
+          return reader.hints().stream().anyMatch(Pattern.compile(name).asPredicate());
+        });
+  }
+
+  /** Returns what the launch of pods makes of one of the files that they may {@link #read}. */
+  Launch launch(Reader reader, Place place) {
+    Launch launch = reader.pods().launch();
+    boolean mounted = place.isMountedBy(reader);
+    // An image of one's own may have been built with a copy of a file that is not mounted.
+    boolean missed =
+        named(reader)
+            .map(source -> source.isEmpty() ? mounted : isMissing(source, reader))
+            .orElse(!launch.file().isEmpty() && (mounted || launch.image().isApaches()));
+    if (missed) {
+      return launch.ofOtherFile();
+    }
+    return mounted ? launch : launch.guessed();
+  }
+
+  private static boolean isKnown(String source) {
+    return !source.isEmpty() && !source.equals(FileMount.ANY);
+  }
+
+  /** Returns whether a ConfigMap or the folder of a Compose file is at hand, and lacks a file. */
+  private boolean isMissing(String source, Reader reader) {
+    if (source.startsWith("/")) {
+      return isBelow(source, reader) && !Files.exists(Path.of(source));
+    }
+    List<String> files =
+        manifests.stream().flatMap(m -> m.embedded().stream()).map(Embedded::source).toList();
+    String map = source.replaceFirst("/.*", "/");
+    return isKnown(source)
+        && !files.contains(source)
+        && files.stream().anyMatch(file -> file.startsWith(map));
+  }
+
+  /**
+   * Returns the only file on disk that has the name of one which is not at hand: in a directory of
+   * a server, in a ConfigMap that is made by hand, or in an image.
+   */
+  private List<Place> copied(Reader reader, List<Place> brokers) {
+    String named = named(reader).filter(Places::isKnown).orElse(reader.pods().launch().file());
+    List<String> absent =
+        Stream.concat(Stream.of(named), reader.sources().stream().filter(s -> s.startsWith("/")))
+            .filter(source -> !has(source))
+            .map(Places::lastName)
+            .toList();
+    List<Place> alike =
+        prefer(
+            brokers.stream()
+                .filter(place -> place.manifest == null && absent.contains(lastName(place.source)))
+                .filter(place -> !reader.pods().inCompose() || isBelow(place.source, reader))
+                .filter(
+                    place ->
+                        manifests.stream()
+                            .flatMap(manifest -> manifest.readers().stream())
+                            .noneMatch(other -> !other.equals(reader) && place.isMountedBy(other)))
+                .toList(),
+            place -> isBelow(place.source, reader));
+    return alike.size() == 1 ? alike : List.of();
+  }
+
+  private static boolean isBelow(String path, Reader reader) {
+    Path manifest = Path.of(reader.pods().manifest()).toAbsolutePath().normalize();
+    return Path.of(path).startsWith(manifest.resolveSibling(""));
+  }
+
+  private static String lastName(String source) {
+    return source.substring(source.lastIndexOf('/') + 1);
+  }
+
+  private static List<Place> prefer(List<Place> places, Predicate<Place> better) {
+    return places.stream().anyMatch(better) ? places.stream().filter(better).toList() : places;
+  }
+}

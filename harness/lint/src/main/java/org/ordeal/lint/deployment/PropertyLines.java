@@ -1,0 +1,251 @@
+package org.ordeal.lint.deployment;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.KnownKeys.Kind;
+
+/**
+ * A property file with its line numbers, read as {@link Properties} reads it. Immutable.
+ *
+ * @param name the file as it was named
+ * @param kind the process that reads it
+ * @param entries in file order; a key may occur more than once, the last one counts
+ * @param comments comment lines, with their numbers
+ * @param pods the pods that read it; empty where no manifest tells
+ */
+public record PropertyLines(
+    String name, Kind kind, List<Entry> entries, List<Comment> comments, List<BrokerPods> pods) {
+
+  private static final Set<String> BROKER =
+      Set.of(
+          "namesrvAddr",
+          "flushDiskType",
+          "enableDLegerCommitLog",
+          "enableControllerMode",
+          "fileReservedTime",
+          "deleteWhen",
+          "autoCreateTopicEnable");
+
+  /** Keys that only a name server or a controller reads. */
+  private static final Pattern SERVER =
+      Pattern.compile("enableControllerInNamesrv|controllerDLeger.*|jRaft.*|kvConfigPath");
+
+  /** Keys of a broker that people copy into the files of other processes. */
+  private static final Pattern STRAY = Pattern.compile("brokerIP[12]|storePath.*|namesrvAddr");
+
+  /** Values that a template or a start script fills in. */
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("\\$\\{|\\$\\(|\\{\\{|\\$[A-Za-z_]|<[^>]+>|@\\w+@|%\\w+%");
+
+  private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+(\\.\\d+)?");
+
+  public PropertyLines {
+    entries = List.copyOf(entries);
+    comments = List.copyOf(comments);
+    pods = List.copyOf(pods);
+  }
+
+  public PropertyLines(String name, Kind kind, List<Entry> entries, List<Comment> comments) {
+    this(name, kind, entries, comments, List.of());
+  }
+
+  /**
+   * One key and its value, trailing blanks included.
+   *
+   * @param line number of the first line, from 1; 0 where the key is set outside the file
+   */
+  public record Entry(int line, String key, String value) {}
+
+  /** One comment line without its mark. */
+  public record Comment(int line, String text) {}
+
+  /**
+   * Reads a file.
+   *
+   * @throws IOException if it cannot be read
+   * @throws IllegalArgumentException if an escape in it is malformed; the message names the line
+   */
+  static PropertyLines read(Path path) throws IOException {
+    return parse(path.toString(), Files.readString(path, StandardCharsets.UTF_8));
+  }
+
+  public static PropertyLines parse(String name, String text) {
+    return parse(name, text, 1);
+  }
+
+  /**
+   * Reads text that stands in another file.
+   *
+   * @param start line of that file on which the text begins
+   */
+  static PropertyLines parse(String name, String text, int start) {
+    List<Entry> entries = new ArrayList<>();
+    List<Comment> comments = new ArrayList<>();
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      int first = i;
+      String line = lines.get(i).stripLeading();
+      if (line.isEmpty()) {
+        continue;
+      }
+      if (line.charAt(0) == '#' || line.charAt(0) == '!') {
+        comments.add(new Comment(first + start, line.substring(1).strip()));
+        continue;
+      }
+      StringBuilder logical = new StringBuilder(line);
+      while (continues(logical) && i + 1 < lines.size()) {
+        logical.setLength(logical.length() - 1);
+        logical.append(lines.get(++i).stripLeading());
+      }
+      entry(name, first + start, logical.toString()).ifPresent(entries::add);
+    }
+    return new PropertyLines(name, kind(entries), entries, comments);
+  }
+
+  private static boolean continues(CharSequence line) {
+    int backslashes = 0;
+    for (int i = line.length() - 1; i >= 0 && line.charAt(i) == '\\'; i--) {
+      backslashes++;
+    }
+    return backslashes % 2 == 1;
+  }
+
+  /** Leaves separators and escapes of one logical line to {@link Properties} itself. */
+  private static Optional<Entry> entry(String name, int line, String logical) {
+    Properties one = new Properties();
+    try {
+      one.load(new StringReader(logical));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "%s:%d: %s RocketMQ would not start with this file."
+              .formatted(name, line, e.getMessage()),
+          e);
+    }
+    return one.stringPropertyNames().stream()
+        .findFirst()
+        .map(key -> new Entry(line, key, one.getProperty(key)));
+  }
+
+  /** Returns the file with keys that something else adds to it, or replaces in it. */
+  PropertyLines with(Map<String, String> settings) {
+    List<Entry> all = new ArrayList<>(entries);
+    all.removeIf(entry -> settings.containsKey(entry.key()));
+    settings.forEach((key, value) -> all.add(new Entry(0, key, value)));
+    return new PropertyLines(name, kind, all, comments, pods);
+  }
+
+  /** Returns what a process has that does not read the file. */
+  PropertyLines emptied() {
+    return new PropertyLines(name, kind, List.of(), List.of(), pods);
+  }
+
+  PropertyLines readBy(List<BrokerPods> readers) {
+    return new PropertyLines(name, kind, entries, comments, readers);
+  }
+
+  /** The entry that counts for a key: its last one. */
+  public @Nullable Entry get(String key) {
+    Entry found = null;
+    for (Entry entry : entries) {
+      if (entry.key().equals(key)) {
+        found = entry;
+      }
+    }
+    return found;
+  }
+
+  /** The value that counts for a key, as RocketMQ reads it, or the default. */
+  public String value(String key, String otherwise) {
+    Entry entry = get(key);
+    return entry == null ? otherwise : entry.value();
+  }
+
+  /** Returns the name of a broker's replication group; empty where the file has none. */
+  public String group() {
+    return value("brokerName", "").strip();
+  }
+
+  /** Returns whether a broker may become master: it is no slave, or its group elects. */
+  public boolean mayLead() {
+    return isTrue("enableControllerMode")
+        || isTrue("enableDLegerCommitLog")
+        || !value("brokerRole", "").equals("SLAVE");
+  }
+
+  /** Returns whether RocketMQ reads a key as true: only exactly {@code true}, in any case. */
+  public boolean isTrue(String key) {
+    return Boolean.parseBoolean(value(key, "false"));
+  }
+
+  /**
+   * Returns every key with the value that counts, as RocketMQ reads it: a number with a blank
+   * behind it does not count, and {@code true} with one is false. Other text has no blanks here.
+   */
+  Map<String, String> properties() {
+    Map<String, String> properties = new TreeMap<>();
+    for (Entry entry : entries) {
+      String value = entry.value().strip();
+      boolean blanks = !value.equals(entry.value());
+      if (blanks && NUMBER.matcher(value).matches()) {
+        properties.remove(entry.key());
+      } else {
+        properties.put(entry.key(), blanks && value.equalsIgnoreCase("true") ? "false" : value);
+      }
+    }
+    return properties;
+  }
+
+  /** Returns a number as RocketMQ reads it: the default where the value does not parse. */
+  public long number(String key, long otherwise) {
+    try {
+      return Long.parseLong(value(key, ""));
+    } catch (NumberFormatException unreadable) {
+      return otherwise;
+    }
+  }
+
+  /** Returns whether a value is filled in by something else before RocketMQ reads it. */
+  public static boolean placeholder(String value) {
+    return PLACEHOLDER.matcher(value).find();
+  }
+
+  /**
+   * Tells the process by its keys: a broker's file has a broker's, one with a controller's keys and
+   * none of the name server's is a controller's own, anything else is a name server's. An address
+   * or a path that has strayed into a controller's file does not make it a broker's.
+   */
+  private static Kind kind(List<Entry> entries) {
+    List<String> keys = entries.stream().map(Entry::key).toList();
+    boolean ofServer = keys.stream().anyMatch(SERVER.asMatchPredicate());
+    if (keys.stream()
+        .filter(key -> !ofServer || !STRAY.matcher(key).matches())
+        .anyMatch(
+            key ->
+                key.startsWith("broker")
+                    || key.startsWith("dLeger")
+                    || key.startsWith("storePath")
+                    || BROKER.contains(key))) {
+      return Kind.BROKER;
+    }
+    return !keys.contains("enableControllerInNamesrv")
+            && keys.stream()
+                .anyMatch(key -> key.startsWith("jRaft") || key.startsWith("controller"))
+        ? Kind.CONTROLLER
+        : Kind.NAMESRV;
+  }
+}

@@ -1,0 +1,54 @@
+package org.ordeal.lint.deployment;
+
+import java.util.List;
+import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.model.configuration.KnownKeys;
+
+/**
+ * The release of RocketMQ that reads the files, and how it reads them.
+ *
+ * @param version such as {@code 5.1.0}; empty for any, which reads as strictly as the strictest
+ */
+public record Release(KnownKeys keys, String version) {
+
+  /** First release whose {@code MixAll.properties2Object} trims text. */
+  private static final String TRIMS_SINCE = "5.2.0";
+
+  /** Returns whether a SYNC_MASTER waits for a slave whatever else is set, as in RocketMQ 4. */
+  public boolean alwaysWaitsForSlave() {
+    return version.startsWith("4.");
+  }
+
+  /** Returns whether the commit log stays in {@code ~/store} whatever storePathRootDir says. */
+  public static boolean keepsLogAtHome(String version) {
+    return version.matches("4\\.([0-8](\\..*)?|9\\.[0-3])");
+  }
+
+  /** Returns a file without the blanks that this release removes. */
+  PropertyLines trimmed(PropertyLines file) {
+    return with(file, file.entries().stream().map(entry -> trimmed(file, entry)).toList());
+  }
+
+  private Entry trimmed(PropertyLines file, Entry entry) {
+    KnownKeys.Key key = keys.key(file.kind(), entry.key());
+    return key != null
+            && key.type() == KnownKeys.Type.TEXT
+            && !keys.isBefore(version.isEmpty() ? key.since() : version, TRIMS_SINCE)
+        ? new Entry(entry.line(), entry.key(), entry.value().strip())
+        : entry;
+  }
+
+  /** Returns a file without the keys that only other releases know. */
+  PropertyLines heeded(PropertyLines file) {
+    return with(file, file.entries().stream().filter(entry -> heeds(file, entry)).toList());
+  }
+
+  private boolean heeds(PropertyLines file, Entry entry) {
+    KnownKeys.Key key = keys.key(file.kind(), entry.key());
+    return version.isEmpty() || key == null || !keys.lacks(version, key);
+  }
+
+  private static PropertyLines with(PropertyLines file, List<Entry> entries) {
+    return new PropertyLines(file.name(), file.kind(), entries, file.comments(), file.pods());
+  }
+}

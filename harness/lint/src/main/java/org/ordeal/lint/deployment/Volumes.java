@@ -1,0 +1,83 @@
+package org.ordeal.lint.deployment;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The volumes of a broker's container that can hold data. Immutable.
+ *
+ * @param mounts without those of configuration
+ */
+public record Volumes(List<Mount> mounts) {
+
+  /** Directories that may hold the default commit log, {@code ~/store/commitlog}. */
+  private static final String DEFAULT_LOG = "(.*/store(/commitlog)?|/root|/home/[^/]+)/?";
+
+  private static final String NO_STORE = "/(etc|usr/share|tmp|dev|var/run)(/.*)?|.*/logs?(/.*)?";
+
+  /**
+   * A mounted volume.
+   *
+   * @param source the directory or volume of the machine; empty where others cannot have the same
+   * @param persistent whether it outlives the pod
+   */
+  record Mount(String source, String path, boolean persistent) {
+    boolean contains(String directory) {
+      return FileMount.isWithin(FileMount.normalize(directory), path);
+    }
+  }
+
+  public Volumes {
+    mounts = List.copyOf(mounts);
+  }
+
+  /**
+   * Returns whether a commit log is deleted with its container.
+   *
+   * @param log its directory; empty where it is below a home that is not known
+   */
+  boolean loseLog(String log) {
+    return holding(log)
+        .map(mount -> !mount.persistent())
+        .orElseGet(() -> !log.isEmpty() || mayBeHome().isEmpty());
+  }
+
+  /** Finds the volume that holds a commit log, or by its name probably does. */
+  public Optional<Mount> holding(String log) {
+    return mounts.stream()
+        .filter(mount -> log.isEmpty() ? mount.path().matches(DEFAULT_LOG) : mount.contains(log))
+        .max(Comparator.comparingInt(mount -> mount.path().length()));
+  }
+
+  /** Returns where a commit log is on the machine; empty where no other broker can have it. */
+  public String sourceOf(String log) {
+    return holding(log)
+        .filter(mount -> !mount.source().isEmpty())
+        .flatMap(
+            mount ->
+                log.isEmpty()
+                    ? Optional.of(mount.source())
+                    : new FileMount(mount.source(), mount.path())
+                        .sourceOf(FileMount.normalize(log)))
+        .orElse("");
+  }
+
+  /** Finds a lasting volume whose name says that it is meant for the store. */
+  public Optional<String> meantForStore() {
+    return mounts.stream()
+        .filter(Mount::persistent)
+        .map(Mount::path)
+        .filter(path -> path.matches(DEFAULT_LOG))
+        .findFirst();
+  }
+
+  /** Finds a lasting volume that may be a home: an image may have it anywhere. */
+  public Optional<String> mayBeHome() {
+    return mounts.stream()
+        .filter(Mount::persistent)
+        .map(Mount::path)
+        .filter(path -> !path.matches(NO_STORE))
+        .findFirst();
+  }
+}

@@ -1,0 +1,151 @@
+package org.ordeal.lint.rules;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.ordeal.lint.deployment.Finding;
+import org.ordeal.lint.deployment.Finding.Severity;
+import org.ordeal.lint.deployment.PropertyLines;
+import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.model.configuration.KnownKeys.Kind;
+
+/** Numbers that parse and that no broker can work with. */
+public final class RangeRules implements Rule {
+
+  private static final long MOST = Long.MAX_VALUE;
+  private static final int PORTS = 65535;
+  private static final int LEAST_MEANT_AS_MILLIS = 200;
+
+  /**
+   * Bounds of a value.
+   *
+   * @param clamped whether a broker takes the nearest bound for a value outside
+   */
+  private record Range(long least, long most, boolean clamped) {
+    Range(long least, long most) {
+      this(least, most, false);
+    }
+  }
+
+  private static final Map<String, Range> RANGES =
+      Map.of(
+          "listenPort", new Range(1, PORTS),
+          "diskMaxUsedSpaceRatio", new Range(10, 95, true),
+          "fileReservedTime", new Range(1, MOST),
+          "brokerId", new Range(-1, MOST),
+          "inSyncReplicas", new Range(1, MOST),
+          "minInSyncReplicas", new Range(1, MOST),
+          "defaultTopicQueueNums", new Range(1, MOST),
+          "maxMessageSize", new Range(1, MOST),
+          "sendMessageThreadPoolNums", new Range(1, MOST));
+
+  @Override
+  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+    Map<String, Integer> members = new HashMap<>();
+    for (PropertyLines file : files) {
+      if (file.kind() == Kind.BROKER) {
+        members.merge(file.value("brokerName", ""), 1, Integer::sum);
+      }
+      RANGES.forEach((key, range) -> range(file, key, range, report));
+    }
+    for (PropertyLines file : files) {
+      if (file.kind() == Kind.BROKER) {
+        deleteWhen(file, report);
+        messageSize(file, report);
+        transactionTimes(file, report);
+        replicas(file, members.getOrDefault(file.value("brokerName", ""), 1), report);
+      }
+    }
+  }
+
+  private static void range(PropertyLines file, String key, Range range, Consumer<Finding> report) {
+    Entry entry = file.get(key);
+    if (entry == null || !entry.value().matches("[+-]?\\d{1,18}")) {
+      return; // told where values are parsed
+    }
+    long value = Long.parseLong(entry.value());
+    if (value < range.least() || value > range.most()) {
+      report.accept(
+          ValueRules.finding(
+              range.clamped() ? Severity.WARNING : Severity.ERROR,
+              file,
+              entry,
+              range.clamped()
+                  ? "is %d, which is out of range: the nearest bound is used.".formatted(value)
+                  : "is %d, which is out of range.".formatted(value),
+              range.most() == MOST
+                  ? "Set at least %d.".formatted(range.least())
+                  : "Set %d to %d.".formatted(range.least(), range.most())));
+    }
+  }
+
+  private static void deleteWhen(PropertyLines file, Consumer<Finding> report) {
+    Entry hours = file.get("deleteWhen");
+    if (hours != null
+        && !PropertyLines.placeholder(hours.value())
+        && !Arrays.stream(hours.value().split(";")).allMatch(h -> h.matches("[01]?\\d|2[0-3]"))) {
+      report.accept(
+          ValueRules.finding(
+              Severity.ERROR,
+              file,
+              hours,
+              "is '%s', which is no hour: %s."
+                  .formatted(
+                      hours.value(),
+                      hours.value().matches("[\\d;]+")
+                          ? "expired files are deleted only when the disk is nearly full"
+                          : "the broker may never delete expired files"),
+              "Write 04, or several hours as 04;16."));
+    }
+  }
+
+  private static void transactionTimes(PropertyLines file, Consumer<Finding> report) {
+    for (String key : List.of("transactionCheckInterval", "transactionTimeOut")) {
+      Entry time = file.get(key);
+      if (time != null && file.number(key, MOST) < LEAST_MEANT_AS_MILLIS) {
+        report.accept(
+            ValueRules.finding(
+                Severity.WARNING,
+                file,
+                time,
+                "is %s milliseconds: the broker asks after transactions that have hardly begun."
+                    .formatted(time.value()),
+                "Multiply it by 1000 if you meant seconds."));
+      }
+    }
+  }
+
+  private static void messageSize(PropertyLines file, Consumer<Finding> report) {
+    long fileSize = file.number("mappedFileSizeCommitLog", 1L << 30);
+    Entry size = file.get("maxMessageSize");
+    if (size != null && fileSize > 0 && file.number("maxMessageSize", 0) >= fileSize) {
+      report.accept(
+          ValueRules.finding(
+              Severity.ERROR,
+              file,
+              size,
+              "is more than a file of the commit log holds (mappedFileSizeCommitLog=%d)."
+                  .formatted(fileSize),
+              "Make the files larger than the largest message."));
+    }
+  }
+
+  /** Compares what a master waits for with the brokers that there are. */
+  private static void replicas(PropertyLines file, int members, Consumer<Finding> report) {
+    for (String key : List.of("inSyncReplicas", "minInSyncReplicas")) {
+      Entry replicas = file.get(key);
+      if (replicas != null && members > 1 && file.number(key, 1) > members) {
+        report.accept(
+            ValueRules.finding(
+                Severity.ERROR,
+                file,
+                replicas,
+                "is %s, but brokerName %s has %d files here: no send is acknowledged."
+                    .formatted(replicas.value(), file.value("brokerName", ""), members),
+                "Set at most %d, or name the files of the other brokers too.".formatted(members)));
+      }
+    }
+  }
+}

@@ -1,0 +1,397 @@
+package org.ordeal.live.audit;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.remoting.exception.RemotingConnectException;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.body.ClusterInfo;
+import org.apache.rocketmq.remoting.protocol.route.QueueData;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.workloads.client.BrokerWire;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.control.Layout;
+
+/**
+ * A cluster that is asked over RocketMQ's protocol. Thread-safe.
+ *
+ * <p>A broker that its NameServers have forgotten still ought to be there, until its group has as
+ * many others as ever: a restarted pod has a new address.
+ */
+final class ApacheCluster implements LiveCluster {
+
+  private static final long ASK_MILLIS = 3_000;
+  private static final long CHANGE_MILLIS = 10_000;
+  private static final long OPEN_MILLIS = 60_000;
+  private static final long PAUSE_MILLIS = 250;
+
+  private final BrokerWire wire;
+  private final List<String> nameServers;
+  private final String name;
+  private final LongSupplier nanos;
+
+  /** By group: the brokers that answered when most of them did. */
+  private final Map<String, Set<String>> members = new TreeMap<>();
+
+  private boolean sharedHosts;
+
+  private ApacheCluster(
+      BrokerWire wire, List<String> nameServers, String name, LongSupplier nanos) {
+    this.wire = wire;
+    this.nameServers = nameServers;
+    this.name = name;
+    this.nanos = nanos;
+  }
+
+  /**
+   * Finds a cluster.
+   *
+   * @param wire is closed with the cluster
+   * @param nanos nanoseconds since the start of the audit
+   * @throws EnvironmentException where no NameServer answers, or none knows a broker
+   * @throws UsageException where the cluster has to be named, or the NameServers are of several
+   */
+  static ApacheCluster open(BrokerWire wire, AuditRequest.Target target, LongSupplier nanos)
+      throws InterruptedException {
+    Map<String, Set<String>> found = new LinkedHashMap<>();
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(OPEN_MILLIS);
+    for (String nameServer : target.nameServers()) {
+      found.put(nameServer, clusters(wire, nameServer, deadline));
+    }
+    Set<Set<String>> views = Set.copyOf(found.values());
+    if (views.size() > 1) {
+      throw new UsageException(
+          "The NameServers of --namesrv know different clusters: %s.".formatted(found));
+    }
+    Set<String> names = views.iterator().next();
+    String wanted = target.cluster();
+    if (wanted == null && names.size() > 1) {
+      throw new UsageException(
+          "The NameServers know several clusters; name one with --cluster: %s."
+              .formatted(String.join(", ", names)));
+    }
+    if (wanted != null && !names.contains(wanted)) {
+      throw UsageException.unknownName("cluster", wanted, List.copyOf(names));
+    }
+    return new ApacheCluster(
+        wire, target.nameServers(), wanted == null ? names.iterator().next() : wanted, nanos);
+  }
+
+  /**
+   * Asks a NameServer for the names of its clusters until it knows one: the first request of a cold
+   * client on a busy machine is slow, and a cluster that was just started registers in its time.
+   */
+  private static Set<String> clusters(BrokerWire wire, String nameServer, long deadline)
+      throws InterruptedException {
+    while (true) {
+      String amiss;
+      try {
+        Map<String, Set<String>> known =
+            wire.cluster(nameServer, CHANGE_MILLIS).getClusterAddrTable();
+        if (!known.isEmpty()) {
+          return new TreeSet<>(known.keySet());
+        }
+        amiss = "it knows no broker";
+      } catch (RemotingConnectException | MQBrokerException e) {
+        amiss = text(e);
+      } catch (RemotingException unanswered) {
+        amiss = text(unanswered) + "; if it requires TLS, add --tls";
+      }
+      if (System.nanoTime() > deadline) {
+        throw new EnvironmentException(
+            "An audit begins with a cluster that works, and the NameServer %s tells of none: %s."
+                .formatted(nameServer, amiss));
+      }
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    }
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public synchronized ClusterLook look() throws InterruptedException {
+    long now = nanos.getAsLong();
+    Map<String, String> servers = new TreeMap<>();
+    Map<String, Set<String>> candidates = new TreeMap<>();
+    members.forEach((group, known) -> candidates.put(group, new TreeSet<>(known)));
+    askAll(nameServers, server -> wire.cluster(server, ASK_MILLIS))
+        .forEach(
+            (server, reply) -> {
+              servers.put(server, reply.silence());
+              if (reply.value() != null) {
+                register(reply.value(), candidates);
+              }
+            });
+    Map<String, Reply<ClusterLook.Answer>> answers =
+        askAll(candidates.values().stream().flatMap(Set::stream).toList(), this::ask);
+    if (members.isEmpty()) {
+      List<String> hosts = answers.keySet().stream().map(ClientEnvironment::nodeAt).toList();
+      sharedHosts = Set.copyOf(hosts).size() < hosts.size();
+    }
+    List<ClusterLook.Broker> brokers = new ArrayList<>();
+    candidates.forEach(
+        (group, addresses) -> {
+          Set<String> answering = new TreeSet<>(addresses);
+          answering.removeIf(address -> replyIn(group, answers, address).value() == null);
+          // A silent one is missed only where nobody has taken its place.
+          int wanted = Math.max(1, members.getOrDefault(group, Set.of()).size());
+          Set<String> there = answering.size() >= wanted ? answering : addresses;
+          if (answering.size() >= wanted) {
+            members.put(group, answering);
+          }
+          there.forEach(
+              address -> brokers.add(broker(group, address, replyIn(group, answers, address))));
+        });
+    return new ClusterLook(now, servers, brokers);
+  }
+
+  private static Reply<ClusterLook.Answer> replyIn(
+      String group, Map<String, Reply<ClusterLook.Answer>> answers, String address) {
+    Reply<ClusterLook.Answer> reply = replyOf(answers, address);
+    return reply.value() == null || reply.value().mayBeOf(group)
+        ? reply
+        : new Reply<>(null, "a broker of another group has its address");
+  }
+
+  private void register(ClusterInfo told, Map<String, Set<String>> candidates) {
+    Set<String> groups = told.getClusterAddrTable().getOrDefault(name, Set.of());
+    told.getBrokerAddrTable()
+        .forEach(
+            (group, data) -> {
+              if (groups.contains(group)) {
+                candidates
+                    .computeIfAbsent(group, any -> new TreeSet<>())
+                    .addAll(data.getBrokerAddrs().values());
+              }
+            });
+  }
+
+  private ClusterLook.Broker broker(String group, String address, Reply<ClusterLook.Answer> reply) {
+    return new ClusterLook.Broker(
+        sharedHosts ? address : ClientEnvironment.nodeAt(address),
+        group,
+        address,
+        reply.value(),
+        reply.silence());
+  }
+
+  private ClusterLook.Answer ask(String address)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    Properties settings = wire.brokerConfig(address, ASK_MILLIS);
+    String boot = wire.runtimeInfo(address, ASK_MILLIS).getOrDefault("bootTimestamp", "");
+    return new ClusterLook.Answer(settings, boot.matches("\\d{1,18}") ? Long.parseLong(boot) : 0);
+  }
+
+  @Override
+  public Map<String, Integer> queues(String topic) throws IOException, InterruptedException {
+    return routed(topic, QueueData::getWriteQueueNums);
+  }
+
+  @Override
+  public Map<String, Integer> storedQueues(String topic) throws IOException, InterruptedException {
+    return routed(topic, data -> Math.max(data.getReadQueueNums(), data.getWriteQueueNums()));
+  }
+
+  private Map<String, Integer> routed(String topic, ToIntFunction<QueueData> count)
+      throws IOException, InterruptedException {
+    Map<String, Integer> queues = new TreeMap<>();
+    IOException unheard = new IOException("No NameServer told where the topic " + topic + " is.");
+    boolean told = false;
+    for (String server : nameServers) {
+      try {
+        for (QueueData data : wire.route(server, topic, CHANGE_MILLIS).getQueueDatas()) {
+          queues.merge(data.getBrokerName(), count.applyAsInt(data), Math::max);
+        }
+        told = true;
+      } catch (MQBrokerException unknown) {
+        told |= unknown.getResponseCode() == ResponseCode.TOPIC_NOT_EXIST;
+        unheard.addSuppressed(unknown);
+      } catch (RemotingException silent) {
+        unheard.addSuppressed(silent);
+      }
+    }
+    if (!told) {
+      throw unheard;
+    }
+    return queues;
+  }
+
+  @Override
+  public long messages(String topic, Map<String, Integer> queues)
+      throws IOException, InterruptedException {
+    LongAdder messages = new LongAdder();
+    onMasters(
+        "tell the ends of " + topic,
+        queues::containsKey,
+        (group, master) -> {
+          for (int id = 0; id < queues.getOrDefault(group, 0); id++) {
+            Layout.Queue queue = new Layout.Queue(topic, group, id);
+            messages.add(Math.max(0, wire.maxOffset(master, queue, CHANGE_MILLIS)));
+          }
+        });
+    return messages.sum();
+  }
+
+  @Override
+  public List<String> unawareOf(String topic, Collection<String> groups)
+      throws InterruptedException {
+    Map<String, String> names = new TreeMap<>();
+    look().brokers().stream()
+        .filter(broker -> groups.contains(broker.group()))
+        .forEach(broker -> names.put(broker.address(), broker.name()));
+    Map<String, Reply<List<String>>> topics =
+        askAll(List.copyOf(names.keySet()), address -> wire.topics(address, CHANGE_MILLIS));
+    names
+        .keySet()
+        .removeIf(
+            address -> {
+              List<String> known = replyOf(topics, address).value();
+              return known != null && known.contains(topic);
+            });
+    return List.copyOf(names.values());
+  }
+
+  @Override
+  public Properties controllers() throws InterruptedException {
+    List<String> addresses = new ArrayList<>();
+    for (ClusterLook.Broker broker : look().brokers()) {
+      ClusterLook.Answer answer = broker.answer();
+      if (answer != null && "true".equals(answer.settings().getProperty("enableControllerMode"))) {
+        addresses.addAll(
+            List.of(answer.settings().getProperty("controllerAddr", "").strip().split("[;,]")));
+      }
+    }
+    addresses.removeIf(String::isBlank);
+    return askAll(
+            addresses.stream().distinct().toList(),
+            address -> wire.controllerConfig(address, CHANGE_MILLIS))
+        .values()
+        .stream()
+        .map(Reply::value)
+        .filter(Objects::nonNull)
+        .max(Comparator.comparing(ApacheCluster::electsUncleanly)) // Any of them may lead.
+        .orElseGet(Properties::new);
+  }
+
+  private static boolean electsUncleanly(Properties controller) {
+    return Boolean.parseBoolean(controller.getProperty("enableElectUncleanMaster"));
+  }
+
+  @Override
+  public void createTopic(String topic, int queues, Collection<String> groups)
+      throws IOException, InterruptedException {
+    onMasters(
+        "create the topic " + topic,
+        groups::contains,
+        (group, master) -> wire.createTopic(master, topic, queues, CHANGE_MILLIS));
+  }
+
+  @Override
+  public void createGroup(String consumers, Collection<String> groups)
+      throws IOException, InterruptedException {
+    onMasters(
+        "create the consumer group " + consumers,
+        groups::contains,
+        (group, master) -> {
+          if (!wire.groups(master, CHANGE_MILLIS).contains(consumers)) {
+            wire.createGroup(master, consumers, CHANGE_MILLIS);
+          }
+        });
+  }
+
+  private interface Change {
+    void at(String group, String master)
+        throws RemotingException, MQBrokerException, InterruptedException;
+  }
+
+  private void onMasters(String what, Predicate<String> groups, Change change)
+      throws IOException, InterruptedException {
+    ClusterLook look = look();
+    for (String group : look.groups().stream().filter(groups).toList()) {
+      ClusterLook.Broker master =
+          look.leader(group)
+              .orElseThrow(
+                  () ->
+                      new IOException(
+                          "No broker of %s claims to be its master, so none could %s."
+                              .formatted(group, what)));
+      try {
+        change.at(group, master.address());
+      } catch (RemotingException | MQBrokerException e) {
+        throw new IOException(
+            "Broker %s did not %s: %s".formatted(master.name(), what, text(e)), e);
+      }
+    }
+  }
+
+  private interface Question<T> {
+    T ask(String address) throws RemotingException, MQBrokerException, InterruptedException;
+  }
+
+  /** Answer of an address: a value, or the reason why there is none. */
+  private record Reply<T>(@Nullable T value, String silence) {}
+
+  private static <T> Reply<T> replyOf(Map<String, Reply<T>> replies, String address) {
+    return replies.getOrDefault(address, new Reply<>(null, "it was not asked"));
+  }
+
+  /** Asks all at once, since each may take as long as a time-out. */
+  private static <T> Map<String, Reply<T>> askAll(List<String> addresses, Question<T> question)
+      throws InterruptedException {
+    Map<String, Reply<T>> replies = new ConcurrentHashMap<>();
+    List<Thread> threads = new ArrayList<>();
+    for (String address : addresses) {
+      threads.add(
+          Thread.ofVirtual()
+              .start(
+                  () -> {
+                    try {
+                      replies.put(address, new Reply<>(question.ask(address), ""));
+                    } catch (InterruptedException ended) {
+                      Thread.currentThread().interrupt();
+                    } catch (RemotingException | MQBrokerException | RuntimeException e) {
+                      replies.put(address, new Reply<>(null, text(e)));
+                    }
+                  }));
+    }
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    return replies;
+  }
+
+  private static String text(Exception e) {
+    String words =
+        e instanceof MQBrokerException refused
+            ? "code %d, %s".formatted(refused.getResponseCode(), refused.getErrorMessage())
+            : String.valueOf(e.getMessage());
+    return words.replaceFirst("\\.$", "");
+  }
+
+  @Override
+  public void close() {
+    wire.close();
+  }
+}

@@ -1,0 +1,79 @@
+package org.ordeal.live.audit;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.workloads.client.ClusterAccess.Credentials;
+
+/**
+ * Request of a user to audit a cluster.
+ *
+ * @param command the command line, word by word
+ * @param target the cluster
+ * @param load what clients do
+ * @param breaker who breaks the cluster, as far as the audit knows
+ * @param require {@code documented}, {@code keeps} or {@code none}
+ * @param store where run directories go
+ */
+public record AuditRequest(
+    List<String> command, Target target, Load load, Breaker breaker, String require, Path store) {
+
+  public AuditRequest {
+    command = List.copyOf(command);
+  }
+
+  /** Returns the same request for another cluster, with the same way into it. */
+  AuditRequest at(List<String> nameServers, @Nullable String cluster) {
+    return new AuditRequest(
+        command,
+        new Target(nameServers, cluster, target.tls(), target.credentials()),
+        load,
+        breaker,
+        require,
+        store);
+  }
+
+  /**
+   * A cluster and the way into it.
+   *
+   * @param nameServers {@code host:port} of each NameServer, at least one
+   * @param cluster name of the cluster; null where the NameServers know only one
+   * @param tls whether connections are encrypted
+   * @param credentials account; null where the cluster asks for none
+   */
+  public record Target(
+      List<String> nameServers,
+      @Nullable String cluster,
+      boolean tls,
+      @Nullable Credentials credentials) {
+
+    public Target {
+      nameServers = List.copyOf(nameServers);
+    }
+  }
+
+  /**
+   * Load of an audit.
+   *
+   * @param topic an empty topic, or one that is to be created; null for a new one of the audit's
+   * @param group consumer group that reads name; null for the audit's own
+   * @param time how long messages are sent
+   * @param ratePerSecond messages a second
+   * @param recovery how long the cluster may take to be whole again after that time
+   */
+  public record Load(
+      @Nullable String topic,
+      @Nullable String group,
+      Duration time,
+      int ratePerSecond,
+      Duration recovery) {}
+
+  /**
+   * Breaker of the cluster.
+   *
+   * @param command a command of the shell that runs once messages are acknowledged; null for none
+   * @param log file in which the faults are told, see {@link FaultLog}; null for none
+   */
+  public record Breaker(@Nullable String command, @Nullable Path log) {}
+}

@@ -1,0 +1,94 @@
+package org.ordeal.live.audit;
+
+import java.io.IOException;
+import org.ordeal.faults.Fault;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.workloads.client.BrokerWire;
+import org.ordeal.workloads.client.ClusterAccess;
+
+/** Carries out audits of clusters that speak RocketMQ's protocol. */
+public final class Audits {
+
+  private Audits() {}
+
+  /**
+   * Audits a cluster, from its first message to the verdict.
+   *
+   * @throws UsageException where the cluster cannot be audited in this way
+   * @throws org.ordeal.model.failure.EnvironmentException where it does not answer or refuses
+   * @throws InterruptedException before anything was sent
+   */
+  public static RunOutcome audit(AuditRequest request, Progress progress, Interruption interruption)
+      throws InterruptedException {
+    long originNanos = System.nanoTime();
+    try (LiveCluster cluster = open(request, originNanos)) {
+      return new Audit(request, context(cluster, request, progress, interruption), originNanos)
+          .execute();
+    }
+  }
+
+  /**
+   * Reads the messages of an audit back.
+   *
+   * @param run the audit's directory
+   * @param request where to read; without NameServers those of the audit are asked
+   * @param copy whether the cluster is another than the audit's, though groups have the same names
+   * @throws UsageException where the directory is no audit's
+   * @throws org.ordeal.model.failure.EnvironmentException where no broker answers
+   * @throws InterruptedException before anything was read
+   */
+  public static RunOutcome resume(
+      RunDirectory run,
+      AuditRequest request,
+      boolean copy,
+      Progress progress,
+      Interruption interruption)
+      throws InterruptedException {
+    Ledger ledger;
+    try {
+      ledger = Ledger.open(run);
+    } catch (IOException unreadable) {
+      throw new UsageException(
+          "The ledger %s cannot be read: %s".formatted(run.path(), unreadable.getMessage()),
+          unreadable);
+    }
+    AuditRequest there =
+        request.target().nameServers().isEmpty()
+            ? request.at(ledger.nameServers(), ledger.cluster())
+            : request;
+    try (LiveCluster cluster = open(there, System.nanoTime())) {
+      return new Resume(there, ledger, copy, context(cluster, there, progress, interruption))
+          .execute();
+    }
+  }
+
+  private static AuditContext context(
+      LiveCluster cluster, AuditRequest request, Progress progress, Interruption interruption) {
+    return new AuditContext(
+        cluster,
+        NodeClient.of(request.target().nameServers()),
+        FaultCatalogue.ofClassPath().faults().stream().map(Fault::name).toList(),
+        progress,
+        interruption,
+        AuditContext.TICK_MILLIS);
+  }
+
+  private static LiveCluster open(AuditRequest request, long originNanos)
+      throws InterruptedException {
+    AuditRequest.Target target = request.target();
+    ClusterAccess access =
+        new ClusterAccess(target.tls(), target.credentials(), TopicPlan.GROUP, "", 0);
+    BrokerWire wire = new BrokerWire(access);
+    try {
+      return ApacheCluster.open(wire, target, () -> System.nanoTime() - originNanos);
+    } catch (InterruptedException | RuntimeException refused) {
+      wire.close();
+      throw refused;
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package org.ordeal.live.audit;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.ordeal.model.failure.EnvironmentException;
+
+/**
+ * The command that breaks a cluster while it is audited. It runs in a shell; its output goes to a
+ * file. Used by one thread.
+ */
+final class BreakerCommand implements AutoCloseable {
+
+  /** Variable in which the command finds the file for its log of faults. */
+  static final String LOG_VARIABLE = "ORDEAL_FAULT_LOG";
+
+  private static final List<String> ACCOUNT =
+      List.of("ORDEAL_ACCESS_KEY", "ORDEAL_SECRET_KEY", "ORDEAL_SECURITY_TOKEN");
+
+  private static final long END_SECONDS = 5;
+
+  private final Process process;
+
+  private BreakerCommand(Process process) {
+    this.process = process;
+  }
+
+  /**
+   * Starts it.
+   *
+   * @param output gets what it prints
+   * @param log file in which it may tell what it breaks, see {@link FaultLog}
+   * @param environment its variables, of which it does not get the audit's account
+   * @throws EnvironmentException where there is no shell
+   */
+  static BreakerCommand start(
+      String command, Path output, Path log, Map<String, String> environment) {
+    ProcessBuilder builder =
+        new ProcessBuilder(List.of("sh", "-c", command))
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
+    builder.environment().clear();
+    builder.environment().putAll(environment);
+    builder.environment().keySet().removeAll(ACCOUNT); // What it prints is kept with the run.
+    builder.environment().put(LOG_VARIABLE, log.toString());
+    try {
+      return new BreakerCommand(builder.start());
+    } catch (IOException e) {
+      throw new EnvironmentException(
+          "The command of --during could not be started: %s.".formatted(e.getMessage()), e);
+    }
+  }
+
+  boolean running() {
+    return process.isAlive();
+  }
+
+  /** Returns a sentence where the command has failed; nothing was broken then, perhaps. */
+  Optional<String> failure() {
+    return process.isAlive() || process.exitValue() == 0
+        ? Optional.empty()
+        : Optional.of(
+            "The command of --during ended with exit code %d.".formatted(process.exitValue()));
+  }
+
+  /** Ends it with all that it started, where it still runs. */
+  @Override
+  public void close() {
+    List<ProcessHandle> all = process.descendants().toList();
+    process.destroy();
+    all.forEach(ProcessHandle::destroy);
+    try {
+      if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+      }
+    } catch (InterruptedException ended) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+    }
+    all.forEach(ProcessHandle::destroyForcibly);
+  }
+}

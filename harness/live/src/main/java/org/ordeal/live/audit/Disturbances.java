@@ -1,0 +1,239 @@
+package org.ordeal.live.audit;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.live.audit.ClusterLook.Broker;
+
+/**
+ * Tells from one look at a cluster after the other what happened to it: brokers that did not
+ * answer, that began anew, that lost the leadership of their group.
+ *
+ * <p>A disturbance of a group begins with the last look at which it was whole, since that is all
+ * that is known, and ends with the first at which it is whole again and nothing more has happened.
+ * Safe for use by several threads.
+ */
+final class Disturbances {
+
+  /**
+   * Shortest outage that counts: an answer that was late once, as on a busy machine, is no fault.
+   */
+  static final long LEAST_OUTAGE_NANOS = 5_000_000_000L;
+
+  /** Group name of the NameServers in what happened. */
+  static final String NAMESERVERS = "nameserver";
+
+  /** Events that can be seen from outside, mildest first. */
+  private enum Kind {
+    /** Another broker leads, and all of them answered all the time. */
+    FAIL_OVER("fail-over"),
+    /** A member did not answer for a while; it is the same process as before. */
+    OUTAGE("outage"),
+    /** The process of a broker began anew, or another took its place. */
+    RESTART("restart");
+
+    private final String fault;
+
+    Kind(String fault) {
+      this.fault = fault;
+    }
+  }
+
+  private final Map<String, Disturbance> open = new TreeMap<>();
+  private final List<Disturbance> all = new ArrayList<>();
+  private final Map<String, Long> boots = new HashMap<>();
+  private final Map<String, Set<String>> members = new HashMap<>();
+  private final Map<String, Set<String>> named = new HashMap<>();
+  private final Map<String, String> leaders = new HashMap<>();
+  private final Map<String, String> roles = new HashMap<>();
+  private final List<Operation> events = new ArrayList<>();
+  private @Nullable ClusterLook last;
+  private long quietSinceNanos;
+
+  private static final class Disturbance {
+    final String group;
+    final long startNanos;
+    final Set<String> nodes = new LinkedHashSet<>();
+    final Set<String> told = new HashSet<>();
+    final List<FaultRecord.Evidence> evidence = new ArrayList<>();
+    Kind kind = Kind.FAIL_OVER;
+    @Nullable Long endNanos;
+
+    Disturbance(String group, long startNanos) {
+      this.group = group;
+      this.startNanos = startNanos;
+    }
+
+    void note(Kind seen, String node, long nanos, String observation) {
+      kind = seen.compareTo(kind) > 0 ? seen : kind;
+      nodes.add(node);
+      if (told.add(node + " " + observation)) {
+        evidence.add(new FaultRecord.Evidence(nanos, node, observation));
+      }
+    }
+
+    /** Returns whether it is more than a late answer. */
+    boolean counts() {
+      Long end = endNanos;
+      return kind != Kind.OUTAGE || end == null || end - startNanos >= LEAST_OUTAGE_NANOS;
+    }
+
+    FaultRecord record() {
+      String target = group.equals(NAMESERVERS) ? NAMESERVERS : "observed";
+      return new FaultRecord(
+          kind.fault, target, List.copyOf(nodes), Map.of(), startNanos, endNanos, true, evidence);
+    }
+  }
+
+  /** Takes the next look. */
+  synchronized void take(ClusterLook look) {
+    ClusterLook before = last;
+    last = look;
+    long since = before == null ? look.nanos() : before.nanos();
+    look.nameServers()
+        .forEach(
+            (server, silence) -> {
+              if (!silence.isEmpty() && before != null) {
+                disturbance(NAMESERVERS, since)
+                    .note(Kind.OUTAGE, server, look.nanos(), "did not answer: " + silence);
+              }
+            });
+    settle(NAMESERVERS, look, look.nameServers().values().stream().allMatch(String::isEmpty));
+    for (String group : look.groups()) {
+      boolean happened = before != null && happened(look, group, since);
+      look.of(group).forEach(broker -> role(look.nanos(), broker));
+      boolean whole =
+          look.leader(group).isPresent() && look.of(group).stream().allMatch(Broker::answers);
+      settle(group, look, whole && !happened);
+    }
+    if (before == null || !open.isEmpty()) {
+      quietSinceNanos = look.nanos();
+    }
+  }
+
+  /** Returns whether something happened to a group since the last look. */
+  private boolean happened(ClusterLook look, String group, long since) {
+    boolean happened = false;
+    Set<String> known = members.computeIfAbsent(group, any -> new LinkedHashSet<>());
+    for (Broker broker : look.of(group)) {
+      ClusterLook.Answer answer = broker.answer();
+      if (answer == null) {
+        disturbance(group, since)
+            .note(Kind.OUTAGE, broker.name(), look.nanos(), "did not answer: " + broker.silence());
+        happened = true;
+        continue;
+      }
+      Long boot = boots.get(broker.name());
+      if (boot != null && boot != answer.bootMillis()) {
+        disturbance(group, since)
+            .note(Kind.RESTART, broker.name(), look.nanos(), "answers as a new process");
+        happened = true;
+      } else if (boot == null && !known.isEmpty() && open.containsKey(group)) {
+        disturbance(group, since)
+            .note(Kind.RESTART, broker.name(), look.nanos(), "took the place of another broker");
+        happened = true;
+      }
+    }
+    Optional<String> leader = look.leader(group).map(Broker::name);
+    String former = leaders.get(group);
+    if (leader.isPresent() && former != null && !former.equals(leader.get())) {
+      disturbance(group, since)
+          .note(Kind.FAIL_OVER, former, look.nanos(), leader.get() + " leads in its place");
+      happened = true;
+    } else if (leader.isEmpty() && former != null) {
+      disturbance(group, since)
+          .note(
+              Kind.FAIL_OVER,
+              former,
+              look.nanos(),
+              "no longer leads, and nobody does in its place");
+    }
+    return happened;
+  }
+
+  private Disturbance disturbance(String group, long since) {
+    return open.computeIfAbsent(
+        group,
+        any -> {
+          Disturbance fresh = new Disturbance(group, since);
+          all.add(fresh);
+          return fresh;
+        });
+  }
+
+  private void settle(String group, ClusterLook look, boolean quiet) {
+    Disturbance present = open.get(group);
+    if (present != null && quiet) {
+      present.endNanos = look.nanos();
+      open.remove(group);
+    }
+    for (Broker broker : look.of(group)) {
+      ClusterLook.Answer answer = broker.answer();
+      if (answer != null) {
+        boots.put(broker.name(), answer.bootMillis());
+        members.computeIfAbsent(group, any -> new LinkedHashSet<>()).add(broker.name());
+      }
+    }
+    look.leader(group).ifPresent(leader -> leaders.put(group, leader.name()));
+  }
+
+  /** Records a change of role, as a run does: the report shows who led when. */
+  private void role(long nanos, Broker broker) {
+    named.computeIfAbsent(broker.group(), _ -> new HashSet<>()).add(broker.name());
+    String role = broker.leads() ? "leader" : broker.answers() ? "follower" : "down";
+    if (role.equals(roles.put(broker.name(), role))) {
+      return;
+    }
+    Map<String, Object> value =
+        Map.of("node", broker.name(), "group", broker.group(), "role", role);
+    events.add(event(nanos, OperationType.INFO, "role", value, broker.name()));
+  }
+
+  static Operation event(
+      long nanos, OperationType type, String f, Object value, @Nullable String node) {
+    return new Operation(0, nanos, Operation.NEMESIS, type, f, value, null, node, null);
+  }
+
+  /** Returns whether the cluster is whole. */
+  synchronized boolean quiet() {
+    return last != null && open.isEmpty();
+  }
+
+  /** Returns since when the cluster has been whole, in nanoseconds since the start of the audit. */
+  synchronized long quietSinceNanos() {
+    return quietSinceNanos;
+  }
+
+  /** Returns every name that a broker of a group has had: a new pod has a new address. */
+  synchronized Map<String, List<String>> names() {
+    Map<String, List<String>> names = new TreeMap<>();
+    named.forEach((group, brokers) -> names.put(group, brokers.stream().sorted().toList()));
+    return names;
+  }
+
+  /** Returns the last look. */
+  synchronized Optional<ClusterLook> last() {
+    return Optional.ofNullable(last);
+  }
+
+  /** Returns everything that happened, in order of its beginning. */
+  synchronized List<FaultRecord> disturbances() {
+    return all.stream().filter(Disturbance::counts).map(Disturbance::record).toList();
+  }
+
+  /** Returns the changes of roles, in order of time. */
+  synchronized Collection<Operation> roles() {
+    return List.copyOf(events);
+  }
+}

@@ -1,0 +1,253 @@
+package org.ordeal.live.audit;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ordeal.history.FaultRecord;
+
+/**
+ * The faults that whoever breaks a cluster tells of, a line each:
+ *
+ * <pre>
+ *   2026-12-18T18:40:00Z power-loss           10.0.0.5 10.0.0.6
+ *   2026-12-18T18:45:00Z latency    for=30s   broker-a
+ *   time, ISO 8601       fault      length    brokers or groups, where they are known
+ * </pre>
+ *
+ * <p>From outside, a broker whose machine lost power looks like one whose process was killed; only
+ * the log can tell, and the promise depends on it. Immutable.
+ *
+ * @param entries in order of time
+ */
+record FaultLog(List<Entry> entries) {
+
+  /**
+   * Time between a line and the disturbance that it tells of, at most: whoever writes it may do so
+   * before the fault or after it, by another clock.
+   */
+  private static final long NEAR_NANOS = 30_000_000_000L;
+
+  /** Faults that no broker survives as the same process: without a restart they did not happen. */
+  private static final Set<String> ENDING =
+      Set.of("kill", "restart", "rolling-restart", "upgrade", "power-loss", "disk-loss");
+
+  /** Faults that excuse losses which a mere restart does not. */
+  private static final Set<String> LOSING =
+      Set.of(
+          "power-loss",
+          "disk-loss",
+          "disk-error",
+          "disk-link",
+          "bit-flip",
+          "truncate",
+          "stale-restore");
+
+  private static final Pattern LENGTH = Pattern.compile("for=(\\d{1,6})s");
+
+  FaultLog {
+    entries = entries.stream().sorted(Comparator.comparingLong(Entry::nanos)).toList();
+  }
+
+  /**
+   * One line.
+   *
+   * @param nanos when, in nanoseconds since the start of the audit
+   * @param fault a fault that {@code ordeal list faults} names
+   * @param lastsNanos its length, where nothing of it is seen
+   * @param nodes brokers or groups, as they were written
+   */
+  record Entry(long nanos, String fault, long lastsNanos, List<String> nodes) {}
+
+  /**
+   * Reads a log; lines from before the audit, and empty ones, do not count.
+   *
+   * @param startMillis start of the audit, in milliseconds since 1970
+   * @param known names of faults
+   * @param unusable gets a sentence for each line that is no entry
+   * @throws IOException where the file cannot be read
+   */
+  static FaultLog read(Path file, long startMillis, List<String> known, Consumer<String> unusable)
+      throws IOException {
+    List<Entry> entries = new ArrayList<>();
+    int number = 0;
+    for (String line : Files.readAllLines(file)) {
+      number++;
+      List<String> words = List.of(line.strip().split("\\s+"));
+      if (line.isBlank() || line.startsWith("#")) {
+        continue;
+      }
+      long millis;
+      try {
+        millis = OffsetDateTime.parse(words.getFirst()).toInstant().toEpochMilli();
+      } catch (DateTimeException none) {
+        unusable.accept(
+            "%s:%d does not begin with a time such as 2026-12-18T18:40:00Z: %s"
+                .formatted(file, number, line));
+        continue;
+      }
+      if (words.size() < 2 || !known.contains(words.get(1))) {
+        unusable.accept(
+            "%s:%d names no fault of 'ordeal list faults' behind the time: %s"
+                .formatted(file, number, line));
+      } else if (millis >= startMillis) {
+        entries.add(entry((millis - startMillis) * 1_000_000, words));
+      }
+    }
+    return new FaultLog(entries);
+  }
+
+  private static Entry entry(long nanos, List<String> words) {
+    Matcher length = LENGTH.matcher(words.size() > 2 ? words.get(2) : "");
+    boolean given = length.matches();
+    return new Entry(
+        nanos,
+        words.get(1),
+        given ? Long.parseLong(length.group(1)) * 1_000_000_000L : Disturbances.LEAST_OUTAGE_NANOS,
+        words.subList(given ? 3 : 2, words.size()));
+  }
+
+  /**
+   * Returns what happened to a cluster, with the names of this log where it tells more than could
+   * be seen.
+   *
+   * @param seen disturbances that were seen from outside
+   * @param groups the names of the brokers, by group
+   * @param unusable gets a sentence for each line that may excuse the wrong disturbance
+   */
+  List<FaultRecord> explain(
+      List<FaultRecord> seen, Map<String, List<String>> groups, Consumer<String> unusable) {
+    Set<FaultRecord> explained = new LinkedHashSet<>();
+    List<FaultRecord> all = new ArrayList<>();
+    List<String> brokers = groups.values().stream().flatMap(List::stream).toList();
+    for (Entry written : entries) {
+      Entry entry = withBrokers(written, groups);
+      boolean restarts = ENDING.contains(entry.fault()) || LOSING.contains(entry.fault());
+      List<FaultRecord> near =
+          seen.stream()
+              .filter(fault -> isNear(entry, fault))
+              .filter(fault -> restarts || !fault.fault().equals("restart"))
+              .toList();
+      List<FaultRecord> same =
+          near.stream()
+              .filter(fault -> fault.nodes().stream().anyMatch(entry.nodes()::contains))
+              .toList();
+      boolean named = !same.isEmpty() || brokers.stream().anyMatch(entry.nodes()::contains);
+      List<FaultRecord> effect = named ? same : near;
+      if (!named && LOSING.contains(entry.fault()) && groupsOf(effect, groups) > 1) {
+        unusable.accept(
+            "several groups were disturbed at the time of a %s, and its line names none of them: write the brokerName of each that it hit (%s)."
+                .formatted(entry.fault(), String.join(", ", new TreeSet<>(groups.keySet()))));
+      }
+      explained.addAll(effect);
+      all.add(record(entry, effect, brokers));
+    }
+    seen.stream().filter(fault -> !explained.contains(fault)).forEach(all::add);
+    return all.stream()
+        .flatMap(fault -> byGroup(fault, groups))
+        .sorted(Comparator.comparingLong(FaultRecord::startNanos))
+        .toList();
+  }
+
+  /**
+   * Returns a fault once for each group that it hit: what one may lose, another may not. Nodes of
+   * no group count only where it hit no broker, since they may stand for any.
+   */
+  private static Stream<FaultRecord> byGroup(FaultRecord fault, Map<String, List<String>> groups) {
+    List<List<String>> parts =
+        new TreeMap<>(groups)
+            .values().stream()
+                .map(brokers -> fault.nodes().stream().filter(brokers::contains).toList())
+                .filter(part -> !part.isEmpty())
+                .distinct()
+                .toList();
+    if (parts.isEmpty()) {
+      return Stream.of(fault);
+    }
+    // An address may have passed from one group to another.
+    return parts.stream()
+        .filter(
+            part ->
+                parts.stream()
+                    .noneMatch(other -> other.size() > part.size() && other.containsAll(part)))
+        .map(
+            nodes ->
+                new FaultRecord(
+                    fault.fault(),
+                    fault.target(),
+                    nodes,
+                    fault.attributes(),
+                    fault.startNanos(),
+                    fault.endNanos(),
+                    fault.took(),
+                    fault.evidence()));
+  }
+
+  /** Replaces the name of a group by its brokers. */
+  private static Entry withBrokers(Entry entry, Map<String, List<String>> groups) {
+    return new Entry(
+        entry.nanos(),
+        entry.fault(),
+        entry.lastsNanos(),
+        entry.nodes().stream()
+            .flatMap(name -> groups.getOrDefault(name, List.of(name)).stream())
+            .toList());
+  }
+
+  private static long groupsOf(List<FaultRecord> faults, Map<String, List<String>> groups) {
+    List<String> hit = faults.stream().flatMap(fault -> fault.nodes().stream()).toList();
+    return groups.values().stream().filter(group -> !Collections.disjoint(group, hit)).count();
+  }
+
+  private static boolean isNear(Entry entry, FaultRecord fault) {
+    Long end = fault.endNanos();
+    return fault.startNanos() - NEAR_NANOS <= entry.nanos()
+        && (end == null || entry.nanos() <= end + NEAR_NANOS);
+  }
+
+  private static FaultRecord record(Entry entry, List<FaultRecord> effect, List<String> brokers) {
+    List<FaultRecord.Evidence> evidence = new ArrayList<>();
+    evidence.add(
+        new FaultRecord.Evidence(
+            entry.nanos(), String.join(" ", entry.nodes()), "told by the log of faults"));
+    Set<String> nodes = new LinkedHashSet<>();
+    // Whoever wrote the line may have done so a while before or after: what was seen counts.
+    long start = effect.isEmpty() ? entry.nanos() : Long.MAX_VALUE;
+    Long end = effect.isEmpty() ? entry.nanos() + entry.lastsNanos() : 0L;
+    for (FaultRecord fault : effect) {
+      evidence.addAll(fault.evidence());
+      nodes.addAll(fault.nodes());
+      start = Math.min(start, fault.startNanos());
+      Long other = fault.endNanos();
+      end = end == null || other == null ? null : Long.valueOf(Math.max(end, other));
+    }
+    if (!ENDING.contains(entry.fault())) {
+      // A broker shows nothing of a failing disk for a while: that it was not seen spares none.
+      entry.nodes().stream().filter(brokers::contains).forEach(nodes::add);
+    }
+    boolean restarted = effect.stream().anyMatch(fault -> fault.fault().equals("restart"));
+    return new FaultRecord(
+        entry.fault(),
+        "told",
+        nodes.isEmpty() ? entry.nodes() : List.copyOf(nodes),
+        Map.of(),
+        Math.max(1, start),
+        end,
+        restarted || !ENDING.contains(entry.fault()),
+        evidence);
+  }
+}

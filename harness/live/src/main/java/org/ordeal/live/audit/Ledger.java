@@ -1,0 +1,257 @@
+package org.ordeal.live.audit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.HistorySource;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.Results;
+import org.ordeal.history.RunInfo;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.workloads.recorder.HistoryMerge;
+
+/**
+ * The messages that an audit saw acknowledged, in its run directory.
+ *
+ * @param run the directory
+ * @param info its description
+ * @param lost values of messages that were gone at the end of the audit, as its cluster's promise
+ *     permits; they are not looked for again
+ * @param atRiskBeforeNanos messages that were acknowledged before this time of the audit may have
+ *     been lost as permitted, without its having found out which; 0 for none
+ */
+record Ledger(RunDirectory run, RunInfo info, Set<String> lost, long atRiskBeforeNanos) {
+
+  /** Option in {@code run.json} that has this time; older audits lack it. */
+  static final String AT_RISK_BEFORE = "atRiskBeforeNanos";
+
+  Ledger {
+    lost = Set.copyOf(lost);
+  }
+
+  /**
+   * Opens the ledger of an audit.
+   *
+   * @throws UsageException where the directory is no audit's
+   * @throws IOException where its history cannot be read
+   */
+  static Ledger open(RunDirectory run) throws IOException {
+    RunInfo info = run.info();
+    if (!(info.options().get(AuditDescription.TOPIC) instanceof String)) {
+      throw new UsageException(
+          "%s is no audit: its run.json names no topic.".formatted(run.path()));
+    }
+    return new Ledger(run, info, lost(run), atRiskBefore(run, info));
+  }
+
+  /** Returns until when the last fault may have cost messages, unless the audit has passed. */
+  private static long atRiskBefore(RunDirectory run, RunInfo info) throws IOException {
+    Results results = Files.isRegularFile(run.results()) ? run.readResults() : null;
+    if (results != null && results.verdict() == Verdict.PASS) {
+      return 0;
+    }
+    if (info.options().get(AT_RISK_BEFORE) instanceof Number known) {
+      return known.longValue();
+    }
+    if (results == null || !(info.options().get("mayLoseTo") instanceof List<?> positions)) {
+      return 0;
+    }
+    return IntStream.range(0, results.faults().size())
+        .filter(i -> positions.stream().anyMatch(p -> p instanceof Number n && n.intValue() == i))
+        .mapToObj(results.faults()::get)
+        .map(FaultRecord::endNanos)
+        .mapToLong(end -> end == null ? Long.MAX_VALUE : end + FaultTimeline.SETTLING.toNanos())
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Returns what a passed audit could do without. After any other, all are looked for: somebody may
+   * have restored them.
+   */
+  private static Set<String> lost(RunDirectory run) throws IOException {
+    if (!Files.isRegularFile(run.results())) {
+      return Set.of();
+    }
+    Results results = run.readResults();
+    return results.verdict() == Verdict.PASS && results.messages().lost() > 0
+        ? MissingMessages.in(HistorySource.of(run.history())).values()
+        : Set.of();
+  }
+
+  String topic() {
+    return String.valueOf(info.options().get(AuditDescription.TOPIC));
+  }
+
+  /** Returns the topic in the keys of the sends. */
+  String sentTopic() {
+    return String.valueOf(info.options().getOrDefault(AuditDescription.SENT_TOPIC, topic()));
+  }
+
+  String group() {
+    return String.valueOf(info.options().getOrDefault(AuditDescription.GROUP, TopicPlan.GROUP));
+  }
+
+  String cluster() {
+    return String.valueOf(info.options().get(AuditDescription.CLUSTER));
+  }
+
+  List<String> nameServers() {
+    return info.options().get(AuditDescription.NAMESERVERS) instanceof List<?> servers
+        ? servers.stream().map(String::valueOf).toList()
+        : List.of();
+  }
+
+  /** Returns how many brokers each group had. */
+  Map<String, Integer> members() {
+    Map<String, Integer> members = new TreeMap<>();
+    if (info.options().get(AuditDescription.MEMBERS) instanceof Map<?, ?> groups) {
+      groups.forEach(
+          (group, brokers) ->
+              members.put(String.valueOf(group), brokers instanceof List<?> l ? l.size() : 1));
+    }
+    return members;
+  }
+
+  /** Returns how long a group kept messages. */
+  Duration reserved(String group) {
+    if (info.options().get(AuditDescription.RESERVED_HOURS_BY_GROUP) instanceof Map<?, ?> groups
+        && groups.get(group) instanceof Number hours) {
+      return Duration.ofHours(hours.longValue());
+    }
+    return info.options().get(AuditDescription.RESERVED_HOURS) instanceof Number hours
+        ? Duration.ofHours(hours.longValue())
+        : Duration.ofHours(LivePromise.RESERVED_HOURS);
+  }
+
+  /** Returns the start of the audit, in milliseconds since 1970. */
+  long startMillis() {
+    return Instant.parse(info.startedAt()).toEpochMilli();
+  }
+
+  /**
+   * Returns the sends of the audit, in order of time, without those that are known to be gone. An
+   * audit that was killed has no history yet: then they come from its client's operation log.
+   */
+  Iterator<Operation> sends() throws IOException {
+    Iterator<Operation> all =
+        Files.isRegularFile(run.results()) && Files.isRegularFile(run.history())
+            ? HistorySource.of(run.history()).open()
+            : HistoryMerge.open(List.of(run.node("c0")), Collections.emptyIterator());
+    return new Sends(all, lost);
+  }
+
+  /** Returns a sentence where the history lacks sends that the results count; else empty. */
+  Optional<String> incomplete() throws IOException {
+    if (!Files.isRegularFile(run.results()) || !Files.isRegularFile(run.history())) {
+      return Optional.empty();
+    }
+    long acknowledged = 0;
+    try (OperationStream operations = HistorySource.of(run.history()).open()) {
+      while (operations.hasNext()) {
+        Operation operation = operations.next();
+        acknowledged +=
+            LogOperations.appends(operation.f()) && operation.type() == OperationType.OK ? 1 : 0;
+      }
+    }
+    long counted = run.readResults().messages().acknowledged();
+    return acknowledged < counted
+        ? Optional.of(
+            "The history of %s has %d acknowledged messages, and its results count %d: the others were not looked for."
+                .formatted(run.path(), acknowledged, counted))
+        : Optional.empty();
+  }
+
+  /** Returns the groups to which messages were sent. */
+  Set<String> groupsWithSends() throws IOException {
+    Set<String> keys = new HashSet<>();
+    sends().forEachRemaining(send -> keys.add(String.valueOf(send.key())));
+    return keys.stream()
+        .flatMap(key -> LogOperations.groupOf(key, members().keySet()).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the time of the last send, in nanoseconds since the start of the audit. */
+  long lastNanos() throws IOException {
+    long last = 0;
+    for (Iterator<Operation> sends = sends(); sends.hasNext(); ) {
+      last = Math.max(last, sends.next().time());
+    }
+    return last;
+  }
+
+  /** Sends only, one ahead. */
+  private static final class Sends implements Iterator<Operation> {
+    private final Iterator<Operation> all;
+    private final Set<String> without;
+    private @Nullable Operation next;
+
+    Sends(Iterator<Operation> all, Set<String> without) {
+      this.all = all;
+      this.without = without;
+      advance();
+    }
+
+    private void advance() {
+      next = null;
+      while (next == null && all.hasNext()) {
+        Operation operation = all.next();
+        if (!operation.byNemesis()
+            && LogOperations.appends(operation.f())
+            && !without.contains(valueOf(operation))) {
+          next = operation;
+        }
+      }
+      if (next == null && all instanceof AutoCloseable stream) {
+        try {
+          stream.close();
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        } catch (Exception e) {
+          throw new IllegalStateException(e);
+        }
+      }
+    }
+
+    private static String valueOf(Operation operation) {
+      Object value = operation.value();
+      return String.valueOf(value instanceof List<?> pair ? pair.getLast() : value);
+    }
+
+    @Override
+    public boolean hasNext() {
+      return next != null;
+    }
+
+    @Override
+    public Operation next() {
+      Operation operation = next;
+      if (operation == null) {
+        throw new java.util.NoSuchElementException("the ledger has ended");
+      }
+      advance();
+      return operation;
+    }
+  }
+}

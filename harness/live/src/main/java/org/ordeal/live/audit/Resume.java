@@ -1,0 +1,332 @@
+package org.ordeal.live.audit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.ordeal.checks.delivery.LedgerCheck;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.RunInfo;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.run.LiveVerdict;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.RunDescription;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Promise;
+import org.ordeal.workloads.ProcessLog;
+import org.ordeal.workloads.client.ClusterAccess;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.ServingNode;
+
+/**
+ * Reads the messages of an audit back, at any later time and from any cluster that ought to have
+ * them. For one use, by one thread.
+ *
+ * <p>Its history has one axis of time with that of the audit: the sends of then, and the drain of
+ * now. A message is found by its value, in whichever queue it is.
+ */
+public final class Resume {
+
+  private static final String PROMISE =
+      "What was acknowledged can be read for as long as brokers keep messages (fileReservedTime).";
+
+  /** Node name of the client, as in an audit. */
+  private static final String CLIENT = "c0";
+
+  /** Any queue will do: the check looks for the messages of the audit and for no others. */
+  private static final int PROBE_QUEUE = 0;
+
+  /** Process numbers for brokers that are not there; clients use lower ones. */
+  private static final int ABSENT = 2_000_000_000;
+
+  private static final Duration WHOLE_BOUND = Duration.ofSeconds(60);
+
+  private final AuditRequest request;
+  private final Ledger ledger;
+  private final boolean copy;
+  private final AuditContext context;
+  private final LiveCluster cluster;
+  private final Progress progress;
+  private final List<Doubt> doubts = new ArrayList<>();
+
+  /** Groups that have the topic now. */
+  private final Set<String> routed = new TreeSet<>();
+
+  /** Time by which this clock is behind that of the audit, so that what is read comes later. */
+  private long aheadNanos;
+
+  /**
+   * Makes one.
+   *
+   * @param request names the topic, where it is another than then; its time does not count
+   * @param copy whether the cluster is another than the audit's, though groups have the same names
+   */
+  Resume(AuditRequest request, Ledger ledger, boolean copy, AuditContext context) {
+    this.copy = copy;
+    this.request = request;
+    this.ledger = ledger;
+    this.context = context;
+    this.cluster = context.cluster();
+    this.progress = context.progress();
+  }
+
+  /**
+   * Reads the messages back and judges.
+   *
+   * @throws EnvironmentException where no broker answers
+   */
+  RunOutcome execute() throws InterruptedException {
+    ClusterLook look = awaitWhole();
+    LivePromise now = LivePromise.of(look, new Properties());
+    RunDirectory run = RunDirectory.create(request.store(), "audit");
+    String named = request.load().topic();
+    String topic = named == null ? ledger.topic() : named;
+    progress.say(
+        "reading the topic %s of the cluster %s for the messages of %s"
+            .formatted(topic, cluster.name(), ledger.run().path()));
+    try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
+      // What is missing is so all the same: this is no reason to think that queues were not read.
+      ledger.incomplete().ifPresent(told -> doubts.add(new Doubt(Doubt.Kind.HARNESS, told)));
+      RunInfo info = info(topic);
+      Documents.write(run.file("run.json"), info);
+      aheadNanos = Math.max(0, ledger.lastNanos() + 1 - sinceStart());
+      long start = sinceStart();
+      try {
+        context.interruption().runBy(Thread.currentThread());
+        drain(run.node(CLIENT), look, topic);
+      } catch (InterruptedException ended) {
+        notRead("The reading was interrupted.");
+      }
+      context.interruption().done(Thread.currentThread());
+      Thread.interrupted(); // files cannot be written by a thread that is interrupted
+      List<Operation> after = new ArrayList<>(absences(look, topic));
+      ledger.members().keySet().forEach(group -> after.add(expiry(group, now)));
+      after.add(
+          Disturbances.event(
+              sinceStart(),
+              OperationType.INFO,
+              LedgerCheck.AT_RISK,
+              Map.of(LedgerCheck.BEFORE_NANOS, ledger.atRiskBeforeNanos()),
+              null));
+      return new LiveVerdict(
+              new LiveVerdict.Load(List.of(run.node(CLIENT)), ledger.startMillis(), start, 0),
+              () -> sendsAnd(after),
+              new LiveVerdict.Seen(List.of(), doubts, List.of()),
+              List.of(LedgerCheck.NAME),
+              Excuses.of(info.system(), info.topology(), promise(), "documented"))
+          .close(run, progress);
+    } catch (IOException | UncheckedIOException ours) {
+      throw new EnvironmentException(
+          "The messages of %s could not be read back: %s"
+              .formatted(ledger.run().path(), ours.getMessage()),
+          ours);
+    }
+  }
+
+  private Promise promise() {
+    int gone = ledger.lost().size();
+    return new Promise(
+        true,
+        gone == 0
+            ? PROMISE
+            : PROMISE
+                + " %d acknowledged messages were not looked for: the audit had lost them already, as its promise permitted."
+                    .formatted(gone));
+  }
+
+  /** Waits for a cluster that is whole, and takes what there is after a time. */
+  private ClusterLook awaitWhole() throws InterruptedException {
+    Duration recovery = request.load().recovery();
+    Duration bound = recovery.compareTo(WHOLE_BOUND) < 0 ? recovery : WHOLE_BOUND;
+    long deadline = System.nanoTime() + bound.toNanos();
+    while (true) {
+      ClusterLook look = cluster.look();
+      look.requireAccess();
+      boolean some = look.brokers().stream().anyMatch(ClusterLook.Broker::answers);
+      if (some && (look.amiss().isEmpty() || System.nanoTime() > deadline)) {
+        return look;
+      }
+      if (System.nanoTime() > deadline) {
+        throw new EnvironmentException(
+            "No broker of the cluster %s answers. %s"
+                .formatted(cluster.name(), String.join(" ", look.amiss())));
+      }
+      TimeUnit.MILLISECONDS.sleep(context.tickMillis());
+    }
+  }
+
+  private void drain(Path directory, ClusterLook look, String topic)
+      throws IOException, InterruptedException {
+    progress.phase("drain");
+    Map<String, Integer> queues = cluster.storedQueues(topic);
+    routed.addAll(queues.keySet());
+    if (queues.isEmpty()) {
+      notRead(
+          "The cluster %s has no topic %s: it was deleted, or this is another cluster."
+              .formatted(cluster.name(), topic));
+      return;
+    }
+    String group = request.load().group() == null ? ledger.group() : request.load().group();
+    cluster.createGroup(
+        group, routed.stream().filter(name -> look.leader(name).isPresent()).toList());
+    ClusterAccess access =
+        new ClusterAccess(
+            request.target().tls(), request.target().credentials(), group, topic, PROBE_QUEUE);
+    long originNanos = System.nanoTime() - sinceStart();
+    try (AuditClient client =
+        context.clients().open(directory, access, AuditClient.PROCESSES, originNanos)) {
+      for (Map.Entry<String, Integer> there : queues.entrySet()) {
+        List<String> one = List.of(there.getKey());
+        List<ServingNode> nodes = look.consumed(there.getKey());
+        if (!nodes.isEmpty()) {
+          // What was not read is in the history: only the check knows whether it matters.
+          Reply.Drained _ =
+              client.drain(
+                  new Layout(List.of(topic), one, there.getValue()),
+                  nodes,
+                  request.load().recovery());
+        }
+      }
+    }
+  }
+
+  /** Returns the time since the start of the audit, in nanoseconds. */
+  private long sinceStart() {
+    return aheadNanos + (System.currentTimeMillis() - ledger.startMillis()) * 1_000_000;
+  }
+
+  private void notRead(String sentence) {
+    doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, sentence));
+  }
+
+  /**
+   * Returns, as drains that failed, which brokers of then do not answer now, and which groups are
+   * not whole or lack the topic: what is missing may be with them. A cluster that has none of the
+   * groups is another one, and owes only what it has itself.
+   */
+  private List<Operation> absences(ClusterLook look, String topic) throws IOException {
+    List<Operation> absences = new ArrayList<>();
+    Map<String, Integer> members = copy ? Map.of() : ledger.members();
+    boolean another = look.groups().stream().noneMatch(members::containsKey);
+    Set<String> groups = new TreeSet<>(another ? look.groups() : members.keySet());
+    routed.stream().filter(look.groups()::contains).forEach(groups::add);
+    Set<String> expected = another ? Set.of() : ledger.groupsWithSends();
+    groups.forEach(
+        group -> {
+          long answering = look.of(group).stream().filter(ClusterLook.Broker::answers).count();
+          int brokers = members.getOrDefault(group, 0);
+          List<String> amiss = new ArrayList<>(look.amiss(List.of(group)));
+          if (expected.contains(group) && !routed.contains(group)) {
+            amiss.add("It has no topic %s.".formatted(topic));
+          }
+          if (answering < brokers || !amiss.isEmpty()) {
+            String why =
+                answering < brokers
+                    ? "%d of %d brokers answer".formatted(answering, brokers)
+                    : String.join(" ", amiss);
+            int process = ABSENT + absences.size();
+            for (OperationType type : List.of(OperationType.INVOKE, OperationType.FAIL)) {
+              absences.add(
+                  new Operation(
+                      0,
+                      sinceStart(),
+                      process,
+                      type,
+                      LogOperations.DRAIN_END,
+                      null,
+                      topic,
+                      group,
+                      type == OperationType.FAIL ? why : null));
+            }
+          }
+        });
+    return absences;
+  }
+
+  /** Returns the event that says which messages of a group of then may have expired. */
+  private Operation expiry(String group, LivePromise present) {
+    // Where the group is no more, its messages may be in any other.
+    Duration kept = present.reservedByGroup().getOrDefault(group, present.reserved());
+    Duration reserved = Collections.min(List.of(kept, ledger.reserved(group)));
+    long now = sinceStart();
+    return Disturbances.event(
+        now,
+        OperationType.INFO,
+        LedgerCheck.EXPIRY,
+        Map.of(
+            LedgerCheck.BEFORE_NANOS,
+            now - reserved.toNanos(),
+            LedgerCheck.QUEUES,
+            ledger.sentTopic() + "-" + group),
+        null);
+  }
+
+  private Iterator<Operation> sendsAnd(List<Operation> after) {
+    Iterator<Operation> sends;
+    try {
+      sends = ledger.sends();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+    Iterator<Operation> rest = after.iterator();
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() {
+        return sends.hasNext() || rest.hasNext();
+      }
+
+      @Override
+      public Operation next() {
+        return sends.hasNext() ? sends.next() : rest.next();
+      }
+    };
+  }
+
+  /** The description of the audit, for what is done now. */
+  private RunInfo info(String topic) {
+    RunInfo then = ledger.info();
+    Map<String, Object> options = new TreeMap<>(then.options());
+    options.put(AuditDescription.NAMESERVERS, request.target().nameServers());
+    options.put(AuditDescription.CLUSTER, cluster.name());
+    options.put(AuditDescription.TOPIC, topic);
+    options.put(AuditDescription.SENT_TOPIC, ledger.sentTopic());
+    options.put(LiveVerdict.CHECKS, List.of(LedgerCheck.NAME));
+    options.put("ledger", ledger.run().path().toString());
+    options.put(Ledger.AT_RISK_BEFORE, ledger.atRiskBeforeNanos());
+    options.put("promiseKeeps", true);
+    options.put("mayLoseTo", List.of());
+    options.put("require", "documented");
+    return new RunInfo(
+        request.command(),
+        RunDescription.version(),
+        Runtime.version().toString(),
+        then.workload(),
+        "live:" + cluster.name(),
+        "",
+        then.topology(),
+        then.flush(),
+        then.runtime(),
+        then.seed(),
+        promise().sentence(),
+        then.startedAt(),
+        RunDescription.machine(),
+        options);
+  }
+}

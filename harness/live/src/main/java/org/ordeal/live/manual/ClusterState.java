@@ -1,0 +1,201 @@
+package org.ordeal.live.manual;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.runner.nemesis.FaultStatus;
+
+/**
+ * State of a cluster at one moment, as the live page gets it in JSON. Immutable. Times are in
+ * milliseconds since the cluster was launched.
+ *
+ * @param system what runs
+ * @param configuration topology and flush mode, in words
+ * @param phase the phase of a run; empty for a cluster for manual tests
+ * @param now the moment
+ * @param nameServer where clients outside find the cluster; empty where none can
+ * @param nodes every node, brokers first
+ * @param links pairs of nodes of which at least one dials the other
+ * @param leaders who led which group when, oldest first
+ * @param faults every fault so far that is remembered, oldest first
+ * @param samples what clients got over time, oldest first
+ * @param topics topics that are not the system's own
+ * @param consumers consumer groups that have consumed something
+ * @param messages what became of the messages of this page; null where it sends none
+ */
+public record ClusterState(
+    String system,
+    String configuration,
+    String phase,
+    long now,
+    String nameServer,
+    List<Node> nodes,
+    List<Wire> links,
+    List<Reign> leaders,
+    List<Fault> faults,
+    List<Sample> samples,
+    List<Topic> topics,
+    List<Consumer> consumers,
+    @Nullable Messages messages) {
+
+  public ClusterState {
+    nodes = List.copyOf(nodes);
+    links = List.copyOf(links);
+    leaders = List.copyOf(leaders);
+    faults = List.copyOf(faults);
+    samples = List.copyOf(samples);
+    topics = List.copyOf(topics);
+    consumers = List.copyOf(consumers);
+  }
+
+  /** The same state in another phase. */
+  ClusterState in(String other) {
+    return new ClusterState(
+        system,
+        configuration,
+        other,
+        now,
+        nameServer,
+        nodes,
+        links,
+        leaders,
+        faults,
+        samples,
+        topics,
+        consumers,
+        messages);
+  }
+
+  /**
+   * One node.
+   *
+   * @param kind {@code broker}, {@code nameserver} or {@code client}
+   * @param state {@code running}, {@code paused} or {@code gone}
+   * @param role what a broker says of itself: {@code leader}, {@code follower} or {@code down};
+   *     empty for other nodes
+   * @param term the term that it names; null where it names none
+   * @param address where it listens; empty where it serves nobody
+   */
+  public record Node(
+      String name,
+      String kind,
+      String group,
+      String state,
+      String role,
+      @Nullable Long term,
+      String address) {}
+
+  /**
+   * Links between two nodes, both directions together.
+   *
+   * @param harm the toxics on them, such as {@code timeout} or {@code latency}; empty for none
+   */
+  public record Wire(String from, String to, String harm) {}
+
+  /**
+   * A time in which one node led a group.
+   *
+   * @param to its end; null while it lasts
+   */
+  public record Reign(
+      String group, String node, @Nullable Long term, long from, @Nullable Long to) {}
+
+  /** A fault; see {@link FaultStatus}. */
+  public record Fault(
+      int number,
+      String fault,
+      String target,
+      List<String> nodes,
+      String stage,
+      long from,
+      @Nullable Long to,
+      @Nullable String trouble) {
+
+    static Fault of(FaultStatus status) {
+      Long end = status.endNanos();
+      return new Fault(
+          status.number(),
+          status.fault(),
+          status.target(),
+          status.nodes(),
+          status.stage().name().toLowerCase(java.util.Locale.ROOT).replace('_', ' '),
+          status.beginNanos() / 1_000_000,
+          end == null ? null : (Long) (end / 1_000_000),
+          status.trouble());
+    }
+  }
+
+  /**
+   * Half a second, as clients saw it.
+   *
+   * @param at its end
+   * @param stored messages a second that the brokers stored, of all clients
+   * @param refused sends a second of the page's own that were not acknowledged
+   * @param median latency of its acknowledged sends in milliseconds; null where there were none
+   * @param worst their highest latency; null where there were none
+   */
+  public record Sample(
+      long at, double stored, double refused, @Nullable Double median, @Nullable Double worst) {}
+
+  /** A topic and its queues. */
+  public record Topic(String name, List<Queue> queues) {}
+
+  /**
+   * A queue.
+   *
+   * @param begin its first offset
+   * @param end one past its last offset
+   */
+  public record Queue(String group, int id, long begin, long end) {}
+
+  /**
+   * A consumer group on a topic.
+   *
+   * @param lag messages that it has not consumed yet
+   */
+  public record Consumer(String name, String topic, long consumed, long lag) {}
+
+  /**
+   * Fate of the messages that the page sent.
+   *
+   * @param perSecond rate of its steady traffic
+   * @param outages times without an acknowledgement, oldest first
+   * @param acknowledged sends with {@code SEND_OK}
+   * @param refused sends that certainly stored nothing
+   * @param unknown sends of which nobody knows
+   * @param lastRead what the last read found; null before the first
+   */
+  public record Messages(
+      int perSecond,
+      List<Outage> outages,
+      long acknowledged,
+      long refused,
+      long unknown,
+      @Nullable ReadBack lastRead) {}
+
+  /**
+   * A time in which the steady traffic got no acknowledgement.
+   *
+   * @param to its end; null while it lasts
+   */
+  public record Outage(long from, @Nullable Long to) {}
+
+  /**
+   * Result of reading every queue to its end.
+   *
+   * @param at when
+   * @param acknowledged messages that were acknowledged before the read
+   * @param found how many of them are there
+   * @param lost how many of them are not there
+   * @param others messages that are there though they were not acknowledged
+   * @param duplicates copies beyond the first
+   * @param trouble why it is not known of some queues; null where all were read
+   */
+  public record ReadBack(
+      long at,
+      long acknowledged,
+      long found,
+      long lost,
+      long others,
+      long duplicates,
+      @Nullable String trouble) {}
+}

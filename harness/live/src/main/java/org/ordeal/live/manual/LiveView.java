@@ -1,0 +1,74 @@
+package org.ordeal.live.manual;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Source of what the live page shows. Safe for use by several threads. */
+public interface LiveView {
+
+  /** Returns the state of this moment; never waits for the cluster. */
+  ClusterState state();
+
+  /** Commands to the cluster; empty where people may only watch. */
+  default Optional<Control> control() {
+    return Optional.empty();
+  }
+
+  /**
+   * Commands to a cluster. Most return a sentence with what came of it; each throws an {@link
+   * org.ordeal.model.failure.OrdealException} with one where it was refused or failed.
+   */
+  interface Control {
+
+    /** Every fault that there is. */
+    List<FaultChoice> faults();
+
+    /**
+     * Injects a fault, and returns once it is in force.
+     *
+     * @param fault its name
+     * @param words a target or names of nodes, and settings such as {@code latency_ms=500}
+     */
+    String inject(String fault, List<String> words) throws InterruptedException;
+
+    /**
+     * Heals a fault, or all.
+     *
+     * @param number which one; null for all
+     */
+    String heal(@Nullable Integer number) throws InterruptedException;
+
+    /** Sends so many messages, each once. */
+    String send(int count) throws InterruptedException;
+
+    /** Reads every queue to its end, and says which acknowledged messages are there. */
+    String read() throws InterruptedException;
+
+    /** Reads every queue of a topic to its end, and returns the bodies of the messages. */
+    List<byte[]> messages(String topic) throws InterruptedException;
+
+    /** Sets the rate of the steady traffic in messages a second, 0 for none. */
+    String rate(int perSecond);
+  }
+
+  /**
+   * A fault that can be chosen.
+   *
+   * @param refusal why this cluster cannot have it, as a sentence; null where it can
+   */
+  record FaultChoice(
+      String name,
+      String description,
+      List<String> targets,
+      List<Setting> settings,
+      @Nullable String refusal) {}
+
+  /**
+   * A setting of a fault.
+   *
+   * @param standard its default
+   * @param choices the words allowed; empty for a number or a free text
+   */
+  record Setting(String name, String description, String standard, List<String> choices) {}
+}

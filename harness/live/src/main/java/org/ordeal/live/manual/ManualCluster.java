@@ -1,0 +1,155 @@
+package org.ordeal.live.manual;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.Target;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.plan.FaultCatalogue;
+
+/** A cluster for manual tests: watched, and open to faults and messages. Thread-safe. */
+public final class ManualCluster implements LiveView, LiveView.Control, AutoCloseable {
+
+  private static final int MOST_PER_SECOND = 1_000;
+
+  private final FaultCatalogue catalogue;
+  private final ManualFaults faults;
+  private final StateSampler watch;
+  private final LeaderReader reader;
+  private final TestTraffic traffic;
+  private final String nameServer;
+
+  /**
+   * Begins to watch a cluster and to send to it.
+   *
+   * @param nameServer where clients find the cluster
+   * @param perSecond rate of the steady traffic, 0 for none
+   */
+  public ManualCluster(
+      RunningCluster cluster, FaultCatalogue catalogue, String nameServer, int perSecond) {
+    this.catalogue = catalogue;
+    this.nameServer = nameServer;
+    this.faults = new ManualFaults(cluster, catalogue);
+    this.watch = new StateSampler(cluster, faults::progress);
+    this.reader = new LeaderReader(watch.wire(), cluster.groups(), watch::leaders);
+    this.traffic =
+        new TestTraffic(
+            nameServer,
+            watch.wire(),
+            reader,
+            cluster.groups(),
+            watch::leaders,
+            cluster::nanos,
+            perSecond);
+    watch.follow(traffic);
+  }
+
+  @Override
+  public ClusterState state() {
+    return watch.state("", nameServer);
+  }
+
+  @Override
+  public Optional<Control> control() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public List<FaultChoice> faults() {
+    return catalogue.faults().stream().map(this::choice).toList();
+  }
+
+  private FaultChoice choice(Fault fault) {
+    return new FaultChoice(
+        fault.name(),
+        fault.description(),
+        fault.targets().stream().map(Target::name).toList(),
+        fault.attributes().stream()
+            .map(
+                attribute ->
+                    new Setting(
+                        attribute.name(),
+                        attribute.description(),
+                        attribute.defaultValue().toString(),
+                        attribute.choices()))
+            .toList(),
+        faults.refusal(fault).orElse(null));
+  }
+
+  @Override
+  public String inject(String fault, List<String> words) throws InterruptedException {
+    return faults.inject(fault, words);
+  }
+
+  @Override
+  public String heal(@Nullable Integer number) throws InterruptedException {
+    return faults.heal(number);
+  }
+
+  @Override
+  public String send(int count) throws InterruptedException {
+    if (count < 1 || count > TestTraffic.MOST_MESSAGES) {
+      throw new UsageException(
+          "Between 1 and %,d messages can be sent at once, not %,d."
+              .formatted(TestTraffic.MOST_MESSAGES, count));
+    }
+    return traffic.send(count);
+  }
+
+  @Override
+  public String read() throws InterruptedException {
+    ClusterState.ReadBack read = traffic.read(watch.state("", nameServer).now());
+    return sentence(read);
+  }
+
+  @Override
+  public List<byte[]> messages(String topic) throws InterruptedException {
+    return reader.bodies(topic);
+  }
+
+  /** Returns what a read found, in words. */
+  static String sentence(ClusterState.ReadBack read) {
+    List<String> sentences = new ArrayList<>();
+    String trouble = read.trouble();
+    if (trouble != null) {
+      sentences.add(trouble);
+    }
+    if (read.lost() > 0) {
+      sentences.add(
+          "%,d of %,d acknowledged messages are lost.".formatted(read.lost(), read.acknowledged()));
+    } else if (read.acknowledged() > 0) {
+      sentences.add("All %,d acknowledged messages are there.".formatted(read.acknowledged()));
+    } else if (trouble == null) {
+      sentences.add("No message was acknowledged yet.");
+    }
+    if (read.others() > 0) {
+      sentences.add("Stored without an acknowledgement: %,d.".formatted(read.others()));
+    }
+    if (read.duplicates() > 0) {
+      sentences.add("Stored more than once: %,d.".formatted(read.duplicates()));
+    }
+    return String.join(" ", sentences);
+  }
+
+  @Override
+  public String rate(int perSecond) {
+    if (perSecond < 0 || perSecond > MOST_PER_SECOND) {
+      throw new UsageException(
+          "The steady traffic can have 0 to %,d messages a second, not %,d."
+              .formatted(MOST_PER_SECOND, perSecond));
+    }
+    traffic.rate(perSecond);
+    return perSecond == 0
+        ? "The steady traffic has stopped."
+        : "The steady traffic is %,d messages a second.".formatted(perSecond);
+  }
+
+  @Override
+  public void close() {
+    traffic.close();
+    watch.close();
+  }
+}

@@ -1,0 +1,83 @@
+package org.ordeal.live.manual;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.runner.nemesis.FaultStatus;
+import org.ordeal.runner.run.Progress;
+
+/**
+ * A run in progress as the live page shows it, without commands; passes all that it hears on to
+ * whoever else waits. After the run the page keeps its last state. Thread-safe.
+ */
+public final class RunWatch implements Progress, LiveView {
+
+  private static final ClusterState NOTHING =
+      new ClusterState(
+          "", "", "", 0, "", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+          List.of(), null);
+
+  private final Progress next;
+  private volatile String phase = "start";
+  private volatile @Nullable StateSampler watch;
+  private volatile ClusterState last = NOTHING;
+
+  /**
+   * @param next hears everything too
+   */
+  public RunWatch(Progress next) {
+    this.next = next;
+  }
+
+  @Override
+  public ClusterState state() {
+    StateSampler present = watch;
+    return present == null ? last.in(phase) : present.state(phase, "");
+  }
+
+  @Override
+  public void serving(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {
+    watch = new StateSampler(cluster, faults);
+    next.serving(cluster, faults);
+  }
+
+  @Override
+  public void stopping() {
+    StateSampler present = watch;
+    if (present != null) {
+      last = present.state(phase, "");
+      watch = null;
+      present.close();
+    }
+    next.stopping();
+  }
+
+  @Override
+  public void phase(String name) {
+    phase = name;
+    next.phase(name);
+  }
+
+  @Override
+  public void say(String line) {
+    next.say(line);
+  }
+
+  @Override
+  public void tick(
+      double elapsedSeconds,
+      double totalSeconds,
+      long attempted,
+      long ok,
+      double perSecond,
+      String inForce) {
+    phase = "load, %.0f of %.0f s".formatted(elapsedSeconds, totalSeconds);
+    next.tick(elapsedSeconds, totalSeconds, attempted, ok, perSecond, inForce);
+  }
+
+  @Override
+  public void end() {
+    next.end();
+  }
+}

@@ -1,0 +1,254 @@
+package org.ordeal.live.manual;
+
+import eu.rekawek.toxiproxy.model.toxic.SlowClose;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.RoleReport;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.faults.Link;
+import org.ordeal.faults.NodeKind;
+import org.ordeal.faults.NodeState;
+import org.ordeal.runner.nemesis.FaultStatus;
+import org.ordeal.workloads.client.BrokerWire;
+
+/**
+ * Watches a running cluster and knows its state at any moment. It only asks: nothing that it does
+ * changes the cluster. Thread-safe; ends with {@link #close}.
+ */
+final class StateSampler implements AutoCloseable {
+
+  private static final long ROLES_MILLIS = 200;
+  private static final long SAMPLE_MILLIS = 500;
+
+  /** Two minutes. */
+  private static final int MOST_SAMPLES = 240;
+
+  private final RunningCluster cluster;
+  private final Supplier<List<FaultStatus>> faults;
+  private final BrokerWire wire = new BrokerWire();
+  private final RoleHistory roles;
+  private final StoredQueues queues = new StoredQueues(wire);
+  private final Deque<ClusterState.Sample> samples = new ArrayDeque<>();
+  private final List<Pair> pairs;
+  private final CountDownLatch stop = new CountDownLatch(1);
+  private final List<Thread> threads = new ArrayList<>();
+  private volatile Map<Pair, String> harms = Map.of();
+  private volatile @Nullable TestTraffic traffic;
+
+  private record Pair(String from, String to) {}
+
+  private interface Look {
+    void once() throws InterruptedException;
+  }
+
+  /**
+   * Begins.
+   *
+   * @param faults gives the progress of every fault
+   */
+  StateSampler(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {
+    this.cluster = cluster;
+    this.faults = faults;
+    this.pairs = pairs(cluster);
+    this.roles = new RoleHistory(node -> cluster.node(node).state() == NodeState.RUNNING);
+    watch("watch-roles", ROLES_MILLIS, this::lookAtRoles);
+    watch("watch-queues", SAMPLE_MILLIS, new Sampling());
+    watch("watch-links", SAMPLE_MILLIS, this::lookAtLinks);
+  }
+
+  private static List<Pair> pairs(RunningCluster cluster) {
+    List<Pair> pairs = new ArrayList<>();
+    List<String> names = cluster.nodes().stream().map(ClusterNode::name).toList();
+    for (int i = 0; i < names.size(); i++) {
+      for (int j = i + 1; j < names.size(); j++) {
+        if (!links(cluster, new Pair(names.get(i), names.get(j))).isEmpty()) {
+          pairs.add(new Pair(names.get(i), names.get(j)));
+        }
+      }
+    }
+    return List.copyOf(pairs);
+  }
+
+  private static List<Link> links(RunningCluster cluster, Pair pair) {
+    List<Link> both = new ArrayList<>(cluster.links(pair.from(), pair.to()));
+    both.addAll(cluster.links(pair.to(), pair.from()));
+    return both;
+  }
+
+  private void watch(String name, long intervalMillis, Look look) {
+    threads.add(
+        Thread.ofVirtual()
+            .name(name)
+            .start(
+                () -> {
+                  try {
+                    do {
+                      try {
+                        look.once();
+                      } catch (RuntimeException unanswered) {
+                        // A fault can have anything: the next look may see more.
+                      }
+                    } while (!stop.await(intervalMillis, TimeUnit.MILLISECONDS));
+                  } catch (InterruptedException over) {
+                    Thread.currentThread().interrupt();
+                  }
+                }));
+  }
+
+  /** Takes the numbers of a client's traffic into the samples from now on. */
+  void follow(TestTraffic sent) {
+    traffic = sent;
+  }
+
+  BrokerWire wire() {
+    return wire;
+  }
+
+  /** Address of the leader of each group that has one, past all proxies. */
+  Map<String, String> leaders() {
+    Map<String, String> leaders = new HashMap<>();
+    for (String group : cluster.groups()) {
+      String leader = roles.leader(group);
+      if (leader != null) {
+        cluster.node(leader).address().ifPresent(address -> leaders.put(group, text(address)));
+      }
+    }
+    return leaders;
+  }
+
+  private long now() {
+    return cluster.nanos() / 1_000_000;
+  }
+
+  private void lookAtRoles() throws InterruptedException {
+    List<RoleReport> reports = cluster.roles();
+    roles.note(reports, cluster.groups(), now());
+  }
+
+  /** Toxics change only while a fault begins, lasts or ends: proxies are asked only then. */
+  private void lookAtLinks() {
+    if (harms.isEmpty() && faults.get().stream().noneMatch(FaultStatus::active)) {
+      return;
+    }
+    Map<Pair, String> found = new LinkedHashMap<>();
+    pairs.parallelStream()
+        .forEach(
+            pair -> {
+              Set<String> toxics = new TreeSet<>();
+              for (Link link : links(cluster, pair)) {
+                toxics.addAll(toxics(link));
+              }
+              if (!toxics.isEmpty()) {
+                synchronized (found) {
+                  found.put(pair, String.join(", ", toxics));
+                }
+              }
+            });
+    harms = found;
+  }
+
+  private static List<String> toxics(Link link) {
+    try {
+      return link.proxy().toxics().getAll().stream()
+          .filter(toxic -> !(toxic instanceof SlowClose)) // part of every cut
+          .map(toxic -> toxic.getClass().getSimpleName().toLowerCase(Locale.ROOT))
+          .toList();
+    } catch (java.io.IOException | RuntimeException unanswered) {
+      return List.of();
+    }
+  }
+
+  /** Takes a sample every half second. */
+  private final class Sampling implements Look {
+    private long before = now();
+
+    @Override
+    public void once() throws InterruptedException {
+      long stored = queues.look(leaders(), now());
+      long now = now();
+      double seconds = Math.max(1, now - before) / 1e3;
+      before = now;
+      TestTraffic sent = traffic;
+      TestTraffic.Tally tally = sent == null ? new TestTraffic.Tally(0, null, null) : sent.take();
+      synchronized (samples) {
+        samples.add(
+            new ClusterState.Sample(
+                now, stored / seconds, tally.refused() / seconds, tally.median(), tally.worst()));
+        if (samples.size() > MOST_SAMPLES) {
+          samples.removeFirst();
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns the state of this moment.
+   *
+   * @param phase the phase of a run; empty for none
+   * @param nameServer where clients outside find the cluster; empty where none can
+   */
+  ClusterState state(String phase, String nameServer) {
+    List<ClusterState.Sample> taken;
+    synchronized (samples) {
+      taken = List.copyOf(samples);
+    }
+    Map<Pair, String> harmed = harms;
+    TestTraffic sent = traffic;
+    return new ClusterState(
+        cluster.system().name(),
+        "%s, %s".formatted(cluster.spec().topology().label(), cluster.spec().flush().property()),
+        phase,
+        now(),
+        nameServer,
+        cluster.nodes().stream().map(this::node).toList(),
+        pairs.stream()
+            .map(
+                pair ->
+                    new ClusterState.Wire(pair.from(), pair.to(), harmed.getOrDefault(pair, "")))
+            .toList(),
+        roles.reigns(),
+        faults.get().stream().map(ClusterState.Fault::of).toList(),
+        taken,
+        queues.topics(),
+        queues.consumers(),
+        sent == null ? null : sent.messages());
+  }
+
+  private ClusterState.Node node(ClusterNode node) {
+    RoleReport report = roles.report(node.name());
+    boolean broker = node.member().kind() == NodeKind.BROKER;
+    return new ClusterState.Node(
+        node.name(),
+        node.member().kind().name().toLowerCase(Locale.ROOT),
+        node.member().group(),
+        node.state().name().toLowerCase(Locale.ROOT),
+        broker && report != null ? report.role().label() : "",
+        report != null && report.term().isPresent() ? (Long) report.term().getAsLong() : null,
+        node.address().map(StateSampler::text).orElse(""));
+  }
+
+  private static String text(InetSocketAddress address) {
+    return address.getAddress().getHostAddress() + ":" + address.getPort();
+  }
+
+  @Override
+  public void close() {
+    stop.countDown();
+    threads.forEach(Thread::interrupt);
+    wire.close();
+  }
+}

@@ -1,0 +1,172 @@
+package org.ordeal.live.manual;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.common.topic.TopicValidator;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.protocol.admin.OffsetWrapper;
+import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
+import org.ordeal.workloads.client.BrokerWire;
+
+/**
+ * Asks the groups' leaders for topics, the ends of their queues and the offsets of consumers. What
+ * a group without a leader said last stands until it has one. Used by one thread; read by any.
+ */
+final class StoredQueues {
+
+  private static final long ASK_MILLIS = 1_000;
+  private static final long NAMES_MILLIS = 2_000;
+  private static final int MOST_TOPICS = 100;
+
+  private final BrokerWire wire;
+  private final Map<String, Names> names = new HashMap<>();
+  private final Map<String, List<ClusterState.Queue>> queues = new TreeMap<>();
+  private final Map<String, Long> ends = new HashMap<>();
+  private final Map<String, List<ClusterState.Consumer>> consumers = new TreeMap<>();
+  private volatile List<ClusterState.Topic> topics = List.of();
+  private volatile List<ClusterState.Consumer> lags = List.of();
+
+  /** Topics and consumer groups of a leader, and when they were asked for. */
+  private record Names(String address, long at, List<String> topics, List<String> groups) {}
+
+  StoredQueues(BrokerWire wire) {
+    this.wire = wire;
+  }
+
+  List<ClusterState.Topic> topics() {
+    return topics;
+  }
+
+  List<ClusterState.Consumer> consumers() {
+    return lags;
+  }
+
+  /**
+   * Looks once.
+   *
+   * @param leaders address of the leader of each group that has one
+   * @param now the moment, in milliseconds
+   * @return how many messages were stored since the last look
+   */
+  long look(Map<String, String> leaders, long now) throws InterruptedException {
+    long more = 0;
+    for (Map.Entry<String, String> leader : leaders.entrySet()) {
+      try {
+        more += look(leader.getKey(), leader.getValue(), now);
+      } catch (RemotingException | MQBrokerException | RuntimeException unanswered) {
+        // It is being deposed, or a fault has it: the numbers of before stand.
+      }
+    }
+    Map<String, List<ClusterState.Queue>> byTopic = new TreeMap<>();
+    queues.forEach(
+        (key, some) ->
+            byTopic
+                .computeIfAbsent(key.substring(key.indexOf('/') + 1), _ -> new ArrayList<>())
+                .addAll(some));
+    topics =
+        byTopic.entrySet().stream()
+            .map(topic -> new ClusterState.Topic(topic.getKey(), List.copyOf(topic.getValue())))
+            .toList();
+    Map<String, ClusterState.Consumer> together = new TreeMap<>();
+    for (List<ClusterState.Consumer> ofGroup : consumers.values()) {
+      ofGroup.forEach(
+          one -> together.merge(one.name() + "\n" + one.topic(), one, StoredQueues::sum));
+    }
+    lags = List.copyOf(together.values());
+    return more;
+  }
+
+  private static ClusterState.Consumer sum(ClusterState.Consumer a, ClusterState.Consumer b) {
+    return new ClusterState.Consumer(
+        a.name(), a.topic(), a.consumed() + b.consumed(), a.lag() + b.lag());
+  }
+
+  private long look(String group, String address, long now)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    Names known = names.get(group);
+    if (known == null || !known.address().equals(address) || now - known.at() >= NAMES_MILLIS) {
+      known =
+          new Names(
+              address,
+              now,
+              wire.topics(address, ASK_MILLIS).stream()
+                  .filter(topic -> isOfUsers(topic, group))
+                  .sorted()
+                  .limit(MOST_TOPICS)
+                  .toList(),
+              wire.groups(address, ASK_MILLIS));
+      names.put(group, known);
+      consumers(group, address, known.groups());
+    }
+    Set<String> seen = new HashSet<>();
+    long more = 0;
+    for (String topic : known.topics()) {
+      List<ClusterState.Queue> found = new ArrayList<>();
+      for (Map.Entry<MessageQueue, TopicOffset> end :
+          wire.ends(address, topic, ASK_MILLIS).entrySet()) {
+        MessageQueue queue = end.getKey();
+        TopicOffset offsets = end.getValue();
+        found.add(
+            new ClusterState.Queue(
+                group, queue.getQueueId(), offsets.getMinOffset(), offsets.getMaxOffset()));
+        Long before =
+            ends.put(group + "/" + topic + "/" + queue.getQueueId(), offsets.getMaxOffset());
+        more += before == null ? 0 : Math.max(0, offsets.getMaxOffset() - before);
+      }
+      found.sort(Comparator.comparingInt(ClusterState.Queue::id));
+      queues.put(group + "/" + topic, List.copyOf(found));
+      seen.add(group + "/" + topic);
+    }
+    queues.keySet().removeIf(key -> key.startsWith(group + "/") && !seen.contains(key));
+    return more;
+  }
+
+  private void consumers(String group, String address, List<String> named)
+      throws InterruptedException {
+    Map<String, long[]> sums = new TreeMap<>();
+    for (String consumer : named) {
+      try {
+        for (Map.Entry<MessageQueue, OffsetWrapper> queue :
+            wire.consumed(address, consumer, ASK_MILLIS).entrySet()) {
+          String topic = queue.getKey().getTopic();
+          if (isOfUsers(topic, group)) {
+            long[] sum = sums.computeIfAbsent(consumer + "\n" + topic, _ -> new long[2]);
+            OffsetWrapper offsets = queue.getValue();
+            long consumed = Math.max(0, offsets.getConsumerOffset());
+            sum[0] += consumed;
+            sum[1] += Math.max(0, offsets.getBrokerOffset() - consumed);
+          }
+        }
+      } catch (RemotingException | MQBrokerException | RuntimeException nothingConsumed) {
+        // Brokers refuse the question about a group that never consumed.
+      }
+    }
+    consumers.put(
+        group,
+        sums.entrySet().stream()
+            .map(
+                sum -> {
+                  String[] key = sum.getKey().split("\n", 2);
+                  return new ClusterState.Consumer(
+                      key[0], key[1], sum.getValue()[0], sum.getValue()[1]);
+                })
+            .toList());
+  }
+
+  private static boolean isOfUsers(String topic, String group) {
+    return !TopicValidator.isSystemTopic(topic)
+        && !topic.equals(group)
+        && !topic.startsWith("%RETRY%")
+        && !topic.startsWith("rmq_sys_")
+        && !topic.equals("OrdealCluster")
+        && !topic.endsWith("_REPLY_TOPIC");
+  }
+}

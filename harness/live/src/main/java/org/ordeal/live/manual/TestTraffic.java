@@ -1,0 +1,332 @@
+package org.ordeal.live.manual;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.workloads.client.BrokerWire;
+import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.control.Layout;
+
+/**
+ * Sends numbered messages with the Apache client, steadily and on request, remembers what each
+ * answer proved, and reads back what is there. Thread-safe.
+ */
+final class TestTraffic implements AutoCloseable {
+
+  /** The topic that it writes to. */
+  static final String TOPIC = "ordeal-live";
+
+  /** Most messages that one request may send. */
+  static final int MOST_MESSAGES = 1_000_000;
+
+  private static final int QUEUES = 4;
+  private static final int AT_ONCE = 32;
+  private static final long TIMEOUT_MILLIS = 3_000;
+  private static final long CREATE_PAUSE_MILLIS = 500;
+  private static final String BODY = "ordeal message ";
+
+  private final Sender sender;
+  private final BrokerWire wire;
+  private final List<Layout.Queue> queues;
+  private final LeaderReader reader;
+  private final Supplier<Map<String, String>> leaders;
+  private final LongSupplier nanos;
+  private final AtomicInteger next = new AtomicInteger();
+  private final Semaphore steadyAtOnce = new Semaphore(AT_ONCE);
+  private final Thread steady;
+  private volatile int perSecond;
+
+  private final BitSet acknowledged = new BitSet();
+  private final BitSet refused = new BitSet();
+  private final BitSet unknown = new BitSet();
+  private final Outages outages = new Outages();
+  private final List<Double> latencies = new ArrayList<>();
+  private long unsuccessful;
+  private volatile ClusterState.@Nullable ReadBack lastRead;
+
+  /**
+   * Starts.
+   *
+   * @param nameServer where clients find the cluster
+   * @param reader reads the messages back
+   * @param groups names of the groups
+   * @param leaders address of the leader of each group that has one, past all proxies
+   * @param nanos nanoseconds since the cluster was launched
+   * @param perSecond rate of the steady traffic, 0 for none
+   */
+  TestTraffic(
+      String nameServer,
+      BrokerWire wire,
+      LeaderReader reader,
+      Collection<String> groups,
+      Supplier<Map<String, String>> leaders,
+      LongSupplier nanos,
+      int perSecond) {
+    this.wire = wire;
+    this.reader = reader;
+    this.leaders = leaders;
+    this.nanos = nanos;
+    this.perSecond = perSecond;
+    this.queues = new Layout(List.of(TOPIC), List.copyOf(groups), QUEUES).queues();
+    try {
+      this.sender = new Sender("ordeal-live", List.of(nameServer));
+    } catch (MQClientException e) {
+      throw new EnvironmentException("The client of the live page did not start: " + e, e);
+    }
+    this.steady = Thread.ofVirtual().name("steady-traffic").start(this::sendSteadily);
+  }
+
+  /** Numbers of one look at the traffic. */
+  record Tally(double refused, @Nullable Double median, @Nullable Double worst) {}
+
+  /** Returns what happened since the last call. */
+  synchronized Tally take() {
+    double[] sorted = latencies.stream().mapToDouble(Double::doubleValue).sorted().toArray();
+    Tally tally =
+        sorted.length == 0
+            ? new Tally(unsuccessful, null, null)
+            : new Tally(unsuccessful, sorted[sorted.length / 2], sorted[sorted.length - 1]);
+    latencies.clear();
+    unsuccessful = 0;
+    return tally;
+  }
+
+  synchronized ClusterState.Messages messages() {
+    return new ClusterState.Messages(
+        perSecond,
+        outages.until(nanos.getAsLong(), perSecond),
+        acknowledged.cardinality(),
+        refused.cardinality(),
+        unknown.cardinality(),
+        lastRead);
+  }
+
+  /** Sets the rate of the steady traffic. */
+  void rate(int messagesPerSecond) {
+    perSecond = messagesPerSecond;
+  }
+
+  private void sendSteadily() {
+    try {
+      awaitTopic();
+      long due = System.nanoTime();
+      while (true) {
+        int rate = perSecond;
+        if (rate == 0) {
+          outages.pause();
+          TimeUnit.MILLISECONDS.sleep(100);
+          due = System.nanoTime();
+          continue;
+        }
+        due += 1_000_000_000L / rate;
+        TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
+        // In an outage, sends wait for their time-outs; more of them would show nothing.
+        if (steadyAtOnce.tryAcquire()) {
+          long intended = due;
+          Thread.ofVirtual()
+              .start(
+                  () -> {
+                    try {
+                      send(intended);
+                    } finally {
+                      steadyAtOnce.release();
+                    }
+                  });
+        } else {
+          noteUnsuccessful();
+        }
+      }
+    } catch (InterruptedException over) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Creates the topic wherever a leader lacks it, until a message was acknowledged. */
+  private void awaitTopic() throws InterruptedException {
+    while (send(System.nanoTime()).kind() != Outcome.Kind.ACKNOWLEDGED) {
+      createTopic();
+      TimeUnit.MILLISECONDS.sleep(CREATE_PAUSE_MILLIS);
+    }
+  }
+
+  private void createTopic() throws InterruptedException {
+    for (String leader : leaders.get().values()) {
+      try {
+        if (!wire.topics(leader, TIMEOUT_MILLIS).contains(TOPIC)) {
+          wire.createTopic(leader, TOPIC, QUEUES, TIMEOUT_MILLIS);
+        }
+      } catch (RemotingException | MQBrokerException notYet) {
+        // The next send shows whether it is there.
+      }
+    }
+  }
+
+  private synchronized void noteUnsuccessful() {
+    unsuccessful++;
+  }
+
+  /** Sends the next message; its latency counts from the time that was intended for it. */
+  private Outcome send(long intendedNanos) {
+    int number = next.getAndIncrement();
+    Layout.Queue queue = queues.get(number % queues.size());
+    Outcome outcome =
+        sender
+            .send(queue, (BODY + number).getBytes(StandardCharsets.UTF_8), TIMEOUT_MILLIS)
+            .outcome();
+    double millis = (System.nanoTime() - intendedNanos) / 1e6;
+    synchronized (this) {
+      switch (outcome.kind()) {
+        case ACKNOWLEDGED -> {
+          acknowledged.set(number);
+          outages.acknowledged(nanos.getAsLong());
+          latencies.add(millis);
+        }
+        case FAILED -> refused.set(number);
+        case WEAKER, INDETERMINATE -> unknown.set(number);
+      }
+      if (outcome.kind() != Outcome.Kind.ACKNOWLEDGED) {
+        unsuccessful++;
+      }
+    }
+    return outcome;
+  }
+
+  /**
+   * Sends messages as fast as the cluster takes them, each once.
+   *
+   * @return a sentence with what became of them
+   */
+  String send(int count) throws InterruptedException {
+    AtomicInteger left = new AtomicInteger(count);
+    AtomicInteger ok = new AtomicInteger();
+    List<String> reasons = new ArrayList<>();
+    long begun = System.nanoTime();
+    createTopic();
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 0; i < Math.min(AT_ONCE, count); i++) {
+      threads.add(
+          Thread.ofVirtual()
+              .start(
+                  () -> {
+                    while (left.getAndDecrement() > 0) {
+                      Outcome outcome = send(System.nanoTime());
+                      if (outcome.kind() == Outcome.Kind.ACKNOWLEDGED) {
+                        ok.incrementAndGet();
+                      } else {
+                        synchronized (reasons) {
+                          reasons.add(outcome.reason());
+                        }
+                      }
+                    }
+                  }));
+    }
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    String sentence =
+        "Sent %,d messages in %.1f s: %,d acknowledged, %,d not."
+            .formatted(count, (System.nanoTime() - begun) / 1e9, ok.get(), count - ok.get());
+    return reasons.isEmpty() ? sentence : sentence + " The last reason: " + reasons.getLast() + ".";
+  }
+
+  /** Reads every queue to its end from its group's leader, and compares. */
+  ClusterState.ReadBack read(long now) throws InterruptedException {
+    BitSet expected;
+    synchronized (this) {
+      expected = (BitSet) acknowledged.clone();
+    }
+    Map<String, String> addresses = reader.awaitLeaders();
+    BitSet found = new BitSet();
+    BitSet unread = new BitSet();
+    long duplicates = 0;
+    String trouble = null;
+    for (int i = 0; i < queues.size(); i++) {
+      Layout.Queue queue = queues.get(i);
+      String leader = addresses.get(queue.group());
+      try {
+        if (leader == null) {
+          throw new RemotingException("it has no leader");
+        }
+        duplicates += read(leader, queue, found);
+      } catch (RemotingException | MQBrokerException e) {
+        trouble =
+            "The queues of %s could not be read: %s.".formatted(queue.group(), e.getMessage());
+        for (int number = i; number < expected.length(); number += queues.size()) {
+          unread.set(number);
+        }
+      }
+    }
+    expected.andNot(unread);
+    BitSet lost = (BitSet) expected.clone();
+    lost.andNot(found);
+    BitSet others = (BitSet) found.clone();
+    synchronized (this) {
+      others.andNot(acknowledged);
+    }
+    ClusterState.ReadBack read =
+        new ClusterState.ReadBack(
+            now,
+            expected.cardinality(),
+            (long) expected.cardinality() - lost.cardinality(),
+            lost.cardinality(),
+            others.cardinality(),
+            duplicates,
+            trouble);
+    lastRead = read;
+    return read;
+  }
+
+  private long read(String leader, Layout.Queue queue, BitSet found)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    AtomicInteger duplicates = new AtomicInteger();
+    reader.read(
+        leader,
+        queue,
+        message -> {
+          int number = number(message.getBody());
+          if (number >= 0 && found.get(number)) {
+            duplicates.incrementAndGet();
+          } else if (number >= 0) {
+            found.set(number);
+          }
+        });
+    return duplicates.get();
+  }
+
+  /** The number in a body; -1 for a message of somebody else. */
+  static int number(byte[] body) {
+    byte[] begin = BODY.getBytes(StandardCharsets.UTF_8);
+    if (body.length <= begin.length || !Arrays.equals(begin, Arrays.copyOf(body, begin.length))) {
+      return -1;
+    }
+    try {
+      int number =
+          Integer.parseInt(
+              new String(body, begin.length, body.length - begin.length, StandardCharsets.UTF_8));
+      return Math.max(-1, number);
+    } catch (NumberFormatException e) {
+      return -1;
+    }
+  }
+
+  @Override
+  public void close() {
+    steady.interrupt();
+    sender.close();
+  }
+}

@@ -1,0 +1,121 @@
+package org.ordeal.live.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.Results;
+import org.ordeal.live.audit.FakeLiveCluster.Event;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.verdict.Recheck;
+
+/** Audits and resumptions of a cluster that exists in memory only. */
+abstract class AuditFixture {
+
+  @TempDir Path store;
+
+  final long originNanos = System.nanoTime();
+  final FakeLiveCluster cluster = new FakeLiveCluster(originNanos);
+  boolean copy;
+
+  RunOutcome auditALossAtAPowerLossOf(int broker) throws Exception {
+    cluster.victim = broker;
+    cluster.events.add(Event.RESTART);
+    cluster.settings.setProperty("flushDiskType", "ASYNC_FLUSH");
+    cluster.settings.setProperty("enableDLegerCommitLog", "false");
+    cluster.settings.setProperty("inSyncReplicas", "1");
+    Path log = store.resolve("faults.log");
+    Runnable loseTheTail =
+        () -> {
+          cluster.log.values().forEach(List::removeLast);
+          write(log, Instant.now() + " power-loss b0 b1 b2\n");
+        };
+    return audit(loseTheTail, request(Duration.ZERO, log));
+  }
+
+  /** Makes the cluster forget one message. */
+  Runnable forget(int offset) {
+    return () -> cluster.log.values().iterator().next().set(offset, "");
+  }
+
+  static void write(Path file, String text) {
+    try {
+      Files.writeString(file, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static AuditRequest.Target target() {
+    return new AuditRequest.Target(List.of("ns:9876"), null, false, null);
+  }
+
+  AuditRequest request(Duration time, @Nullable Path log) {
+    return new AuditRequest(
+        List.of("ordeal", "audit"),
+        target(),
+        new AuditRequest.Load(null, null, time, 50, Duration.ofMillis(200)),
+        new AuditRequest.Breaker(null, log),
+        "documented",
+        store);
+  }
+
+  AuditRequest request(String topic, @Nullable String command) {
+    return new AuditRequest(
+        List.of("ordeal", "audit"),
+        target(),
+        new AuditRequest.Load(topic, null, Duration.ofMillis(10), 50, Duration.ofMinutes(1)),
+        new AuditRequest.Breaker(command, null),
+        "documented",
+        store);
+  }
+
+  Results audit() throws Exception {
+    return judge(audit(() -> {}));
+  }
+
+  RunOutcome audit(Runnable beforeTheDrain) throws Exception {
+    return audit(beforeTheDrain, request(Duration.ZERO, null));
+  }
+
+  RunOutcome audit(Runnable beforeTheDrain, AuditRequest request) throws Exception {
+    cluster.beforeTheDrain = beforeTheDrain;
+    return new Audit(request, context(), originNanos).execute();
+  }
+
+  Results resume(RunDirectory ledger) throws Exception {
+    cluster.loaded = true;
+    return judge(
+        new Resume(request(Duration.ZERO, null), Ledger.open(ledger), copy, context()).execute());
+  }
+
+  AuditContext context() {
+    return new AuditContext(
+        cluster,
+        (directory, access, processes, origin) ->
+            new FakeAuditClient(cluster, directory, processes, origin),
+        List.of("power-loss", "latency"),
+        Progress.silent(),
+        new Interruption(),
+        1);
+  }
+
+  /** Returns the results, which a second look at the directory must confirm. */
+  static Results judge(RunOutcome outcome) throws IOException {
+    assertThat(Recheck.of(outcome.directory(), CheckBudget.standard()).verdict())
+        .as(outcome.results().reason())
+        .isEqualTo(outcome.results().verdict());
+    return outcome.results();
+  }
+}

@@ -1,0 +1,178 @@
+package org.ordeal.live.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.verdict.promise.Promise;
+import org.ordeal.verdict.promise.Promises;
+
+class LivePromiseTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, ASYNC_MASTER, brokerName=x, single",
+    "2, ASYNC_MASTER, brokerName=x, async-master",
+    "2, SYNC_MASTER, inSyncReplicas=2, sync-master",
+    "3, SYNC_MASTER, enableDLegerCommitLog=true, dledger",
+    "3, SYNC_MASTER, enableControllerMode=true, controller"
+  })
+  void shouldReadTheTopologyFromTheBrokers(
+      int brokers, String role, String setting, String topology) {
+    assertThat(promise(brokers, role, setting).weakest().topology()).isEqualTo(topology);
+  }
+
+  @Test
+  void shouldKeepMessagesWhenOneBrokerIsRestarted() {
+    assertThat(
+            promise(3, "SYNC_MASTER", "enableDLegerCommitLog=true")
+                .under(List.of(fault("restart", "n1")))
+                .keeps())
+        .isTrue();
+  }
+
+  @Test
+  void shouldPermitWhatAsynchronousFlushLosesWithThePower() {
+    LivePromise promise = promise(1, "ASYNC_MASTER", "flushDiskType=ASYNC_FLUSH");
+    assertThat(promise.under(List.of(fault("restart", "n0"))).keeps()).isTrue();
+    assertThat(promise.under(List.of(fault("power-loss", "n0"))).keeps()).isFalse();
+  }
+
+  /** Only masters acknowledge: slaves are often left with the defaults. */
+  @ParameterizedTest
+  @CsvSource({"1, true", "0, false"})
+  void shouldJudgeByTheSettingsOfMasters(int weak, boolean keeps) {
+    LivePromise promise =
+        promise(
+            2,
+            "SYNC_MASTER",
+            (broker, settings) -> {
+              settings.setProperty("flushDiskType", broker == weak ? "ASYNC_FLUSH" : "SYNC_FLUSH");
+              settings.setProperty("inSyncReplicas", broker == weak ? "1" : "2");
+            });
+    assertThat(promise.under(List.of(fault("power-loss", "n0"))).keeps()).isEqualTo(keeps);
+  }
+
+  /** A group that syncs owes its messages, whatever another one promises. */
+  @Test
+  void shouldPermitALossOnlyToFaultsOfAGroupThatMayLose() {
+    Map<String, String> flush = Map.of("n0", "ASYNC_FLUSH", "m0", "SYNC_FLUSH");
+    List<ClusterLook.Broker> brokers = new ArrayList<>();
+    flush.forEach(
+        (name, mode) -> {
+          Properties settings = new Properties();
+          settings.setProperty("flushDiskType", mode);
+          settings.setProperty("brokerRole", "ASYNC_MASTER");
+          settings.setProperty("flushIntervalCommitLog", "600000");
+          ClusterLook.Answer answer = new ClusterLook.Answer(settings, 1);
+          brokers.add(new ClusterLook.Broker(name, "group-of-" + name, name + ":1", answer, ""));
+        });
+    LivePromise promise = LivePromise.of(new ClusterLook(1, Map.of(), brokers), new Properties());
+
+    Promise both = promise.under(List.of(fault("power-loss", "m0"), fault("power-loss", "n0")));
+    assertThat(both.keeps()).isFalse();
+    assertThat(both.losesTo()).containsExactly(1);
+    Promise one = promise.under(List.of(fault("power-loss", "m0")));
+    assertThat(one.keeps()).isTrue();
+    assertThat(one.sentence()).contains("SYNC_FLUSH keeps").contains("power");
+    assertThat(promise.longerFlushInterval(fault("power-loss", "n0"))).isPresent();
+    assertThat(promise.longerFlushInterval(fault("power-loss", "m0"))).isEmpty();
+    // Somebody who is no broker of any group may be any of them.
+    assertThat(promise.under(List.of(fault("power-loss", "10.0.0.9"))).keeps()).isFalse();
+  }
+
+  @Test
+  void shouldReadWhatSlavesTellWhereNoMasterAnswers() {
+    assertThat(promise(1, "SLAVE", "fileReservedTime=48").reserved()).isEqualTo(Duration.ofDays(2));
+  }
+
+  @Test
+  void shouldKnowHowLongMessagesAreKept() {
+    assertThat(promise(1, "ASYNC_MASTER", "fileReservedTime=48").reserved())
+        .isEqualTo(Duration.ofDays(2));
+    assertThat(promise(1, "ASYNC_MASTER", "brokerName=x").reserved()).isEqualTo(Duration.ofDays(3));
+  }
+
+  @Test
+  void shouldNotLetASlaveShortenTheLifeOfMessages() {
+    LivePromise promise =
+        promise(
+            2,
+            "ASYNC_MASTER",
+            (broker, settings) ->
+                settings.setProperty("fileReservedTime", broker == 0 ? "48" : "1"));
+    assertThat(promise.reservedByGroup()).isEqualTo(Map.of("g0", Duration.ofDays(2)));
+  }
+
+  /** 4.9 does not know the key. */
+  @ParameterizedTest
+  @CsvSource({"brokerName=x, 2", "inSyncReplicas=1, 1"})
+  void shouldKnowThatAnOldSyncMasterAlwaysWaitsForItsSlave(String setting, int replicas) {
+    assertThat(promise(2, "SYNC_MASTER", setting).weakest().number("inSyncReplicas", 1))
+        .isEqualTo(replicas);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n0 p0, true", "n0 n1 p0 p1, false"})
+  void shouldCountBrokersThatComeBackUnderOtherNames(String hit, boolean keeps) {
+    LivePromise promise =
+        promise(2, "SYNC_MASTER", "flushDiskType=ASYNC_FLUSH")
+            .knowing(Map.of("g0", List.of("p0", "p1")));
+    FaultRecord fault =
+        new FaultRecord(
+            "power-loss",
+            "told",
+            List.of(hit.split(" ")),
+            Map.of(),
+            1_000,
+            2_000L,
+            true,
+            List.of());
+    assertThat(promise.under(List.of(fault)).keeps()).isEqualTo(keeps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"documented, true", "keeps, false"})
+  void shouldPutNothingAtRiskWhereEverythingMustBeKept(String required, boolean atRisk) {
+    List<FaultRecord> faults = List.of(fault("power-loss", "n0"));
+    Promise documented = promise(1, "ASYNC_MASTER", "flushDiskType=ASYNC_FLUSH").under(faults);
+    assertThat(LivePromise.atRiskBefore(Promises.required(required, documented), faults) > 0)
+        .isEqualTo(atRisk);
+  }
+
+  private static FaultRecord fault(String name, String node) {
+    return new FaultRecord(
+        name, "observed", List.of(node), Map.of(), 1_000, 2_000L, true, List.of());
+  }
+
+  private static LivePromise promise(int brokers, String role, String setting) {
+    return promise(
+        brokers,
+        role,
+        (_, settings) -> settings.setProperty(setting.split("=")[0], setting.split("=")[1]));
+  }
+
+  private static LivePromise promise(
+      int brokers, String role, BiConsumer<Integer, Properties> configure) {
+    List<ClusterLook.Broker> all = new ArrayList<>();
+    for (int i = 0; i < brokers; i++) {
+      Properties settings = new Properties();
+      settings.setProperty("flushDiskType", "SYNC_FLUSH");
+      settings.setProperty("brokerRole", i == 0 ? role : "SLAVE");
+      settings.setProperty("brokerId", Integer.toString(i));
+      configure.accept(i, settings);
+      all.add(
+          new ClusterLook.Broker(
+              "n" + i, "g0", "n" + i + ":10911", new ClusterLook.Answer(settings, 1), ""));
+    }
+    return LivePromise.of(new ClusterLook(1, Map.of(), all), new Properties());
+  }
+}

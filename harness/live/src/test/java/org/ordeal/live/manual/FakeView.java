@@ -1,0 +1,92 @@
+package org.ordeal.live.manual;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.failure.EnvironmentException;
+
+/** A cluster that is nothing but what it was told. */
+final class FakeView implements LiveView, LiveView.Control {
+
+  final List<String> commands = Collections.synchronizedList(new ArrayList<>());
+  private final boolean open;
+
+  /**
+   * @param open whether it takes commands
+   */
+  FakeView(boolean open) {
+    this.open = open;
+  }
+
+  @Override
+  public ClusterState state() {
+    return new ClusterState(
+        "<script>alert(1)</script>",
+        "single, SYNC_FLUSH",
+        "",
+        1_000,
+        "",
+        List.of(
+            new ClusterState.Node("n0", "broker", "g0", "running", "leader", 3L, "127.1.0.10:1")),
+        List.of(),
+        List.of(new ClusterState.Reign("g0", "n0", 3L, 10, null)),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        null);
+  }
+
+  @Override
+  public Optional<Control> control() {
+    return open ? Optional.of(this) : Optional.empty();
+  }
+
+  @Override
+  public List<FaultChoice> faults() {
+    return List.of(
+        new FaultChoice("kill", "kills </script> nodes", List.of("leader"), List.of(), null));
+  }
+
+  @Override
+  public String inject(String fault, List<String> words) {
+    commands.add("inject " + fault + " " + words);
+    if (fault.equals("broken")) {
+      throw new EnvironmentException("It was not injected.");
+    }
+    return fault + " is in force.";
+  }
+
+  @Override
+  public String heal(@Nullable Integer number) {
+    commands.add("heal " + number);
+    return "Healed.";
+  }
+
+  @Override
+  public String send(int count) {
+    commands.add("send " + count);
+    return "Sent.";
+  }
+
+  @Override
+  public String read() {
+    commands.add("read");
+    return "Read.";
+  }
+
+  @Override
+  public List<byte[]> messages(String topic) {
+    commands.add("messages " + topic);
+    return List.of("a".getBytes(StandardCharsets.UTF_8), new byte[] {(byte) 0xff});
+  }
+
+  @Override
+  public String rate(int perSecond) {
+    commands.add("rate " + perSecond);
+    return "Set.";
+  }
+}

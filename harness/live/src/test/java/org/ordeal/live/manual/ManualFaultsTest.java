@@ -1,0 +1,230 @@
+package org.ordeal.live.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.faults.Attribute;
+import org.ordeal.faults.Evidence;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.Injection;
+import org.ordeal.faults.NodeKind;
+import org.ordeal.faults.Order;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.Target;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ImpossibleException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.nemesis.FaultStatus;
+import org.ordeal.runner.plan.FaultCatalogue;
+
+class ManualFaultsTest {
+
+  private final List<Order> orders = new ArrayList<>();
+  private final ManualFaults faults =
+      new ManualFaults(
+          cluster(),
+          new FaultCatalogue(
+              List.of(
+                  new NotedFault("slow", FaultRequirement.NETWORK, false),
+                  new NotedFault("stuck", FaultRequirement.NETWORK, true),
+                  new NotedFault("torn", FaultRequirement.DISK, false))));
+
+  /** Two brokers with a network and no fault disks. */
+  private static RunningCluster cluster() {
+    List<ClusterNode> nodes = List.of(node("n0"), node("n1"));
+    return (RunningCluster)
+        Proxy.newProxyInstance(
+            RunningCluster.class.getClassLoader(),
+            new Class<?>[] {RunningCluster.class},
+            (_, method, _) ->
+                switch (method.getName()) {
+                  case "nodes", "targets" -> nodes;
+                  case "offers" -> Set.of(FaultRequirement.NETWORK);
+                  case "nanos" -> 7_000_000L;
+                  default -> throw new UnsupportedOperationException(method.getName());
+                });
+  }
+
+  private static ClusterNode node(String name) {
+    PlannedNode member = new PlannedNode(name, NodeKind.BROKER, "g0");
+    return (ClusterNode)
+        Proxy.newProxyInstance(
+            ClusterNode.class.getClassLoader(),
+            new Class<?>[] {ClusterNode.class},
+            (_, method, _) ->
+                switch (method.getName()) {
+                  case "member" -> member;
+                  case "name" -> name;
+                  default -> throw new UnsupportedOperationException(method.getName());
+                });
+  }
+
+  /** Notes its orders. */
+  private final class NotedFault implements Fault {
+    private final String name;
+    private final FaultRequirement need;
+    private final boolean stays;
+
+    NotedFault(String name, FaultRequirement need, boolean stays) {
+      this.name = name;
+      this.need = need;
+      this.stays = stays;
+    }
+
+    @Override
+    public String name() {
+      return name;
+    }
+
+    @Override
+    public String description() {
+      return "notes its orders";
+    }
+
+    @Override
+    public List<Target> targets() {
+      return List.of(new Target("one", "any"), new Target("leader", "who leads"));
+    }
+
+    @Override
+    public List<Attribute> attributes() {
+      return List.of(Attribute.number("latency_ms", "how slow", 100, 1, 1000));
+    }
+
+    @Override
+    public Set<FaultRequirement> needs() {
+      return Set.of(need);
+    }
+
+    @Override
+    public Optional<String> refusal(List<PlannedNode> members, String target) {
+      return Optional.empty();
+    }
+
+    @Override
+    public List<String> choose(List<PlannedNode> members, String target, RandomGenerator random) {
+      return List.of();
+    }
+
+    @Override
+    public Injection inject(FaultEnvironment environment, Order order) {
+      orders.add(order);
+      return new NotedInjection(order, stays);
+    }
+  }
+
+  private static final class NotedInjection implements Injection {
+    private final Order order;
+    private final boolean stays;
+    private boolean healed;
+
+    NotedInjection(Order order, boolean stays) {
+      this.order = order;
+      this.stays = stays;
+    }
+
+    @Override
+    public List<String> nodes() {
+      return order.nodes().isEmpty() ? List.of("n0") : order.nodes();
+    }
+
+    @Override
+    public Map<String, Object> attributes() {
+      return order.attributes();
+    }
+
+    @Override
+    public long startNanos() {
+      return 5_000_000;
+    }
+
+    @Override
+    public void heal() throws FaultException {
+      if (stays) {
+        throw new FaultException("It does not go away.");
+      }
+      healed = true;
+    }
+
+    @Override
+    public boolean healed() {
+      return healed;
+    }
+
+    @Override
+    public boolean took() {
+      return true;
+    }
+
+    @Override
+    public List<Evidence> evidence() {
+      return List.of();
+    }
+  }
+
+  @Test
+  void shouldUnderstandTargetsNodesAndSettings() throws Exception {
+    assertThat(faults.inject("slow", List.of("leader", "latency_ms=500"))).contains("slow of n0");
+    faults.inject("slow", List.of("n1"));
+    faults.inject("slow", List.of());
+    assertThat(orders).extracting(Order::target).containsExactly("leader", "one", "one");
+    assertThat(orders.getFirst().attributes()).containsEntry("latency_ms", "500");
+    assertThat(orders.get(1).nodes()).containsExactly("n1");
+    assertThat(orders.get(1).hitByOthers()).containsExactly("n0");
+    assertThat(orders).extracting(Order::id).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void shouldHealOneOrAll() throws Exception {
+    faults.inject("slow", List.of("n0"));
+    faults.inject("slow", List.of("n1"));
+    assertThat(faults.heal(0)).isEqualTo("Healed: slow of n0.");
+    assertThat(faults.progress())
+        .extracting(FaultStatus::stage)
+        .containsExactly(FaultStatus.Stage.HEALED, FaultStatus.Stage.IN_FORCE);
+    assertThat(faults.heal(null)).isEqualTo("Healed: slow of n1.");
+    assertThat(faults.heal(null)).isEqualTo("No fault is in force.");
+  }
+
+  @Test
+  void shouldHealTheOthersWhereOneStays() throws Exception {
+    faults.inject("slow", List.of("n0"));
+    faults.inject("stuck", List.of("n1"));
+    assertThatThrownBy(() -> faults.heal(null))
+        .isInstanceOf(EnvironmentException.class)
+        .hasMessageContaining("stuck could not be healed: It does not go away.");
+    assertThat(faults.progress())
+        .extracting(FaultStatus::stage)
+        .containsExactly(FaultStatus.Stage.HEALED, FaultStatus.Stage.HEALING);
+  }
+
+  @Test
+  void shouldRefuseWhatCannotBe() {
+    assertThatThrownBy(() -> faults.inject("slwo", List.of()))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("Did you mean slow?");
+    assertThatThrownBy(() -> faults.inject("slow", List.of("leadr")))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("Did you mean leader?");
+    assertThatThrownBy(() -> faults.inject("slow", List.of("latency_ms=0")))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("between 1 and 1000");
+    assertThatThrownBy(() -> faults.inject("torn", List.of()))
+        .isInstanceOf(ImpossibleException.class)
+        .hasMessageContaining("needs fault disks");
+    assertThat(orders).isEmpty();
+  }
+}

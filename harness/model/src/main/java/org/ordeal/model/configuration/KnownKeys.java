@@ -1,0 +1,184 @@
+package org.ordeal.model.configuration;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.failure.Suggestions;
+
+/** The configuration keys of Apache RocketMQ, with the versions that know each. Immutable. */
+public final class KnownKeys {
+
+  /** The processes that read a property file. */
+  public enum Kind {
+    BROKER("broker"),
+    NAMESRV("NameServer"),
+    CONTROLLER("controller"),
+    PROXY("proxy");
+
+    private final String words;
+
+    Kind(String words) {
+      this.words = words;
+    }
+
+    /** Returns the name of the process, for sentences. */
+    public String words() {
+      return words;
+    }
+  }
+
+  /** The ways in which a value is parsed. */
+  public enum Type {
+    BOOLEAN,
+    INT,
+    LONG,
+    DECIMAL,
+    TEXT
+  }
+
+  /**
+   * One key.
+   *
+   * @param since first version of the table that knows it
+   * @param until last version of the table that knows it
+   */
+  public record Key(Type type, String since, String until) {}
+
+  /** Keys of the reference broker alone begin so. */
+  private static final String OWN = "ordeal";
+
+  private static final String LAST_OF_FOUR = "4.9.7";
+
+  private final Map<Kind, Map<String, Key>> keys = new EnumMap<>(Kind.class);
+  private final List<String> versions;
+
+  private KnownKeys(List<String> lines) {
+    for (Kind kind : Kind.values()) {
+      keys.put(kind, new HashMap<>());
+    }
+    for (String line : lines) {
+      if (!line.startsWith("#")) {
+        String[] row = line.split("\t", -1);
+        Objects.requireNonNull(keys.get(Kind.valueOf(row[1].toUpperCase(Locale.ROOT))))
+            .put(row[0], new Key(Type.valueOf(row[2].toUpperCase(Locale.ROOT)), row[3], row[4]));
+      }
+    }
+    versions =
+        keys.values().stream()
+            .flatMap(table -> table.values().stream())
+            .flatMap(key -> java.util.stream.Stream.of(key.since(), key.until()))
+            .distinct()
+            .sorted(Comparator.comparing(KnownKeys::number))
+            .toList();
+  }
+
+  /** Reads the table that is part of this package. */
+  public static KnownKeys load() {
+    try (BufferedReader reader =
+        new BufferedReader(
+            new InputStreamReader(
+                Objects.requireNonNull(KnownKeys.class.getResourceAsStream("keys.tsv")),
+                StandardCharsets.UTF_8))) {
+      return new KnownKeys(reader.lines().toList());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String number(String version) {
+    StringBuilder padded = new StringBuilder();
+    for (String part : version.split("\\.")) {
+      padded.append("%4s".formatted(part));
+    }
+    return padded.toString();
+  }
+
+  /** Returns the oldest version of the table. */
+  public String oldest() {
+    return versions.getFirst();
+  }
+
+  /** Returns the newest version of the table. */
+  public String newest() {
+    return versions.getLast();
+  }
+
+  /** Returns whether a process of some version takes a key from its file. */
+  public boolean knows(Kind kind, String name) {
+    return key(kind, name) != null;
+  }
+
+  /** Returns the keys that a process of any version takes from its file. */
+  public Set<String> names(Kind kind) {
+    return Set.copyOf(table(kind).keySet());
+  }
+
+  /** Returns the key of the newest version whose name is nearest to one that it does not know. */
+  public Optional<String> nearest(Kind kind, String name) {
+    return nearest(kind, name, newest());
+  }
+
+  /**
+   * Returns the nearest key of a version.
+   *
+   * @param version empty for the newest
+   */
+  public Optional<String> nearest(Kind kind, String name, String version) {
+    String wanted = version.isEmpty() ? newest() : version;
+    List<String> names =
+        table(kind).entrySet().stream()
+            .filter(key -> !isBefore(wanted, key.getValue().since()))
+            .filter(key -> !isBefore(key.getValue().until(), wanted))
+            .map(Map.Entry::getKey)
+            .toList();
+    return Suggestions.nearest(name, names).stream().findFirst();
+  }
+
+  /**
+   * Returns whether a version certainly lacks a key. The table has some releases only, and says
+   * nothing about those between the last one without a key and the first one with it.
+   */
+  public boolean lacks(String version, Key key) {
+    // Later releases of 4.9 got none of the keys of 5.
+    String asked =
+        version.startsWith("4.") && isBefore(LAST_OF_FOUR, version) ? LAST_OF_FOUR : version;
+    return versions.stream()
+        .anyMatch(
+            known ->
+                (!isBefore(known, asked) && isBefore(known, key.since()))
+                    || (isBefore(key.until(), known) && !isBefore(asked, known)));
+  }
+
+  /** Returns whether a version is older than another. */
+  public boolean isBefore(String version, String other) {
+    return number(version).compareTo(number(other)) < 0;
+  }
+
+  /**
+   * Returns a key; null where no version knows it. The file of a name server is also that of the
+   * controller in it.
+   */
+  public @Nullable Key key(Kind kind, String name) {
+    if (name.startsWith(OWN)) {
+      return new Key(Type.TEXT, oldest(), newest());
+    }
+    Key key = table(kind).get(name);
+    return key == null && kind == Kind.NAMESRV ? table(Kind.CONTROLLER).get(name) : key;
+  }
+
+  private Map<String, Key> table(Kind kind) {
+    return Objects.requireNonNull(keys.get(kind));
+  }
+}

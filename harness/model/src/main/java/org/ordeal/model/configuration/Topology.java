@@ -1,0 +1,70 @@
+package org.ordeal.model.configuration;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Way in which the brokers of a group copy messages to each other. */
+public enum Topology {
+  /** One broker a group, no copies. */
+  SINGLE("one broker per group, no replication"),
+  /**
+   * A Raft group: a majority has a message before it is acknowledged, and a new leader is elected.
+   */
+  DLEDGER("a Raft group: a majority acknowledges, and elects a new leader"),
+  /** A master and slaves that follow it at their own pace. */
+  ASYNC_MASTER("a master with slaves that replicate asynchronously"),
+  /** A master that waits for a slave before it acknowledges; nobody takes over. */
+  SYNC_MASTER("a master that waits for a slave before it acknowledges; no automatic fail-over"),
+  /** A master and slaves, and controllers that elect the master. */
+  CONTROLLER("a master with slaves, and a controller that elects the master");
+
+  private final String description;
+
+  Topology(String description) {
+    this.description = description;
+  }
+
+  /** Name on the command line, such as {@code async-master}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** One clause. */
+  public String description() {
+    return description;
+  }
+
+  /** Returns how many brokers a group has where nobody says. */
+  public int defaultNodes() {
+    return switch (this) {
+      case SINGLE -> 1;
+      case DLEDGER, CONTROLLER -> 3;
+      case ASYNC_MASTER, SYNC_MASTER -> 2;
+    };
+  }
+
+  /**
+   * Returns the broker properties that {@code --hardened} stands for. With Apache's defaults the
+   * master of such a group acknowledges what no other broker has; with these, two have it.
+   */
+  public Map<String, String> hardened() {
+    return switch (this) {
+      case SYNC_MASTER -> Map.of("inSyncReplicas", "2");
+      case CONTROLLER -> Map.of("allAckInSyncStateSet", "true", "minInSyncReplicas", "2");
+      case SINGLE, DLEDGER, ASYNC_MASTER -> Map.of();
+    };
+  }
+
+  /** The topology of that label. */
+  public static Optional<Topology> named(String label) {
+    return Arrays.stream(values()).filter(topology -> topology.label().equals(label)).findFirst();
+  }
+
+  /** Every label, in order of declaration. */
+  public static List<String> labels() {
+    return Arrays.stream(values()).map(Topology::label).toList();
+  }
+}

@@ -1,0 +1,41 @@
+package org.ordeal.model.store;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** A directory that was made for a while. */
+public final class FileTree {
+
+  private FileTree() {}
+
+  /** Deletes a directory with all that is in it, links not followed; nothing where it is not. */
+  public static void delete(Path root) throws IOException {
+    if (!Files.exists(root)) {
+      return;
+    }
+    long ignored = empty(root);
+    Files.deleteIfExists(root);
+  }
+
+  /**
+   * Deletes all that is in a directory, links not followed, and leaves the directory.
+   *
+   * @return how many files were deleted, directories not counted
+   */
+  public static long empty(Path root) throws IOException {
+    long files = 0;
+    try (Stream<Path> all = Files.walk(root)) {
+      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+        if (!path.equals(root)) {
+          files += Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? 0 : 1;
+          Files.deleteIfExists(path);
+        }
+      }
+    }
+    return files;
+  }
+}

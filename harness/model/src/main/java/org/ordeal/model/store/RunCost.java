@@ -1,0 +1,80 @@
+package org.ordeal.model.store;
+
+import java.io.FileNotFoundException;
+import java.nio.file.Path;
+import java.util.OptionalDouble;
+import org.HdrHistogram.EncodableHistogram;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramLogReader;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Results;
+
+/**
+ * Price of a configuration, as one run measured it.
+ *
+ * @param carriedPerSecond operations a second that the cluster carried before the load; null if the
+ *     rate of the load was given
+ * @param sendP99Millis 99th percentile of the latency of sends; null if none was recorded
+ * @param quietP99Millis the same of the sends before the first fault; over the whole run it tells
+ *     more of the outage than of the configuration
+ * @param outageMillis longest time in which no queue could be written
+ * @param sendsPerMessage sends for each message that was acknowledged, at least 1; null if none
+ *     was. Only these have a latency
+ */
+public record RunCost(
+    @Nullable Long carriedPerSecond,
+    @Nullable Double sendP99Millis,
+    @Nullable Double quietP99Millis,
+    double outageMillis,
+    @Nullable Double sendsPerMessage) {
+
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  /** Reads the price from the files of a finished run. */
+  public static RunCost of(RunDirectory run, Results results) {
+    OptionalDouble p99 = sendP99Millis(run.path());
+    OptionalDouble quiet = p99Millis(run.path(), "send-before");
+    return new RunCost(
+        run.info().options().get("carriedPerSecond") instanceof Number carried
+            ? carried.longValue()
+            : null,
+        p99.isPresent() ? p99.getAsDouble() : null,
+        quiet.isPresent() ? quiet.getAsDouble() : null,
+        results.longestOutageMillis(),
+        sendsPerMessage(results.messages()));
+  }
+
+  private static @Nullable Double sendsPerMessage(MessageCounts messages) {
+    return messages.acknowledged() == 0
+        ? null
+        : Math.max(1, (double) messages.attempted() / messages.acknowledged());
+  }
+
+  /**
+   * Returns the 99th percentile of the latency of sends, in milliseconds; empty if none was
+   * recorded.
+   */
+  public static OptionalDouble sendP99Millis(Path run) {
+    return p99Millis(run, "send");
+  }
+
+  private static OptionalDouble p99Millis(Path run, String tagPrefix) {
+    Histogram all = new Histogram(3);
+    try (HistogramLogReader reader = new HistogramLogReader(run.resolve("latency.hlog").toFile())) {
+      while (reader.hasNext()) {
+        EncodableHistogram next = reader.nextIntervalHistogram();
+        if (next instanceof Histogram histogram
+            && histogram.getTag() != null
+            && histogram.getTag().startsWith(tagPrefix)) {
+          all.add(histogram);
+        }
+      }
+    } catch (FileNotFoundException absent) {
+      return OptionalDouble.empty();
+    }
+    return all.getTotalCount() == 0
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(all.getValueAtPercentile(99) / NANOS_PER_MILLI);
+  }
+}

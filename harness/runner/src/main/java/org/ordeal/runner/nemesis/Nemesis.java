@@ -1,0 +1,393 @@
+package org.ordeal.runner.nemesis;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.Injection;
+import org.ordeal.faults.NotRecoveredException;
+import org.ordeal.faults.Order;
+import org.ordeal.faults.Selection;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.SeededRandom;
+
+/**
+ * Carries out a schedule of faults, each entry on a thread of its own, and keeps what really
+ * happened.
+ *
+ * <p>An entry goes: wait for its time and until every earlier one is in force, inject, wait for its
+ * end, heal. So a power loss within slow syncs comes after these held a sync back, on a busy
+ * machine too. What could not be injected or healed is not thrown: it stays in the records, where
+ * the verdict finds it. Safe for use by several threads.
+ */
+public final class Nemesis {
+
+  /**
+   * Time by which an election of a recorded run may be late before its fault goes on without it.
+   */
+  private static final long ELECTION_GRACE_MILLIS = 3_000;
+
+  /** Faults that a search adds to a recorded schedule. */
+  private static final Set<String> AMPLIFIERS = Set.of("throttle", "slow-fsync");
+
+  private final FaultEnvironment environment;
+  private final FaultCatalogue catalogue;
+  private final Schedule schedule;
+  private final NemesisJournal journal;
+  private final Consumer<String> say;
+  private final RunEvents events;
+  private final RoleBinding binding;
+  private final List<FaultAction> actions = new ArrayList<>();
+  private final List<Thread> threads = new ArrayList<>();
+  private final CountDownLatch stop = new CountDownLatch(1);
+  private volatile long loadStartNanos;
+  private volatile @Nullable Duration flushInterval;
+
+  public Nemesis(
+      FaultEnvironment environment,
+      FaultCatalogue catalogue,
+      Schedule schedule,
+      NemesisJournal journal,
+      RunEvents events,
+      Consumer<String> say) {
+    this.environment = environment;
+    this.catalogue = catalogue;
+    this.schedule = schedule;
+    this.journal = journal;
+    this.events = events;
+    this.binding = new RoleBinding(environment, events);
+    this.say = say;
+    SeededRandom seeds = new SeededRandom(schedule.seed()).split("injections");
+    for (int i = 0; i < schedule.faults().size(); i++) {
+      actions.add(
+          new FaultAction(i, schedule.faults().get(i), seeds.split("injection " + i).nextLong()));
+    }
+  }
+
+  /**
+   * Begins; returns at once.
+   *
+   * @param startNanos when the load starts, in nanoseconds since the start of the run
+   */
+  public void start(long startNanos) {
+    loadStartNanos = startNanos;
+    events.loadStarted(startNanos);
+    for (FaultAction action : actions) {
+      threads.add(
+          Thread.ofVirtual()
+              .name("fault-%d-%s".formatted(action.number, action.entry.fault()))
+              .start(() -> carryOut(action)));
+    }
+  }
+
+  /** Waits until every entry was carried out or {@link #stop} was called. */
+  public void await() throws InterruptedException {
+    for (Thread thread : threads) {
+      thread.join();
+    }
+  }
+
+  /** Heals what is in force and begins nothing more; entries that were not begun stay undone. */
+  public void stop() {
+    stop.countDown();
+    events.stop();
+  }
+
+  /**
+   * Heals everything that still is in force, trying again until it is healed or the time is over.
+   *
+   * @return a sentence for each fault that could not be healed
+   */
+  public List<String> healAll(long boundNanos) throws InterruptedException {
+    stop();
+    await();
+    long deadline = System.nanoTime() + boundNanos;
+    List<String> unhealed = new ArrayList<>();
+    for (FaultAction action : actions.reversed()) {
+      while (action.inForce()) {
+        heal(action);
+        if (!action.inForce()) {
+          break;
+        }
+        if (System.nanoTime() >= deadline) {
+          unhealed.add("%s could not be healed: %s".formatted(action.words(), action.trouble));
+          break;
+        }
+        TimeUnit.MILLISECONDS.sleep(250);
+      }
+    }
+    return unhealed;
+  }
+
+  /**
+   * Returns whether a fault is in force that we could not lift: what it keeps down is our doing.
+   */
+  public boolean leftInForce() {
+    return actions.stream().anyMatch(action -> action.inForce() && !action.lifted);
+  }
+
+  /** Returns whether the load must go on for the faults that are left, see {@link Overtime}. */
+  public boolean needsOvertime(Duration recovery) {
+    return Overtime.needed(actions, environment.nanos(), recovery);
+  }
+
+  /** Faults in force now, in words. */
+  public String inForce() {
+    return String.join(
+        ", ", actions.stream().filter(FaultAction::inForce).map(FaultAction::words).toList());
+  }
+
+  /** Progress of every fault that was begun, in order of the schedule. */
+  public List<FaultStatus> progress() {
+    return actions.stream().flatMap(action -> action.status().stream()).toList();
+  }
+
+  /** Every planned fault with its evidence; those that never took have none. */
+  public List<FaultRecord> records() {
+    return actions.stream().map(FaultAction::record).toList();
+  }
+
+  /** Returns whether every planned fault was begun. */
+  boolean complete() {
+    return actions.stream().allMatch(action -> action.begun);
+  }
+
+  /**
+   * Returns what was really done, to be replayed: each fault with the nearest event before it, and
+   * with the role of each node that it hit.
+   */
+  public Schedule executed() {
+    return new ExecutedSchedule(events, loadStartNanos, environment.nanos()).of(schedule, actions);
+  }
+
+  // ---- one entry ------------------------------------------------------------------------------
+
+  private void carryOut(FaultAction action) {
+    try {
+      try {
+        if (awaitStart(action)) {
+          inject(action);
+        }
+      } finally {
+        action.tried.countDown();
+      }
+      Injection injection = action.injection;
+      if (injection != null) {
+        awaitStop(injection.completeNanos() + action.entry.durationMillis() * 1_000_000);
+        awaitTried(other -> within(other, action));
+        heal(action);
+      }
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+    } finally {
+      action.finished.countDown();
+    }
+  }
+
+  /** Waits for an entry's time or event; false where it must not begin any more. */
+  private boolean awaitStart(FaultAction action) throws InterruptedException {
+    Trigger when = action.entry.when();
+    if (when != null && when.inferred()) {
+      awaitRecordedElection(action, when);
+      return stop.getCount() > 0;
+    }
+    if (when != null) {
+      long longest = schedule.durationMillis() + Overtime.mostMillis(schedule);
+      boolean came = events.await(when, loadStartNanos + longest * 1_000_000);
+      if (came && when.followsRecovery()) {
+        for (FaultAction other : actions) {
+          if (other.healBegunNanos != 0) {
+            other.finished.await();
+          }
+        }
+      }
+      if (!came && stop.getCount() > 0) {
+        action.trouble = "%s did not happen before the load ended.".formatted(when.words());
+      }
+      return came && stop.getCount() > 0;
+    }
+    if (awaitStop(loadStartNanos + action.entry.atMillis() * 1_000_000)) {
+      return false;
+    }
+    awaitTried(
+        other -> other.entry.when() == null && other.entry.atMillis() < action.entry.atMillis());
+    return stop.getCount() > 0;
+  }
+
+  /**
+   * Waits for an election of a recorded run, but not much longer than that run did. It may have
+   * been chance, and to count only the replays that have it would overstate a failure's frequency.
+   */
+  private void awaitRecordedElection(FaultAction action, Trigger when) throws InterruptedException {
+    awaitTried(other -> other.number < action.number);
+    long before = action.number == 0 ? 0 : actions.get(action.number - 1).entry.atMillis();
+    long millis = Math.max(0, action.entry.atMillis() - before) + ELECTION_GRACE_MILLIS;
+    if (!events.await(when, environment.nanos() + millis * 1_000_000) && stop.getCount() > 0) {
+      say.accept("%s did not happen again: going on without it".formatted(when.words()));
+    }
+  }
+
+  /** Returns whether an entry begins while another is in force, which must then wait for it. */
+  private boolean within(FaultAction inner, FaultAction outer) {
+    Trigger when = inner.entry.when();
+    if (when != null) {
+      long delay = 0;
+      while (when != null && when.event() == Event.IN_FORCE && when.acknowledgements() == 0) {
+        delay += when.delayMillis();
+        if (when.number() == outer.number) {
+          return delay < outer.entry.durationMillis();
+        }
+        FaultAction between = actions.get(when.number());
+        // One that was refused never starts what waits for it.
+        when = between.trouble == null ? between.entry.when() : null;
+      }
+      return false;
+    }
+    long at = outer.entry.atMillis();
+    return outer.entry.when() == null
+        && at < inner.entry.atMillis()
+        && inner.entry.atMillis() < at + outer.entry.durationMillis();
+  }
+
+  private void awaitTried(Predicate<FaultAction> which) throws InterruptedException {
+    for (FaultAction action : actions) {
+      if (which.test(action)) {
+        action.tried.await();
+      }
+    }
+  }
+
+  /** Waits for a moment of the run; true where the run was stopped before. */
+  private boolean awaitStop(long atNanos) throws InterruptedException {
+    return stop.await(Math.max(0, atNanos - environment.nanos()), TimeUnit.NANOSECONDS);
+  }
+
+  private void inject(FaultAction action) throws InterruptedException {
+    Schedule.Entry entry = action.entry;
+    action.begun = true;
+    action.begunNanos = environment.nanos();
+    journal.write(OperationType.INVOKE, entry.fault(), value(action, "inject"), null, null);
+    say.accept("inject " + action.words());
+    try {
+      Fault fault = catalogue.named(entry.fault());
+      List<String> hitByOthers = hitByOthers(action);
+      Order order =
+          new Order(
+              "f" + action.number,
+              entry.target(),
+              binding.bind(entry, hitByOthers),
+              entry.attributes(),
+              action.seed,
+              hitByOthers);
+      // Asked now: a restart or a transfer returns only when another node leads.
+      Set<String> leaders = binding.leaders();
+      Injection injection = fault.inject(environment, order);
+      action.injection = injection;
+      action.roles = binding.roles(entry, injection.nodes(), leaders);
+      events.entry(Event.IN_FORCE, action.number, injection.startNanos());
+      Map<String, Object> inForce = value(action, "in force");
+      if (!injection.damaged().isEmpty()) {
+        inForce.put(IntactMessages.SPARED, IntactMessages.before(environment, injection));
+      }
+      journal.write(OperationType.INFO, entry.fault(), inForce, null, null);
+    } catch (FaultException | RuntimeException failed) {
+      action.brokeSystem =
+          failed instanceof NotRecoveredException
+              || failed.getCause() instanceof NotRecoveredException;
+      action.trouble = String.valueOf(failed.getMessage());
+      journal.write(
+          OperationType.FAIL, entry.fault(), value(action, "inject"), null, action.trouble);
+      say.accept("%s was not injected: %s".formatted(action.words(), action.trouble));
+    }
+  }
+
+  /**
+   * The nodes that the other faults in force hit, or else those that the last one hit. Where the
+   * target rests on them, an earlier entry that is being injected is waited for.
+   */
+  private List<String> hitByOthers(FaultAction action) throws InterruptedException {
+    if (Selection.isRelative(action.entry.target())) {
+      awaitTried(other -> other.number < action.number && other.begun);
+    }
+    boolean recorded = !action.entry.roles().isEmpty();
+    List<FaultAction> others =
+        actions.stream()
+            .filter(other -> other != action && other.startNanos().isPresent())
+            .filter(other -> !recorded || !amplifies(other.entry, action.entry))
+            .sorted(Comparator.comparingLong(other -> other.startNanos().orElseThrow()))
+            .toList();
+    List<FaultAction> present = others.stream().filter(FaultAction::inForce).toList();
+    if (present.isEmpty() && !others.isEmpty()) {
+      present = List.of(others.getLast());
+    }
+    return present.stream().flatMap(other -> other.displaced().stream()).distinct().toList();
+  }
+
+  /** Returns whether a search may have added a fault: to all brokers, or to an entry's own. */
+  private static boolean amplifies(Schedule.Entry fault, Schedule.Entry entry) {
+    return AMPLIFIERS.contains(fault.fault())
+        && (fault.target().equals("all") || fault.target().equals(entry.target()));
+  }
+
+  private void heal(FaultAction action) throws InterruptedException {
+    Injection injection = action.injection;
+    if (injection == null) {
+      return;
+    }
+    if (action.healBegunNanos == 0) {
+      action.healBegunNanos = environment.nanos();
+      say.accept("heal " + action.words());
+    }
+    journal.write(OperationType.INVOKE, action.entry.fault(), value(action, "heal"), null, null);
+    try {
+      injection.heal();
+      long end = environment.nanos();
+      action.endNanos = end;
+      events.entry(Event.HEALED, action.number, end);
+      journal.write(OperationType.INFO, action.entry.fault(), value(action, "healed"), null, null);
+    } catch (FaultException | RuntimeException failed) {
+      action.lifted = failed instanceof NotRecoveredException;
+      action.trouble = String.valueOf(failed.getMessage());
+      journal.write(
+          OperationType.FAIL, action.entry.fault(), value(action, "heal"), null, action.trouble);
+    }
+  }
+
+  /** Records the brokers' flush interval with each fault, since it bounds what one excuses. */
+  public void recordFlushInterval(Duration interval) {
+    flushInterval = interval;
+  }
+
+  private Map<String, Object> value(FaultAction action, String stage) {
+    Map<String, Object> value = new TreeMap<>();
+    value.put("stage", stage);
+    value.put("target", action.entry.target());
+    value.put("nodes", action.nodes());
+    value.put("number", (long) action.number);
+    Duration interval = flushInterval;
+    if (interval != null) {
+      value.put(FaultTimeline.FLUSH_INTERVAL_MILLIS, interval.toMillis());
+    }
+    if (!action.entry.attributes().isEmpty()) {
+      value.put("attributes", action.entry.attributes());
+    }
+    return value;
+  }
+}

@@ -1,0 +1,159 @@
+package org.ordeal.runner.nemesis;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.Order;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.Selection;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Role;
+
+/**
+ * Binds the names of a recorded schedule to the nodes that have the same roles now. Thread-safe.
+ *
+ * <p>Within each group the binding is a permutation, so two entries that hit one node then hit one
+ * node now, and two that hit different ones still do. It changes only where a leader's name stands
+ * for a node that does not lead, or a follower's for one that does: then the two nodes change
+ * places. A follower that an earlier fault held back therefore keeps its name.
+ */
+final class RoleBinding {
+
+  private final FaultEnvironment environment;
+  private final RunEvents events;
+  private final Map<String, String> nodes = new HashMap<>();
+
+  /** Names of the schedule that were hit already. */
+  private final Set<String> struck = new HashSet<>();
+
+  /**
+   * @param events tell who led before a fault left a group without a leader
+   */
+  RoleBinding(FaultEnvironment environment, RunEvents events) {
+    this.environment = environment;
+    this.events = events;
+    Selection.members(environment).forEach(member -> nodes.put(member.name(), member.name()));
+  }
+
+  /**
+   * Returns the nodes that an entry is to hit now: those of its names where it gives no roles.
+   *
+   * @param hitByOthers the nodes that other faults have hit, as in {@link Order}
+   * @throws FaultException where it was aimed at a leader and there is none for a while
+   */
+  synchronized List<String> bind(Schedule.Entry entry, List<String> hitByOthers)
+      throws FaultException, InterruptedException {
+    if (entry.roles().isEmpty()) {
+      return entry.nodes();
+    }
+    if (Selection.isRelative(entry.target()) && !hitByOthers.isEmpty()) {
+      return relative(entry, hitByOthers);
+    }
+    for (int i = 0; i < entry.nodes().size(); i++) {
+      String name = entry.nodes().get(i);
+      String group = environment.target(name).member().group();
+      switch (entry.roles().get(i)) {
+        case LEADER -> exchange(name, leader(entry, group).orElse(name));
+        case CONTROLLER_LEADER -> exchange(name, environment.controllerLeader().orElse(name));
+        case FOLLOWER -> avoidLeader(name, group, entry.nodes());
+        case NAMESERVER, CLIENT -> {
+          // They are alike: any name will do, and its own does.
+        }
+      }
+    }
+    struck.addAll(entry.nodes());
+    return entry.nodes().stream().map(name -> nodes.getOrDefault(name, name)).toList();
+  }
+
+  /** Selects anew: by roles alone, the node that the other fault holds could be hit again. */
+  private List<String> relative(Schedule.Entry entry, List<String> hitByOthers)
+      throws FaultException, InterruptedException {
+    List<String> now =
+        Selection.resolve(
+            environment, new Order("", entry.target(), List.of(), Map.of(), 0, hitByOthers));
+    if (now.size() == 1 && entry.nodes().size() == 1) {
+      exchange(entry.nodes().getFirst(), now.getFirst());
+    }
+    struck.addAll(entry.nodes());
+    return now;
+  }
+
+  /** Whoever leads; where nobody does, whoever led last, unless the entry was aimed at a leader. */
+  private Optional<String> leader(Schedule.Entry entry, String group)
+      throws FaultException, InterruptedException {
+    return aimsAtLeader(entry)
+        ? Optional.of(Selection.leaderOf(environment, group))
+        : environment.leader(group).or(() -> events.leader(group));
+  }
+
+  private static boolean aimsAtLeader(Schedule.Entry entry) {
+    return Set.of("leader", "new-leader", "leaders", "to-controllers", "from-controllers")
+        .contains(entry.target());
+  }
+
+  /** Makes a name stand for a node, and gives the node's former name what the name stood for. */
+  private void exchange(String name, String node) {
+    String before = nodes.get(name);
+    if (before != null && !before.equals(node)) {
+      nodes.replaceAll((other, meant) -> meant.equals(node) ? before : meant);
+      nodes.put(name, node);
+    }
+    assert nodes.values().stream().distinct().count() == nodes.size() : nodes;
+  }
+
+  /** Gives a follower's name another node where its own leads: at best one that was never hit. */
+  private void avoidLeader(String name, String group, List<String> hit)
+      throws InterruptedException {
+    Optional<String> leader = environment.leader(group);
+    if (leader.isEmpty() || !leader.get().equals(nodes.get(name))) {
+      return;
+    }
+    Selection.members(environment).stream()
+        .filter(member -> member.group().equals(group))
+        .map(PlannedNode::name)
+        .filter(other -> !hit.contains(other))
+        .min(Comparator.comparing(struck::contains))
+        .ifPresent(other -> exchange(other, leader.get()));
+  }
+
+  /** Returns the brokers that led when they were last looked at. */
+  Set<String> leaders() {
+    return Selection.groups(Selection.members(environment)).keySet().stream()
+        .flatMap(group -> events.leader(group).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the role that each node had when an entry hit it, given the leaders before that. */
+  List<Role> roles(Schedule.Entry entry, List<String> hit, Set<String> leaders) {
+    return hit.stream()
+        .map(
+            name ->
+                // That leader is the first of its site, and may have been elected a moment ago.
+                (entry.target().equals("leader-site") && name.equals(hit.getFirst()))
+                    ? Role.LEADER
+                    : role(entry, environment.target(name).member(), leaders))
+        .toList();
+  }
+
+  private static Role role(Schedule.Entry entry, PlannedNode member, Set<String> leaders) {
+    return switch (member.kind()) {
+      case BROKER ->
+          aimsAtLeader(entry)
+                  || (leaders.contains(member.name()) && !entry.target().equals("follower"))
+              ? Role.LEADER
+              : Role.FOLLOWER;
+      case NAMESERVER, CONTROLLER ->
+          Set.of("controller-leader", "leaders").contains(entry.target())
+              ? Role.CONTROLLER_LEADER
+              : Role.NAMESERVER;
+      case CLIENT -> Role.CLIENT;
+    };
+  }
+}

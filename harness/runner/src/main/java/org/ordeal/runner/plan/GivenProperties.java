@@ -1,0 +1,242 @@
+package org.ordeal.runner.plan;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.model.configuration.ControllerType;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+
+/**
+ * Properties that a user gives with {@code --conf}. They are read once, without blanks around their
+ * values, and what is checked here is what the brokers are told.
+ */
+public final class GivenProperties {
+
+  /** Names, addresses and places; also every property that begins with storePath. */
+  private static final Set<String> LAYOUT =
+      Set.of(
+          "listenPort",
+          "haListenPort",
+          "haMasterAddress",
+          "bindAddress",
+          "brokerIP1",
+          "brokerIP2",
+          "brokerId",
+          "brokerName",
+          "brokerClusterName",
+          "brokerConfigPath",
+          "namesrvAddr",
+          "fetchNamesrvAddrByAddressServer",
+          "fetchNameSrvAddrByDnsLookup",
+          "storeCheckpoint",
+          "abortFile",
+          "readOnlyCommitLogStorePaths",
+          "dLegerGroup",
+          "dLegerPeers",
+          "dLegerSelfId",
+          "controllerAddr",
+          "fetchControllerAddrByDnsLookup",
+          "rocketmqHome",
+          "kvConfigPath",
+          "configStorePath",
+          "jRaftGroupId",
+          "jRaftServerId",
+          "jRaftInitConf",
+          "jRaftControllerRPCAddr",
+          "controllerStorePath",
+          "controllerDLegerGroup",
+          "controllerDLegerPeers",
+          "controllerDLegerSelfId");
+
+  private static final Set<String> TOPOLOGY =
+      Set.of(
+          "brokerRole",
+          "duplicationEnable",
+          "enableControllerMode",
+          "enableDLegerCommitLog",
+          "enableSlaveActingMaster");
+
+  private GivenProperties() {}
+
+  /**
+   * Reads a property file.
+   *
+   * @throws UsageException where it is missing or no property file
+   */
+  public static Map<String, String> read(Path file) {
+    Properties read = new Properties();
+    try (Reader reader = Files.newBufferedReader(file)) {
+      read.load(reader);
+    } catch (NoSuchFileException missing) {
+      throw new UsageException("There is no property file %s.".formatted(file), missing);
+    } catch (CharacterCodingException binary) {
+      throw new UsageException(
+          "The property file %s is not text: it holds bytes that are no UTF-8.".formatted(file),
+          binary);
+    } catch (IOException unreadable) {
+      throw new UsageException(
+          "The property file %s cannot be read: %s.".formatted(file, unreadable.getMessage()),
+          unreadable);
+    } catch (IllegalArgumentException corrupt) {
+      throw new UsageException(
+          "The property file %s holds a \\u that is not followed by four hexadecimal digits."
+              .formatted(file),
+          corrupt);
+    }
+    Map<String, String> properties = new TreeMap<>();
+    read.stringPropertyNames()
+        .forEach(name -> properties.put(name, read.getProperty(name).strip()));
+    return properties;
+  }
+
+  /**
+   * Checks that a verdict can rest on a cluster with these properties.
+   *
+   * @param workload the properties that the workload's checks rest on
+   * @param time length of the load
+   * @throws UsageException that names every property which has to go
+   */
+  public static void check(
+      Map<String, String> given,
+      Topology topology,
+      Flush flush,
+      Map<String, String> workload,
+      Duration time) {
+    List<String> refused = new ArrayList<>();
+    new TreeMap<>(given)
+        .forEach(
+            (name, value) ->
+                refusal(name, value, topology, flush, workload, time)
+                    .ifPresent(why -> refused.add("%s=%s: %s".formatted(name, value, why))));
+    if (!refused.isEmpty()) {
+      throw new UsageException(
+          "The broker properties have %s that no verdict could rest on; take %s out.%n  %s"
+              .formatted(
+                  refused.size() == 1 ? "a line" : refused.size() + " lines",
+                  refused.size() == 1 ? "it" : "them",
+                  String.join("\n  ", refused)));
+    }
+  }
+
+  private static boolean laidOut(String name) {
+    return name.startsWith("storePath") || LAYOUT.contains(name);
+  }
+
+  /** Returns whether names, addresses, paths or the topology decide a property. */
+  public static boolean decided(String name) {
+    return laidOut(name) || TOPOLOGY.contains(name);
+  }
+
+  /** Returns why a verdict could not rest on a cluster with a property; empty where it can. */
+  public static Optional<String> refusal(
+      String name,
+      String value,
+      Topology topology,
+      Flush flush,
+      Map<String, String> workload,
+      Duration time) {
+    String rest = workload.get(name);
+    if (laidOut(name)) {
+      return Optional.of(
+          "Ordeal lays out names, addresses and paths, to put a fault disk under each store and a"
+              + " proxy before each port.");
+    }
+    if (TOPOLOGY.contains(name)) {
+      return Optional.of("--topology %s decides this.".formatted(topology.label()));
+    }
+    if (rest != null && !rest.equals(value)) {
+      return Optional.of("the checks of this workload rest on '%s'.".formatted(rest));
+    }
+    return switch (name) {
+      case "flushDiskType" ->
+          value.equals(flush.property())
+              ? Optional.empty()
+              : Optional.of(
+                  "--flush says %s; make them agree, or drop the line.".formatted(flush.label()));
+      case ControllerType.KEY ->
+          ControllerType.named(value).isPresent()
+              ? Optional.empty()
+              : Optional.of(
+                  "write DLedger or jRaft; RocketMQ takes any other spelling for DLedger.");
+      case ClusterSpec.EMBEDDED_CONTROLLERS ->
+          value.equals("false") || (value.equals("true") && topology == Topology.CONTROLLER)
+              ? Optional.empty()
+              : Optional.of("write false, or true with --topology controller.");
+      case "flushConsumerOffsetInterval" ->
+          value.matches("\\d{1,4}") && Integer.parseInt(value) <= 5_000
+              ? Optional.empty()
+              : Optional.of(
+                  "the checks take a group's offset for written after 10 s; give at most 5000.");
+      case "slaveReadEnable" ->
+          Boolean.parseBoolean(value)
+              ? Optional.empty()
+              : Optional.of("the replicas are compared by reading each of them.");
+      case "inSyncReplicas", "minInSyncReplicas" ->
+          value.matches("[1-9]\\d?")
+              ? Optional.empty()
+              : Optional.of("a number of at least 1 is needed.");
+      case "fileReservedTime" ->
+          value.matches("\\d{1,6}") && Long.parseLong(value) > time.toHours() + 1
+              ? Optional.empty()
+              : Optional.of(
+                  "the broker would delete messages before they are counted; give at least %d hours."
+                      .formatted(time.toHours() + 2));
+      default -> Optional.empty();
+    };
+  }
+
+  /** Returns the properties that NameServers or controllers know, and brokers do not. */
+  public static Map<String, String> ofNameServers(Map<String, String> given) {
+    KnownKeys keys = KnownKeys.load();
+    Map<String, String> theirs = new TreeMap<>(given);
+    theirs
+        .keySet()
+        .removeIf(name -> keys.knows(Kind.BROKER, name) || !keys.knows(Kind.NAMESRV, name));
+    return theirs;
+  }
+
+  /** Returns all properties but those {@linkplain #ofNameServers of NameServers}. */
+  public static Map<String, String> ofBrokers(Map<String, String> given) {
+    Map<String, String> theirs = new TreeMap<>(given);
+    theirs.keySet().removeAll(ofNameServers(given).keySet());
+    return theirs;
+  }
+
+  /**
+   * Returns a sentence for each property that no release of Apache RocketMQ knows. Forks have keys
+   * of their own, so these are no mistakes by themselves.
+   */
+  public static List<String> unknown(Map<String, String> given) {
+    KnownKeys keys = KnownKeys.load();
+    return new TreeMap<>(given)
+        .keySet().stream()
+            .filter(name -> !keys.knows(Kind.BROKER, name) && !keys.knows(Kind.NAMESRV, name))
+            .map(
+                name ->
+                    "%s is no property of Apache RocketMQ %s to %s.%s"
+                        .formatted(
+                            name,
+                            keys.oldest(),
+                            keys.newest(),
+                            keys.nearest(Kind.BROKER, name)
+                                .map(near -> " Did you mean %s?".formatted(near))
+                                .orElse("")))
+            .toList();
+  }
+}

@@ -1,0 +1,88 @@
+package org.ordeal.runner.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.workloads.LoadDefaults;
+import org.ordeal.workloads.control.Layout;
+
+/**
+ * Size of messages and number of queues of a load, where a user wants others than the workload has.
+ *
+ * @param topics 1 to 16; null for the workload's own
+ * @param queues of each topic in each broker group, 1 to 16; null for the workload's own
+ * @param messageBytes length of a message's body, 64 to 4,000,000; null for the workload's own
+ */
+public record LoadShape(
+    @Nullable Integer topics, @Nullable Integer queues, @Nullable Integer messageBytes) {
+
+  /** The workload's own. */
+  public static final LoadShape DEFAULT = new LoadShape(null, null, null);
+
+  private static final int MOST_QUEUES = 16;
+  private static final int LEAST_BYTES = 64;
+
+  /** RocketMQ takes messages of up to 4 MiB, properties included, by default. */
+  private static final int MOST_BYTES = 4_000_000;
+
+  /**
+   * Refuses numbers that no load can have.
+   *
+   * @throws UsageException with the bounds
+   */
+  public LoadShape {
+    check("--topics", topics, 1, MOST_QUEUES);
+    check("--queues", queues, 1, MOST_QUEUES);
+    check("--message-size", messageBytes, LEAST_BYTES, MOST_BYTES);
+  }
+
+  private static void check(String option, @Nullable Integer value, int least, int most) {
+    if (value != null && (value < least || value > most)) {
+      throw new UsageException(
+          "%s %d is out of range: give %d to %d.".formatted(option, value, least, most));
+    }
+  }
+
+  /** Reads the shape from the options of a stored run. */
+  static LoadShape of(Map<String, Object> options) {
+    return new LoadShape(
+        number(options.get("topics")),
+        number(options.get("queues")),
+        number(options.get("messageBytes")));
+  }
+
+  /** Returns the topics and queues of a load. */
+  public Layout layout(String prefix, LoadDefaults defaults, List<String> groups) {
+    return Layout.of(
+        prefix,
+        topics == null ? defaults.topics() : topics,
+        groups,
+        queues == null ? defaults.queues() : queues);
+  }
+
+  /** Returns the options that tell a workload the length of its messages. */
+  public Map<String, Object> workloadOptions() {
+    return messageBytes == null ? Map.of() : Map.of("bodyBytes", messageBytes);
+  }
+
+  private static @Nullable Integer number(@Nullable Object value) {
+    return value instanceof Number number ? number.intValue() : null;
+  }
+
+  /** Returns what differs from the workload's own, by the names that {@link #of} reads. */
+  public Map<String, Object> options() {
+    Map<String, Object> options = new TreeMap<>();
+    put(options, "topics", topics);
+    put(options, "queues", queues);
+    put(options, "messageBytes", messageBytes);
+    return options;
+  }
+
+  private static void put(Map<String, Object> options, String name, @Nullable Integer value) {
+    if (value != null) {
+      options.put(name, value.longValue());
+    }
+  }
+}

@@ -1,0 +1,335 @@
+package org.ordeal.runner.plan;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.StoreDisks;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.NodeKind;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.Selection;
+import org.ordeal.faults.disk.WriteBackPolicy;
+import org.ordeal.faults.process.UpgradeFault;
+import org.ordeal.faults.storage.PowerLossFault;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.ImpossibleException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.verdict.promise.Promise;
+import org.ordeal.verdict.promise.Promises;
+import org.ordeal.workloads.LoadDefaults;
+import org.ordeal.workloads.Workload;
+
+/**
+ * Everything that is decided before anything runs. Making one refuses, by name, what is unknown or
+ * cannot be combined.
+ *
+ * @param request what was asked for
+ * @param workload what clients do
+ * @param spec the cluster that is wanted
+ * @param schedule the faults
+ * @param promise whether losses are failures
+ * @param ratePerSecond operations a second, all clients together; where the request names none, the
+ *     most that a warm-up may choose
+ * @param needs what the faults need
+ */
+public record RunPlan(
+    RunRequest request,
+    Workload workload,
+    ClusterSpec spec,
+    Schedule schedule,
+    Promise promise,
+    double ratePerSecond,
+    Set<FaultRequirement> needs) {
+
+  public RunPlan {
+    needs = Set.copyOf(needs);
+  }
+
+  /** A bound on what is asked of the clients; the recorder keeps up with a tenth of it. */
+  private static final int MOST_RATE = 1_000_000;
+
+  private static final Duration LONGEST = Duration.ofDays(7);
+  private static final Duration LEAST_RECOVERY = Duration.ofSeconds(1);
+
+  /**
+   * Plans.
+   *
+   * @param workloads every workload there is
+   * @throws UsageException where the request cannot be carried out, whatever the machine
+   */
+  public static RunPlan of(
+      RunRequest request,
+      List<Workload> workloads,
+      FaultCatalogue catalogue,
+      ClusterRuntime runtime) {
+    Workload workload =
+        workloads.stream()
+            .filter(w -> w.name().equals(request.workload()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    UsageException.unknownName(
+                        "workload",
+                        request.workload(),
+                        workloads.stream().map(Workload::name).toList()));
+    ClusterSpec spec = spec(request, workload);
+    GivenProperties.check(
+        request.properties(),
+        spec.topology(),
+        spec.flush(),
+        workload.brokerProperties(),
+        request.time());
+    if (request.rate() != null && request.rate() < 1) {
+      throw new UsageException(
+          "--rate %d would send nothing; give at least 1.".formatted(request.rate()));
+    }
+    if (request.rate() != null && request.rate() > MOST_RATE) {
+      throw new UsageException(
+          "--rate %d is more than clients can send; give at most %d."
+              .formatted(request.rate(), MOST_RATE));
+    }
+    if (request.time().compareTo(LONGEST) > 0) {
+      throw new UsageException(
+          "A load of %d h is longer than a run can be; give at most %d h."
+              .formatted(request.time().toHours(), LONGEST.toHours()));
+    }
+    if (request.recovery().compareTo(LEAST_RECOVERY) < 0) {
+      throw new UsageException(
+          "--recovery must be at least %d s, or a sound cluster would count as one that never comes back."
+              .formatted(LEAST_RECOVERY.toSeconds()));
+    }
+    if (request.time().toMillis() < 1_000 && request.schedule() == null) {
+      throw new UsageException("--time must be at least 1s, or the run would prove nothing.");
+    }
+    Planner planner =
+        new Planner(
+            catalogue, spec.members(), runtime.offers(), workload.beforeFaults().toMillis());
+    Configuration configuration =
+        new Configuration(request.topology(), request.flush(), settings(spec));
+    Schedule schedule;
+    if (request.schedule() == null) {
+      schedule = draw(planner, request, configuration, groups(spec));
+    } else {
+      schedule = request.schedule();
+      planner.check(schedule);
+    }
+    checkControllers(spec, schedule);
+    checkDisks(schedule);
+    checkUpgrades(schedule);
+    Promise documented = Promises.documented(configuration, schedule, groups(spec));
+    return new RunPlan(
+        request,
+        workload,
+        spec,
+        schedule,
+        Promises.required(request.require(), documented),
+        request.rate() == null ? workload.defaults().ratePerSecond() : request.rate(),
+        needs(schedule, catalogue));
+  }
+
+  private static Schedule draw(
+      Planner planner, RunRequest request, Configuration configuration, List<List<String>> groups) {
+    Schedule drawn = planner.plan(request.seed(), request.time().toMillis(), request.faults());
+    return configuration
+        .reactionToSilence(request.system())
+        .filter(_ -> !request.faults().contains(FaultRequest.MIXED)) // its steps wait for events
+        .map(reaction -> SilentFaults.outlasting(drawn, reaction))
+        // Two losses with nothing but a longer partition between them still count as one.
+        .filter(
+            longer ->
+                Promises.documented(configuration, longer, groups)
+                    .losesTo()
+                    .equals(Promises.documented(configuration, drawn, groups).losesTo()))
+        .orElse(drawn);
+  }
+
+  /** Returns whether another broker can take the place of a leader. */
+  public boolean canFailOver() {
+    return (spec.topology() == Topology.DLEDGER || spec.topology() == Topology.CONTROLLER)
+        && groups(spec).getFirst().size() > 1;
+  }
+
+  /**
+   * Refuses a system that cannot be run in this way.
+   *
+   * @throws ImpossibleException where it cannot
+   */
+  public void check(SystemUnderTest system) {
+    system
+        .refusal(spec)
+        .ifPresent(
+            sentence -> {
+              throw new ImpossibleException(sentence);
+            });
+    if (needs.contains(FaultRequirement.COMMANDS)
+        && system
+            .commands(spec, (node, port) -> InetSocketAddress.createUnresolved(node.name(), 0))
+            .isEmpty()) {
+      throw new ImpossibleException(
+          "The faults transfer and membership need a group that takes an operator's commands, and %s in the topology %s has none."
+              .formatted(system.name(), spec.topology().label()));
+    }
+  }
+
+  /**
+   * Refuses a version to upgrade to that cannot be run in this way, or not in the place of the
+   * system.
+   *
+   * @throws ImpossibleException where it cannot
+   */
+  public void checkUpgrade(SystemUnderTest system, SystemUnderTest upgrade) {
+    check(upgrade);
+    boolean alike =
+        spec.members().stream()
+            .filter(member -> member.kind() != NodeKind.CLIENT)
+            .allMatch(member -> system.ports(spec, member).equals(upgrade.ports(spec, member)));
+    if (!alike) {
+      throw new ImpossibleException(
+          "%s cannot be upgraded to %s: they listen on different ports."
+              .formatted(system.name(), upgrade.name()));
+    }
+  }
+
+  /** Returns the settings of brokers and controllers that a promise may depend on. */
+  private static Map<String, String> settings(ClusterSpec spec) {
+    Map<String, String> settings = new LinkedHashMap<>(spec.nameServerProperties());
+    settings.putAll(spec.brokerProperties());
+    return settings;
+  }
+
+  /** Returns the settings that the promise depends on. */
+  public Configuration configuration() {
+    return new Configuration(request.topology(), request.flush(), settings(spec));
+  }
+
+  private static ClusterSpec spec(RunRequest request, Workload workload) {
+    LoadDefaults defaults = workload.defaults();
+
+    Map<String, String> properties = new LinkedHashMap<>(workload.brokerProperties());
+    properties.putAll(GivenProperties.ofBrokers(request.properties()));
+    Topology topology =
+        Topology.named(request.topology())
+            .orElseThrow(
+                () ->
+                    UsageException.unknownName("topology", request.topology(), Topology.labels()));
+    Flush flush =
+        Flush.named(request.flush())
+            .orElseThrow(
+                () ->
+                    UsageException.unknownName(
+                        "flush mode", request.flush(), List.of("sync", "async")));
+    int clients = request.clients() == null ? defaults.clientNodes() : request.clients();
+    if (clients < 1) {
+      throw new UsageException("--clients %d would send nothing; give 1 to 20.".formatted(clients));
+    }
+    try {
+      return new ClusterSpec(
+          topology,
+          flush,
+          request.groups(),
+          request.nodes() == null ? topology.defaultNodes() : request.nodes(),
+          request.nameServers(),
+          clients,
+          properties,
+          GivenProperties.ofNameServers(request.properties()));
+    } catch (IllegalArgumentException impossible) {
+      throw new UsageException(String.valueOf(impossible.getMessage()), impossible);
+    }
+  }
+
+  private static Set<FaultRequirement> needs(Schedule schedule, FaultCatalogue catalogue) {
+    Set<FaultRequirement> needs = EnumSet.noneOf(FaultRequirement.class);
+    schedule.faults().forEach(entry -> needs.addAll(catalogue.named(entry.fault()).needs()));
+    return needs;
+  }
+
+  /** The fault disks under every broker's store; null for none. */
+  public @Nullable StoreDisks disks() {
+    if (!needs.contains(FaultRequirement.DISK)) {
+      return null;
+    }
+    List<WriteBackPolicy> ways = writeBack(schedule);
+    return new StoreDisks(
+        ways.isEmpty() ? WriteBackPolicy.LINUX : ways.getFirst(),
+        needs.contains(FaultRequirement.DISK_LINK));
+  }
+
+  /** Returns whether the disks are to be written back before the load begins. */
+  public boolean wantsDurableSetup() {
+    PowerLossFault fault = new PowerLossFault();
+    return schedule.faults().stream()
+        .filter(entry -> entry.fault().equals(fault.name()))
+        .anyMatch(entry -> fault.wantsDurableSetup(entry.attributes()));
+  }
+
+  private static List<WriteBackPolicy> writeBack(Schedule schedule) {
+    PowerLossFault fault = new PowerLossFault();
+    return schedule.faults().stream()
+        .filter(entry -> entry.fault().equals(fault.name()))
+        .map(entry -> fault.writeBack(entry.attributes()))
+        .distinct()
+        .toList();
+  }
+
+  private static void checkControllers(ClusterSpec spec, Schedule schedule) {
+    for (Schedule.Entry entry : schedule.faults()) {
+      if (Selection.needsControllers(entry.target()) && spec.controllers().isEmpty()) {
+        throw new ImpossibleException(
+            "The fault %s:%s needs controllers, and the topology %s has none."
+                .formatted(entry.fault(), entry.target(), spec.topology().label()));
+      }
+    }
+  }
+
+  private static void checkDisks(Schedule schedule) {
+    if (writeBack(schedule).size() > 1) {
+      throw new UsageException(
+          "A disk is mounted with one way to write back what is not synced, so all power losses of"
+              + " a run must name the same metadata, data_age_ms and metadata_age_ms.");
+    }
+  }
+
+  /** The system that the fault {@code upgrade} changes to; empty where it is not injected. */
+  public Optional<String> upgradeTo() {
+    return upgrades(schedule).stream().findFirst();
+  }
+
+  private static List<String> upgrades(Schedule schedule) {
+    return schedule.faults().stream()
+        .filter(entry -> entry.fault().equals(UpgradeFault.NAME))
+        .map(entry -> String.valueOf(entry.attributes().get(UpgradeFault.TO)))
+        .distinct()
+        .toList();
+  }
+
+  private static void checkUpgrades(Schedule schedule) {
+    List<String> systems = upgrades(schedule);
+    if (systems.size() > 1) {
+      throw new UsageException(
+          "All upgrades of a run must be to the same system, not to %s."
+              .formatted(String.join(" and ", systems)));
+    }
+  }
+
+  /** The names of the brokers, by group. */
+  public static List<List<String>> groups(ClusterSpec spec) {
+    Map<String, List<String>> groups = new LinkedHashMap<>();
+    for (PlannedNode broker : spec.members(NodeKind.BROKER)) {
+      groups.computeIfAbsent(broker.group(), g -> new ArrayList<>()).add(broker.name());
+    }
+    return List.copyOf(groups.values());
+  }
+}

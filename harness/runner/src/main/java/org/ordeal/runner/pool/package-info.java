@@ -1,0 +1,5 @@
+/** Clusters that serve several runs. */
+@NullMarked
+package org.ordeal.runner.pool;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package org.ordeal.runner.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreSearchTest {
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldFindMessagesAnywhereInAnyFileAndNothingElse() throws Exception {
+    byte[] file = new byte[(1 << 20) + 4096];
+    put(file, 17, "c0-1");
+    put(file, (1 << 20) - 9, "c0-2"); // across the border of two reads
+    put(file, file.length - 60, "c0-3");
+    put(file, file.length - 30, "probe");
+    put(file, 5000, "c0-9");
+    file[5000 + 14] ^= 1; // its checksum is wrong
+    put(file, 3 * 4096, "c0-5"); // after a blank page, and after one and a byte
+    put(file, 9 * 4096 + 1, "c0-6");
+    Files.createDirectories(directory.resolve("commitlog"));
+    Files.write(directory.resolve("commitlog/0"), file);
+    Files.write(directory.resolve("empty"), new byte[0]);
+
+    assertThat(
+            StoreSearch.find(
+                directory, Set.of("c0-1", "c0-2", "c0-3", "c0-4", "c0-5", "c0-6", "c0-9"), "probe"))
+        .containsExactly("c0-1", "c0-2", "c0-3", "c0-5", "c0-6");
+    assertThat(StoreSearch.find(directory.resolve("none"), Set.of("c0-1"), "probe")).isEmpty();
+  }
+
+  @Test
+  void shouldNotTakeBytesBehindTheEndOfATruncatedLogForMessages() throws Exception {
+    Files.createDirectories(directory.resolve("log"));
+    Files.createDirectories(directory.resolve("set-aside"));
+    byte[] first = new byte[4096];
+    put(first, 0, "c0-1");
+    byte[] second = new byte[4096];
+    put(second, 0, "c0-2");
+    put(second, 100, "probe");
+    put(second, 200, "c0-3");
+    Files.write(directory.resolve("log/00000000000000004096"), second);
+    Files.write(directory.resolve("log/00000000000000000000"), first);
+    byte[] third = new byte[4096];
+    put(third, 0, "c0-4");
+    Files.write(directory.resolve("log/00000000000000008192"), third);
+    Files.write(directory.resolve("set-aside/0"), third);
+
+    assertThat(StoreSearch.find(directory, Set.of("c0-1", "c0-2", "c0-3", "c0-4"), "probe"))
+        .containsExactly("c0-1", "c0-2");
+  }
+
+  @Test
+  void shouldFindTheLastMessageInFrontOfAByte() throws Exception {
+    Path log = Files.createDirectories(directory.resolve("log"));
+    byte[] first = new byte[3 << 20];
+    put(first, 0, "c0-1");
+    put(first, 100, "c0-2");
+    Files.write(log.resolve("0"), first);
+    byte[] second = new byte[3 << 20];
+    put(second, (1 << 20) - 9, "c0-3"); // across the border of two reads
+    put(second, (1 << 20) + 100, "probe");
+    put(second, (2 << 20), "c0-4");
+    Files.write(log.resolve("3"), second);
+    Files.write(directory.resolve("2"), second);
+
+    assertThat(StoreSearch.lastBefore(log.resolve("3"), 2 << 20, "probe")).contains("c0-3");
+    assertThat(StoreSearch.lastBefore(log.resolve("3"), 3 << 20, "probe")).contains("c0-4");
+    assertThat(StoreSearch.lastBefore(log.resolve("3"), 1 << 20, "probe")).contains("c0-2");
+    assertThat(StoreSearch.lastBefore(log.resolve("0"), 100, "probe")).contains("c0-1");
+    assertThat(StoreSearch.lastBefore(log.resolve("0"), 10, "probe")).isEmpty();
+  }
+
+  static void put(byte[] file, int at, String value) {
+    CRC32C crc = new CRC32C();
+    crc.update(value.getBytes(StandardCharsets.UTF_8));
+    byte[] body =
+        ("ordeal:" + value + ":" + HexFormat.of().toHexDigits((int) crc.getValue()) + ":")
+            .getBytes(StandardCharsets.US_ASCII);
+    System.arraycopy(body, 0, file, at, body.length);
+  }
+}

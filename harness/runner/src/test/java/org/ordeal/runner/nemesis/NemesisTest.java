@@ -1,0 +1,328 @@
+package org.ordeal.runner.nemesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.faults.Attribute;
+import org.ordeal.faults.Evidence;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.Injection;
+import org.ordeal.faults.Order;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.Target;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.store.Documents;
+import org.ordeal.runner.plan.FakeFault;
+import org.ordeal.runner.plan.FakeFault.Conduct;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.run.Brokers;
+
+/** The order in which the entries of a schedule are carried out. */
+@Timeout(60)
+class NemesisTest {
+
+  /** Time for which a fault lingers, in case that the other does not wait for it. */
+  private static final long LINGER_MILLIS = 200;
+
+  @TempDir private Path directory;
+  private final List<String> injected = Collections.synchronizedList(new ArrayList<>());
+  private final CountDownLatch second = new CountDownLatch(1);
+  private final CountDownLatch healed = new CountDownLatch(1);
+  private volatile boolean stillInForce;
+
+  @Test
+  void shouldInjectAnEntryOnlyWhenEveryEarlierOneIsInForce() throws Exception {
+    carryOut(Conduct.TAKES, false);
+    assertThat(injected).containsExactly("slow-fsync", "power-loss");
+  }
+
+  @Test
+  void shouldHealAnEntryOnlyWhenEveryOneWithinItIsInForce() throws Exception {
+    carryOut(Conduct.TAKES, false);
+    assertThat(stillInForce).isTrue();
+    assertThat(healed.getCount()).isZero();
+  }
+
+  @Test
+  void shouldGoOnWhereAnEarlierEntryCouldNotBeInjected() throws Exception {
+    carryOut(Conduct.CANNOT_BE_INJECTED, false);
+    assertThat(injected).containsExactly("power-loss");
+  }
+
+  @Test
+  void shouldBeginNothingOnceItWasStopped() throws Exception {
+    carryOut(Conduct.TAKES, true);
+    assertThat(injected).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BREAKS_THE_SYSTEM, 1", "CANNOT_BE_INJECTED, 0"})
+  void shouldRecordAFailedInjectionOnlyIfItBrokeTheSystem(Conduct conduct, int entries)
+      throws Exception {
+    Fault fault = FakeFault.of("restart", FaultRequirement.PROCESS, "one").that(conduct);
+
+    assertThat(executed(fault, entry(0, "restart"), 1).faults()).hasSize(entries);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 0"})
+  void shouldGoOnWithoutAnElectionOnlyIfNobodyAskedForIt(boolean inferred, int entries)
+      throws Exception {
+    Schedule.Entry entry =
+        new Schedule.Entry(
+            0,
+            2,
+            "kill",
+            "one",
+            List.of("n0"),
+            Map.of(),
+            new Schedule.Trigger(Schedule.Event.LEADER_ELECTED, 1, null, 0, 0, inferred),
+            List.of(Schedule.Role.FOLLOWER));
+    Fault fault = FakeFault.of("kill", FaultRequirement.PROCESS, "one");
+
+    assertThat(executed(fault, entry, Long.MAX_VALUE).faults()).hasSize(entries);
+  }
+
+  /** A search adds slow syncs to a recorded schedule, whose {@code others} never meant them. */
+  @ParameterizedTest
+  @CsvSource({
+    "slow-fsync, all, true, 0",
+    "slow-fsync, others, true, 0",
+    "slow-fsync, one, true, 1",
+    "slow-fsync, all, false, 1",
+    "pause, all, true, 1"
+  })
+  void shouldLeaveWhatASearchAddedOutOfTheOthers(
+      String first, String target, boolean recorded, int hit) throws Exception {
+    Schedule.Entry before = new Schedule.Entry(0, 2, first, target, List.of("n0"), Map.of());
+    List<String> hitByOthers = new ArrayList<>();
+    Fault then =
+        new Wrapped(FakeFault.of("kill", FaultRequirement.PROCESS, "others")) {
+          @Override
+          public Injection inject(FaultEnvironment environment, Order order)
+              throws FaultException, InterruptedException {
+            hitByOthers.addAll(order.hitByOthers());
+            injected.add(name());
+            return super.inject(environment, order);
+          }
+        };
+    List<Schedule.Role> roles = recorded ? List.of(Schedule.Role.FOLLOWER) : List.of();
+    Schedule.Entry others =
+        new Schedule.Entry(1, 2, "kill", "others", List.of("n1"), Map.of(), null, roles);
+    Brokers brokers = new Brokers(TimeUnit.MINUTES.toNanos(1), "n0", "n1");
+    brokers.leader = "n0";
+    try (NemesisJournal journal =
+        new NemesisJournal(directory.resolve("nemesis.jsonl"), brokers::nanos)) {
+      Nemesis nemesis =
+          new Nemesis(
+              brokers,
+              new FaultCatalogue(
+                  List.of(FakeFault.of(first, FaultRequirement.PROCESS, "one"), then)),
+              new Schedule(1, 10_000, List.of(before, others)),
+              journal,
+              new RunEvents(brokers::nanos),
+              line -> {});
+      nemesis.start(0);
+      nemesis.await();
+    }
+    assertThat(injected).containsExactly("kill");
+    assertThat(hitByOthers).hasSize(hit);
+  }
+
+  @Test
+  void shouldKeepInTheFileThatAnElectionWasInferred() throws Exception {
+    Schedule.Trigger election = new Schedule.Trigger(Schedule.Event.LEADER_ELECTED, 1, null, 0, 5);
+    Schedule schedule =
+        new Schedule(
+            1,
+            10_000,
+            List.of(entry(0, "kill").when(election), entry(9, "kill").when(election.asInferred())));
+    Path file = directory.resolve("executed.json");
+    Documents.write(file, schedule);
+
+    assertThat(ScheduleFile.read(file)).isEqualTo(schedule);
+  }
+
+  /** Carries out one entry; events are awaited at the given time, in nanoseconds. */
+  private Schedule executed(Fault fault, Schedule.Entry entry, long eventNanos) throws Exception {
+    FaultEnvironment environment = new Brokers(1, "n0");
+    try (NemesisJournal journal =
+        new NemesisJournal(directory.resolve("nemesis.jsonl"), environment::nanos)) {
+      Nemesis nemesis =
+          new Nemesis(
+              environment,
+              new FaultCatalogue(List.of(fault)),
+              new Schedule(1, 10_000, List.of(entry)),
+              journal,
+              new RunEvents(() -> eventNanos),
+              line -> {});
+      nemesis.start(0);
+      nemesis.await();
+      return nemesis.executed();
+    }
+  }
+
+  private void carryOut(Conduct conduct, boolean stopped) throws Exception {
+    Fault first = lingering(FakeFault.of("slow-fsync", FaultRequirement.DISK, "one").that(conduct));
+    Fault then = noted(FakeFault.of("power-loss", FaultRequirement.DISK, "one"));
+    Schedule schedule =
+        new Schedule(1, 10_000, List.of(entry(0, "slow-fsync"), entry(1, "power-loss")));
+    // Every entry is long due: only the order of the schedule is left to decide.
+    FaultEnvironment environment = new Brokers(TimeUnit.MINUTES.toNanos(1), "n0");
+    try (NemesisJournal journal =
+        new NemesisJournal(directory.resolve("nemesis.jsonl"), environment::nanos)) {
+      Nemesis nemesis =
+          new Nemesis(
+              environment,
+              new FaultCatalogue(List.of(first, then)),
+              schedule,
+              journal,
+              new RunEvents(environment::nanos),
+              line -> {});
+      if (stopped) {
+        nemesis.stop();
+      }
+      nemesis.start(0);
+      nemesis.await();
+      assertThat(nemesis.healAll(1)).isEmpty();
+    }
+  }
+
+  private static Schedule.Entry entry(long at, String fault) {
+    return new Schedule.Entry(at, 2, fault, "one", List.of("n0"), Map.of());
+  }
+
+  private Fault lingering(FakeFault fault) {
+    return new Wrapped(fault) {
+      @Override
+      public Injection inject(FaultEnvironment environment, Order order)
+          throws FaultException, InterruptedException {
+        assertThat(second.await(LINGER_MILLIS, TimeUnit.MILLISECONDS)).isFalse();
+        Injection injection = super.inject(environment, order);
+        injected.add(name());
+        return new Noticed(injection, healed);
+      }
+    };
+  }
+
+  private Fault noted(FakeFault fault) {
+    return new Wrapped(fault) {
+      @Override
+      public Injection inject(FaultEnvironment environment, Order order)
+          throws FaultException, InterruptedException {
+        second.countDown();
+        injected.add(name());
+        stillInForce = !healed.await(LINGER_MILLIS, TimeUnit.MILLISECONDS);
+        return super.inject(environment, order);
+      }
+    };
+  }
+
+  /** A fault that leaves everything to another. */
+  private static class Wrapped implements Fault {
+    private final Fault fault;
+
+    Wrapped(Fault fault) {
+      this.fault = fault;
+    }
+
+    @Override
+    public String name() {
+      return fault.name();
+    }
+
+    @Override
+    public String description() {
+      return fault.description();
+    }
+
+    @Override
+    public List<Target> targets() {
+      return fault.targets();
+    }
+
+    @Override
+    public List<Attribute> attributes() {
+      return fault.attributes();
+    }
+
+    @Override
+    public Set<FaultRequirement> needs() {
+      return fault.needs();
+    }
+
+    @Override
+    public Optional<String> refusal(List<PlannedNode> members, String target) {
+      return fault.refusal(members, target);
+    }
+
+    @Override
+    public List<String> choose(List<PlannedNode> members, String target, RandomGenerator random) {
+      return fault.choose(members, target, random);
+    }
+
+    @Override
+    public Injection inject(FaultEnvironment environment, Order order)
+        throws FaultException, InterruptedException {
+      return fault.inject(environment, order);
+    }
+  }
+
+  /** An injection whose healing is noticed. */
+  private record Noticed(Injection injection, CountDownLatch healing) implements Injection {
+
+    @Override
+    public List<String> nodes() {
+      return injection.nodes();
+    }
+
+    @Override
+    public Map<String, Object> attributes() {
+      return injection.attributes();
+    }
+
+    @Override
+    public long startNanos() {
+      return injection.startNanos();
+    }
+
+    @Override
+    public void heal() throws FaultException, InterruptedException {
+      healing.countDown();
+      injection.heal();
+    }
+
+    @Override
+    public boolean healed() {
+      return injection.healed();
+    }
+
+    @Override
+    public boolean took() {
+      return injection.took();
+    }
+
+    @Override
+    public List<Evidence> evidence() {
+      return injection.evidence();
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package org.ordeal.verdict;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.Failure;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.Verdict;
+import org.ordeal.verdict.evidence.Causes;
+import org.ordeal.verdict.evidence.DiskFacts;
+import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.verdict.promise.Excuses;
+
+/**
+ * The verdict of a run and why.
+ *
+ * <p>A failure outweighs a doubt, which outweighs a pass, unless a fault disk did what no local
+ * disk does: then there is no verdict. Two things soften that. A check whose findings all have an
+ * excuse passes, and says so. Where the drain did not reach the end for a reason of the harness,
+ * what was not read is not lost: a check that found nothing but missing messages is in doubt.
+ *
+ * @param verdict the verdict
+ * @param reason why, in a sentence or a few
+ * @param checks the checks, with the verdicts that they have in the light of the promise
+ * @param failures the broken promises, one for each cause
+ * @param doubts every reason why the run proves nothing, also where a failure outweighs them
+ */
+public record Judgement(
+    Verdict verdict,
+    String reason,
+    Map<String, CheckResult> checks,
+    List<Failure> failures,
+    List<Doubt> doubts) {
+
+  /** Anomalies that an incomplete drain reports of messages that are there. */
+  private static final Set<AnomalyKind> FOLLOW_FROM_NOT_READING =
+      EnumSet.of(
+          AnomalyKind.LOST,
+          AnomalyKind.UNREADABLE,
+          AnomalyKind.TRUNCATED,
+          AnomalyKind.OFFSET_GAP,
+          AnomalyKind.CONSUMED_THEN_LOST,
+          AnomalyKind.NEVER_DELIVERED,
+          AnomalyKind.COMMITTED_MISSING);
+
+  private static final Set<Doubt.Kind> NOT_READ =
+      EnumSet.of(Doubt.Kind.NOT_DRAINED, Doubt.Kind.INCOMPLETE_HISTORY);
+
+  public Judgement {
+    checks = Map.copyOf(checks);
+    failures = List.copyOf(failures);
+    doubts = List.copyOf(doubts);
+    assert verdict != Verdict.FAIL || !failures.isEmpty();
+    assert verdict != Verdict.UNKNOWN || !doubts.isEmpty();
+    assert verdict != Verdict.PASS || (failures.isEmpty() && doubts.isEmpty());
+  }
+
+  /**
+   * The evidence for a judgement.
+   *
+   * @param excuses findings that break no promise
+   * @param checks results of the checks that must hold, by name
+   * @param faults every planned fault
+   * @param unrecovered nodes and groups that never came back
+   * @param missing acknowledged messages that no drain returned
+   * @param doubts reasons why the run proves nothing, beside those of the checks and faults
+   */
+  public record Evidence(
+      Excuses excuses,
+      Map<String, CheckResult> checks,
+      List<FaultRecord> faults,
+      List<String> unrecovered,
+      MissingMessages missing,
+      List<Doubt> doubts) {}
+
+  /** Judges. */
+  public static Judgement of(Evidence evidence) {
+    Map<String, CheckResult> checks = new TreeMap<>();
+    List<CheckResult> failed = new ArrayList<>();
+    List<CheckResult> excused = new ArrayList<>();
+    Set<String> excuses = new LinkedHashSet<>();
+    // What the harness knows of itself explains more than what the checks miss in consequence.
+    List<Doubt> doubts = new ArrayList<>(evidence.doubts());
+    boolean read = doubts.stream().map(Doubt::kind).noneMatch(NOT_READ::contains);
+    new TreeMap<>(evidence.checks())
+        .forEach(
+            (name, result) -> {
+              CheckResult judged = result;
+              Set<AnomalyKind> found = Causes.anomalies(result);
+              if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
+                Optional<String> excuse = evidence.excuses().of(result, found, evidence.faults());
+                if (!read && FOLLOW_FROM_NOT_READING.containsAll(found)) {
+                  judged = unread(result);
+                } else if (excuse.isPresent()) {
+                  judged = permitted(result, excuse.get());
+                  excused.add(result);
+                  excuses.add(excuse.get());
+                }
+              }
+              if (judged.verdict() == Verdict.FAIL) {
+                failed.add(unexcused(judged, evidence));
+              } else if (judged.verdict() == Verdict.UNKNOWN) {
+                doubts.add(
+                    new Doubt(Doubt.Kind.UNDECIDED_CHECK, name + ": " + sentence(judged.reason())));
+              }
+              checks.put(name, judged);
+            });
+    evidence.faults().stream()
+        .filter(fault -> !fault.took())
+        .forEach(fault -> doubts.add(withoutEvidence(fault)));
+    if (checks.isEmpty() && doubts.isEmpty()) {
+      doubts.add(new Doubt(Doubt.Kind.UNDECIDED_CHECK, "No check was run."));
+    }
+    Causes causes = new Causes(evidence.faults(), evidence.missing());
+    // What became of the messages comes first: that a node stays behind may follow from it.
+    List<Failure> failures = new ArrayList<>(causes.of(failed));
+    failures.addAll(causes.ofUnrecovered(evidence.unrecovered()));
+    if (failures.isEmpty()) {
+      // No sentence was found for it: it is a failure all the same.
+      failed.forEach(check -> failures.add(new Failure(sentence(check.reason()), Map.of())));
+    }
+    List<Doubt> unlikeReality = DiskFacts.doubts(evidence.faults());
+    doubts.addAll(unlikeReality);
+    if (!failures.isEmpty() && unlikeReality.isEmpty()) {
+      return new Judgement(Verdict.FAIL, sentences(failures), checks, failures, doubts);
+    }
+    if (!doubts.isEmpty()) {
+      return new Judgement(
+          Verdict.UNKNOWN,
+          "The run proves nothing: "
+              + String.join(" ", doubts.stream().map(Doubt::sentence).toList()),
+          checks,
+          List.of(),
+          doubts);
+    }
+    String reason =
+        excused.isEmpty()
+            ? "Every promise that was tested held. " + evidence.excuses().promise().sentence()
+            : "%s This is permitted: %s"
+                .formatted(sentences(causes.of(excused)), String.join(" ", excuses));
+    return new Judgement(Verdict.PASS, reason, checks, failures, doubts);
+  }
+
+  /** Leaves out what is permitted beside a failure. Missing messages are told all together. */
+  private static CheckResult unexcused(CheckResult result, Evidence evidence) {
+    Set<AnomalyKind> wrong = Causes.anomalies(result);
+    wrong.removeIf(
+        kind -> evidence.excuses().of(result, Set.of(kind), evidence.faults()).isPresent());
+    return wrong.isEmpty() || wrong.stream().anyMatch(FOLLOW_FROM_NOT_READING::contains)
+        ? result
+        : result.only(wrong);
+  }
+
+  private static String sentences(List<Failure> failures) {
+    return String.join(" ", failures.stream().map(Failure::sentence).toList());
+  }
+
+  private static CheckResult unread(CheckResult result) {
+    return result.with(
+        Verdict.UNKNOWN,
+        "Not every queue was read to its end, so that what is missing may be there. (%s)"
+            .formatted(result.reason()));
+  }
+
+  /** Permits what was found; where not all was judged, there may be more. */
+  private static CheckResult permitted(CheckResult result, String excuse) {
+    String found = "%s This is permitted: %s".formatted(sentence(result.reason()), excuse);
+    String doubt = result.doubt();
+    return doubt == null
+        ? result.with(Verdict.PASS, found)
+        : result.with(Verdict.UNKNOWN, "%s (%s)".formatted(sentence(doubt), found));
+  }
+
+  private static Doubt withoutEvidence(FaultRecord fault) {
+    String seen =
+        fault.evidence().isEmpty()
+            ? ""
+            : " (" + fault.evidence().getLast().observation().replaceAll("\\.$", "") + ")";
+    return new Doubt(
+        Doubt.Kind.FAULT_WITHOUT_EVIDENCE,
+        "There is no evidence that the planned fault %s:%s took%s."
+            .formatted(fault.fault(), fault.target(), seen));
+  }
+
+  private static String sentence(String words) {
+    return words.endsWith(".") ? words : words + ".";
+  }
+}

@@ -1,0 +1,244 @@
+package org.ordeal.verdict.evidence;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Explanation;
+import org.ordeal.history.Failure;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Operation;
+
+/**
+ * Puts what failing checks found under its causes, a sentence each. What follows from a loss, such
+ * as an offset that is given out again, is no entry of its own. Immutable.
+ */
+public final class Causes {
+
+  /** Anomalies that follow from a loss of the same messages, in any check. */
+  private static final Set<AnomalyKind> DETAILS_OF_LOSS =
+      EnumSet.of(AnomalyKind.TRUNCATED, AnomalyKind.CONSUMED_THEN_LOST);
+
+  /** Anomalies that follow from a loss as often as there are missing messages. */
+  private static final Set<AnomalyKind> ONE_FOR_EACH_MISSING =
+      EnumSet.of(AnomalyKind.NEVER_DELIVERED, AnomalyKind.COMMITTED_MISSING);
+
+  /** Anomalies that only a drain shows, whichever operations prove them. */
+  private static final Set<AnomalyKind> SHOWN_IN_THE_END =
+      EnumSet.of(
+          AnomalyKind.TRUNCATED,
+          AnomalyKind.CONSUMED_THEN_LOST,
+          AnomalyKind.OFFSET_GAP,
+          AnomalyKind.DIVERGENCE,
+          AnomalyKind.NEVER_DELIVERED,
+          AnomalyKind.COMMITTED_MISSING);
+
+  /** Reported, and no failure. */
+  private static final Set<AnomalyKind> HARMLESS = EnumSet.of(AnomalyKind.DUPLICATE_BY_CLIENT);
+
+  private final List<FaultRecord> faults;
+  private final MissingMessages missing;
+
+  /**
+   * Makes it.
+   *
+   * @param faults of the run, in order of the schedule
+   * @param missing of its history
+   */
+  public Causes(List<FaultRecord> faults, MissingMessages missing) {
+    this.faults = List.copyOf(faults);
+    this.missing = missing;
+  }
+
+  /** Returns the anomalies that a check found and that are wrong, also those without an example. */
+  public static Set<AnomalyKind> anomalies(CheckResult check) {
+    Set<AnomalyKind> kinds = EnumSet.noneOf(AnomalyKind.class);
+    check.anomalies().forEach(anomaly -> kinds.add(anomaly.kind()));
+    check
+        .counts()
+        .forEach(
+            (name, count) -> AnomalyKind.named(name).filter(_ -> count > 0).ifPresent(kinds::add));
+    kinds.removeAll(HARMLESS);
+    return kinds;
+  }
+
+  /**
+   * Returns a failure where nodes or groups did not come back.
+   *
+   * @param unrecovered their names; may be empty
+   */
+  public List<Failure> ofUnrecovered(List<String> unrecovered) {
+    if (unrecovered.isEmpty()) {
+      return List.of();
+    }
+    String cause =
+        faults.stream()
+            .filter(fault -> fault.took() && fault.nodes().stream().anyMatch(unrecovered::contains))
+            .max(Comparator.comparingLong(FaultRecord::startNanos))
+            .map(fault -> FaultWords.sentence(fault) + " ")
+            .orElse("");
+    return List.of(
+        new Failure(
+            "%s%s did not recover after all faults were healed."
+                .formatted(cause, FaultWords.names(unrecovered)),
+            Map.of(),
+            unrecovered));
+  }
+
+  /** Returns a failure for each cause; empty where nothing failed. */
+  public List<Failure> of(Collection<CheckResult> failed) {
+    Map<AnomalyKind, Long> found = new EnumMap<>(AnomalyKind.class);
+    Map<AnomalyKind, Long> explained = new EnumMap<>(AnomalyKind.class);
+    Map<AnomalyKind, Anomaly> examples = new EnumMap<>(AnomalyKind.class);
+    List<Explanation> explanations = new ArrayList<>();
+    List<Failure> failures = new ArrayList<>();
+    for (CheckResult check : failed) {
+      check.anomalies().forEach(anomaly -> examples.putIfAbsent(anomaly.kind(), anomaly));
+      Set<AnomalyKind> kinds = anomalies(check);
+      for (AnomalyKind kind : kinds) {
+        // Two checks may see the same messages.
+        found.merge(kind, Math.max(1, check.count(kind)), Math::max);
+        explained.merge(kind, explained(check, kind), Math::max);
+      }
+      explanations.addAll(check.explanations());
+      if (kinds.isEmpty()) {
+        failures.add(new Failure(check.check() + ": " + sentence(check.reason()), Map.of()));
+      }
+    }
+    failures.addAll(0, missing(found, explained, explanations, failed));
+    found.forEach(
+        (kind, count) -> {
+          Anomaly example = examples.get(kind);
+          if (count > 0) {
+            String sentence =
+                example == null
+                    ? "%s was found %d times: %s".formatted(kind.id(), count, kind.meaning())
+                    : cause(example, explanations, most(failed, kind.inLog()) > 0)
+                        + sentence(example, count);
+            failures.add(new Failure(sentence, Map.of(kind, count)));
+          }
+        });
+    return failures;
+  }
+
+  /**
+   * Takes missing messages out of what was found, with everything that follows from them.
+   *
+   * @param found occurrences by anomaly; those that are told here are taken away
+   * @param explained occurrences that a fault explains
+   */
+  private List<Failure> missing(
+      Map<AnomalyKind, Long> found,
+      Map<AnomalyKind, Long> explained,
+      List<Explanation> explanations,
+      Collection<CheckResult> failed) {
+    Losses losses = new Losses(faults, missing, explanations);
+    List<Failure> failures = new ArrayList<>();
+    for (AnomalyKind kind : List.of(AnomalyKind.LOST, AnomalyKind.UNREADABLE)) {
+      Long count = found.remove(kind);
+      if (count != null) {
+        failures.addAll(losses.of(kind, count));
+      }
+    }
+    if (failures.isEmpty()) {
+      return failures;
+    }
+    long gone =
+        failures.stream()
+            .flatMap(failure -> failure.anomalies().values().stream())
+            .mapToLong(Long::longValue)
+            .sum();
+    Failure first = failures.getFirst();
+    Map<AnomalyKind, Long> all = new EnumMap<>(first.anomalies());
+    found.replaceAll(
+        (kind, count) -> {
+          long byFaults = explained.getOrDefault(kind, 0L);
+          long alsoGone = Math.min(gone, count - most(failed, kind.inQueue()));
+          long following =
+              DETAILS_OF_LOSS.contains(kind)
+                  ? count
+                  : Math.min(
+                      count,
+                      ONE_FOR_EACH_MISSING.contains(kind)
+                          ? Math.max(byFaults, alsoGone)
+                          : byFaults);
+          if (following > 0) {
+            all.put(kind, following);
+          }
+          return count - following;
+        });
+    failures.set(0, new Failure(first.sentence(), all, List.of(), first.acknowledged()));
+    return failures;
+  }
+
+  private static long most(Collection<CheckResult> checks, String count) {
+    return checks.stream()
+        .mapToLong(check -> check.counts().getOrDefault(count, 0L))
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Returns the sentence of the fault that took a message which is missing in the end, or nothing.
+   */
+  private String cause(Anomaly example, List<Explanation> explanations, boolean inLog) {
+    if (!SHOWN_IN_THE_END.contains(example.kind()) || example.operations().isEmpty()) {
+      return "";
+    }
+    return new Losses(faults, missing, explanations)
+        .cause(
+            inLog ? AnomalyKind.UNREADABLE : example.kind(), example.operations().getFirst().time())
+        .map(fault -> FaultWords.sentence(fault) + " ")
+        .orElse("");
+  }
+
+  private static long explained(CheckResult check, AnomalyKind kind) {
+    return check.explanations().stream()
+        .filter(explanation -> explanation.anomaly() == kind)
+        .mapToLong(Explanation::count)
+        .sum();
+  }
+
+  private String sentence(Anomaly example, long count) {
+    return "%s%s%s"
+        .formatted(
+            circumstances(example),
+            sentence(example.summary()),
+            count > 1 ? " (%s: %d times.)".formatted(example.kind().id(), count) : "");
+  }
+
+  /** Returns when an anomaly showed, and the fault that was in force or had been the last. */
+  private String circumstances(Anomaly example) {
+    Optional<Operation> shown =
+        example.operations().stream().max(Comparator.comparingLong(Operation::time));
+    if (shown.isEmpty()) {
+      return "";
+    }
+    Operation operation = shown.get();
+    if (SHOWN_IN_THE_END.contains(example.kind())
+        || operation.f().equals(LogOperations.DRAIN)
+        || operation.f().equals(LogOperations.DRAIN_END)) {
+      return "When the queues were read in the end: ";
+    }
+    String when = "At " + FaultWords.seconds(operation.time());
+    Optional<FaultRecord> last =
+        faults.stream()
+            .filter(fault -> fault.took() && fault.startNanos() <= operation.time())
+            .max(Comparator.comparingLong(FaultRecord::startNanos));
+    return last.map(fault -> "%s %s: ".formatted(FaultWords.sentence(fault), when))
+        .orElse("%s, before any fault: ".formatted(when));
+  }
+
+  private static String sentence(String words) {
+    return words.endsWith(".") ? words : words + ".";
+  }
+}

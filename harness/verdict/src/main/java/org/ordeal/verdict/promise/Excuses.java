@@ -1,0 +1,225 @@
+package org.ordeal.verdict.promise;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Explanation;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Occurrences;
+import org.ordeal.model.configuration.Configuration;
+
+/**
+ * The findings that break no promise of a run. An excuse covers occurrences of one anomaly, never a
+ * check.
+ *
+ * @param system such as {@code reference} or {@code rocketmq:5.1.0}
+ * @param promise of the configuration under the faults of the run
+ * @param everything whether all checks count, whatever the system promises
+ * @param controllers whether masters are elected by controllers that run in the name servers
+ * @param groups names of broker groups by node; a node that is missing may be of any
+ */
+public record Excuses(
+    String system,
+    Promise promise,
+    boolean everything,
+    boolean controllers,
+    Map<String, String> groups) {
+
+  /** Losses that {@code --require none} waives, whatever caused them. */
+  private static final Set<AnomalyKind> MISSING =
+      EnumSet.of(
+          AnomalyKind.LOST,
+          AnomalyKind.UNREADABLE,
+          AnomalyKind.TRUNCATED,
+          AnomalyKind.CONSUMED_THEN_LOST);
+
+  public Excuses {
+    groups = Map.copyOf(groups);
+  }
+
+  /** Makes the excuses of a cluster whose groups are not known. */
+  public Excuses(String system, Promise promise, boolean everything, boolean controllers) {
+    this(system, promise, everything, controllers, Map.of());
+  }
+
+  /** Returns the same for a cluster with these properties, which tell where its controllers run. */
+  public Excuses with(Map<String, String> properties) {
+    return new Excuses(
+        system,
+        promise,
+        everything,
+        controllers && !Configuration.standaloneControllers(properties),
+        groups);
+  }
+
+  /** Returns the same for a cluster with these groups, by node. */
+  public Excuses in(Map<String, String> byNode) {
+    return new Excuses(system, promise, everything, controllers, byNode);
+  }
+
+  /**
+   * Makes the excuses of a run.
+   *
+   * @param topology such as {@code controller}
+   * @param require what the run was asked to hold: {@code documented}, {@code keeps} or {@code
+   *     none}
+   */
+  public static Excuses of(String system, String topology, Promise promise, String require) {
+    return new Excuses(system, promise, require.equals("keeps"), topology.equals("controller"));
+  }
+
+  /**
+   * Returns why nothing that a check found breaks a promise; empty where something does.
+   *
+   * @param found the anomalies of the result, at least one
+   * @param faults of the run
+   */
+  public Optional<String> of(CheckResult result, Set<AnomalyKind> found, List<FaultRecord> faults) {
+    Set<String> reasons = new LinkedHashSet<>();
+    for (AnomalyKind anomaly : found) {
+      Optional<String> reason = unpromised(result, anomaly, faults);
+      if (reason.isEmpty() && permitted(result, anomaly, faults)) {
+        reason = Optional.of(promise.sentence());
+      }
+      if (reason.isEmpty()) {
+        return Optional.empty();
+      }
+      reasons.add(reason.get());
+    }
+    return Optional.of(String.join(" ", reasons));
+  }
+
+  /**
+   * Returns whether a check cannot fail a run over what was lost, since the system never promised
+   * to keep what the check looks at.
+   */
+  public boolean waivesLosses(String check) {
+    return !promisesAll()
+        && Arrays.stream(Unpromised.values())
+            .anyMatch(entry -> entry.always() && entry.checks().contains(check));
+  }
+
+  /** Returns what the system does not promise of reads that a check looks at; empty for nothing. */
+  public Optional<Unpromised> ofReads(String check) {
+    return promisesAll()
+        ? Optional.empty()
+        : Arrays.stream(Unpromised.values())
+            .filter(entry -> entry.afterAcknowledgement().isPresent())
+            .filter(entry -> entry.checks().contains(check))
+            .findFirst();
+  }
+
+  private boolean promisesAll() {
+    return everything || isReference(system);
+  }
+
+  /** Returns whether a system is the reference broker or one of its mutants. */
+  public static boolean isReference(String system) {
+    return system.equals("reference") || system.startsWith("mutant:");
+  }
+
+  private Optional<String> unpromised(
+      CheckResult result, AnomalyKind anomaly, Collection<FaultRecord> faults) {
+    if (promisesAll()) {
+      return Optional.empty();
+    }
+    for (Unpromised entry : Unpromised.values()) {
+      if (entry.checks().contains(result.check()) && entry.anomalies().contains(anomaly)) {
+        Optional<Duration> after = entry.afterFaults();
+        if (entry.always()
+            || (after.isPresent() && showedUnder(faults, after.get(), result, anomaly))) {
+          return Optional.of(entry.reason());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether every occurrence of an anomaly showed during a fault or shortly after it. One
+   * without a time did not. Faults of clients do not count, and those of name servers only where
+   * they elect the masters: no broker fails under them.
+   */
+  private boolean showedUnder(
+      Collection<FaultRecord> faults, Duration after, CheckResult result, AnomalyKind anomaly) {
+    long excused =
+        result.occurrences().stream()
+            .filter(shown -> shown.anomaly() == anomaly)
+            .filter(shown -> under(faults, after, shown.key(), shown.fromNanos()))
+            .filter(shown -> under(faults, after, shown.key(), shown.toNanos()))
+            .mapToLong(Occurrences::count)
+            .sum();
+    return excused > 0 && excused >= result.count(anomaly);
+  }
+
+  private boolean under(
+      Collection<FaultRecord> faults, Duration after, @Nullable String queue, long nanos) {
+    return faults.stream()
+        .filter(this::disturbsBrokers)
+        .filter(fault -> mayHit(fault, queue))
+        .anyMatch(
+            fault ->
+                fault.startNanos() <= nanos
+                    && (fault.endNanos() == null || nanos <= fault.endNanos() + after.toNanos()));
+  }
+
+  /** Returns whether a fault left evidence, and hit a broker or a controller. */
+  public boolean disturbsBrokers(FaultRecord fault) {
+    return fault.took()
+        && (controllers
+            ? !Promises.missesServers(fault.target(), fault.nodes())
+            : !Promises.missesBrokers(fault.target(), fault.nodes())
+                || Promises.anyController(fault.nodes()));
+  }
+
+  /** Returns whether a fault hit the group of a queue, or one that nobody knows. */
+  private boolean mayHit(FaultRecord fault, @Nullable String queue) {
+    return queue == null
+        || fault.nodes().isEmpty()
+        || fault.nodes().stream()
+            .map(groups::get)
+            .anyMatch(
+                group ->
+                    group == null
+                        || LogOperations.groupOf(queue, groups.values())
+                            .filter(group::equals)
+                            .isPresent());
+  }
+
+  /** A fault that the run has no record of excuses nothing, whatever the history says of it. */
+  private boolean mayLoseTo(Explanation.Candidate fault, List<FaultRecord> faults) {
+    return promise.mayLoseTo(fault.number()) && fault.among(faults).isPresent();
+  }
+
+  /** Returns whether the configuration may lose what explains every occurrence of an anomaly. */
+  private boolean permitted(CheckResult result, AnomalyKind anomaly, List<FaultRecord> faults) {
+    if (promise.keeps()) {
+      return false;
+    }
+    if (promise.waived() && MISSING.contains(anomaly)) {
+      return true;
+    }
+    if (anomaly.causes().isEmpty()) {
+      return false;
+    }
+    long all = result.counts().getOrDefault(anomaly.id(), Long.MAX_VALUE);
+    long explained =
+        result.explanations().stream()
+            .filter(explanation -> explanation.anomaly() == anomaly)
+            .filter(e -> e.holdsWith(fault -> mayLoseTo(fault, faults)))
+            .mapToLong(Explanation::count)
+            .sum();
+    long waived = promise.waived() ? result.counts().getOrDefault(anomaly.inLog(), 0L) : 0;
+    return explained + waived >= all;
+  }
+}

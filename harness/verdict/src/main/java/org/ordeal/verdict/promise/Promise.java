@@ -1,0 +1,63 @@
+package org.ordeal.verdict.promise;
+
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
+import org.ordeal.history.RunInfo;
+
+/**
+ * Promise of a configuration under the faults of a run.
+ *
+ * @param keeps whether one lost acknowledged message is a failure
+ * @param waived whether any loss is permitted, also one that no fault explains; never of one that
+ *     keeps
+ * @param losesTo positions in the schedule, from 0, of the faults under which messages may be lost;
+ *     a loss that only other faults explain is a failure. Empty where all may cost messages. Of a
+ *     promise that keeps: those under which the configuration may lose messages, and was asked to
+ *     keep them all the same.
+ * @param sentence the promise and its reason
+ */
+public record Promise(boolean keeps, boolean waived, Set<Integer> losesTo, String sentence) {
+
+  public Promise {
+    losesTo = Set.copyOf(losesTo);
+  }
+
+  /** Makes one that nobody has waived, and that treats all faults alike. */
+  public Promise(boolean keeps, String sentence) {
+    this(keeps, false, Set.of(), sentence);
+  }
+
+  /** Returns the promise of a stored run. */
+  public static Promise of(RunInfo run) {
+    // Runs of earlier versions do not say which faults may cost messages: then all may.
+    Set<Integer> losesTo = new TreeSet<>();
+    if (run.options().get("mayLoseTo") instanceof Collection<?> faults) {
+      for (Object fault : faults) {
+        if (fault instanceof Number number) {
+          losesTo.add(number.intValue());
+        }
+      }
+    }
+    return new Promise(
+        !Boolean.FALSE.equals(run.options().get("promiseKeeps")),
+        "none".equals(run.options().get("require")),
+        losesTo,
+        run.promise());
+  }
+
+  /** Returns what the configuration promises by itself, whatever {@code --require} asked for. */
+  public Promise documented() {
+    return new Promise(losesTo.isEmpty(), false, losesTo, sentence);
+  }
+
+  /** Returns whether messages may be lost to the fault at a position of the schedule. */
+  boolean mayLoseTo(int fault) {
+    return !keeps && (losesTo.isEmpty() || losesTo.contains(fault));
+  }
+
+  /** {@code keeps} or {@code may-lose}. */
+  public String word() {
+    return keeps ? "keeps" : "may-lose";
+  }
+}

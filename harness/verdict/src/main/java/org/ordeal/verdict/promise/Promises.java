@@ -1,0 +1,414 @@
+package org.ordeal.verdict.promise;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.ordeal.faults.storage.DiskErrorFault;
+import org.ordeal.faults.storage.DiskLinkFault;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.failure.UsageException;
+
+/** The table of promises: topology x flush mode x fault. */
+public final class Promises {
+
+  /**
+   * Power losses and disk errors of several nodes this close together count as one: within it a
+   * system's background flush (500 ms in RocketMQ, 10 ms in DLedger) plus a restart need not have
+   * made safe again what the first loss took. Milliseconds.
+   */
+  static final long TOGETHER_MILLIS = 15_000;
+
+  /** Of several replicas that forget at about the same time, none can help the others. */
+  private static final Set<FaultImpact> FORGETTING =
+      Set.of(FaultImpact.POWER_ONE, FaultImpact.DISK_ERROR, FaultImpact.DISK_LOST);
+
+  /** Faults that hit one replica after the other. */
+  private static final Set<String> IN_TURN = Set.of("rolling-restart", "upgrade");
+
+  private Promises() {}
+
+  /**
+   * The promise of a configuration under the faults of a schedule: that of its worst fault.
+   *
+   * @param groups the broker groups, each the names of its replicas
+   */
+  public static Promise documented(
+      Configuration configuration, Schedule schedule, List<List<String>> groups) {
+    List<FaultImpact> impacts = impacts(configuration, schedule, groups);
+    Set<FaultImpact> faults = EnumSet.noneOf(FaultImpact.class);
+    faults.addAll(impacts);
+    faults.remove(FaultImpact.NONE);
+    Set<FaultImpact> costly = EnumSet.noneOf(FaultImpact.class);
+    faults.stream().filter(s -> !of(configuration, s).keeps()).forEach(costly::add);
+    Set<String> under = new LinkedHashSet<>();
+    (costly.isEmpty() ? faults : costly)
+        .stream().sorted().map(FaultImpact::words).forEach(under::add);
+    if (costly.isEmpty()) {
+      // The promise covers faults that change no stored data, too: they are named one by one.
+      under.remove(FaultImpact.FAIL_OVER.words());
+      schedule.faults().stream()
+          .filter(entry -> missesBrokers(entry) || impactOf(entry) == FaultImpact.FAIL_OVER)
+          .map(entry -> entry.fault() + (missesBrokers(entry) ? " of " + entry.target() : ""))
+          .sorted()
+          .forEach(under::add);
+    }
+    Promise promise = promise(configuration, costly.isEmpty(), circumstances(List.copyOf(under)));
+    Set<Integer> losesTo =
+        IntStream.range(0, impacts.size())
+            .filter(number -> costly.contains(impacts.get(number)))
+            .boxed()
+            .collect(Collectors.toSet());
+    return new Promise(promise.keeps(), false, losesTo, promise.sentence());
+  }
+
+  private static String and(List<String> words) {
+    return words.size() == 1
+        ? words.getFirst()
+        : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
+  }
+
+  /**
+   * The promise that {@code --require} asks for.
+   *
+   * @param require {@code documented}, {@code keeps} or {@code none}
+   * @throws UsageException for another word
+   */
+  public static Promise required(String require, Promise documented) {
+    return switch (require) {
+      case "documented" -> documented;
+      case "keeps" ->
+          documented.keeps()
+              ? documented
+              : new Promise(
+                  true,
+                  false,
+                  documented.losesTo(),
+                  "Required by --require keeps: no acknowledged message may be lost. (Documented: "
+                      + documented.sentence()
+                      + ")");
+      case "none" ->
+          new Promise(
+              false,
+              true,
+              documented.losesTo(),
+              "Waived by --require none: losses are permitted. (Documented: "
+                  + documented.sentence()
+                  + ")");
+      default ->
+          throw UsageException.unknownName(
+              "requirement", require, List.of("documented", "keeps", "none"));
+    };
+  }
+
+  /** One cell of the table. */
+  public static Promise of(Configuration configuration, FaultImpact fault) {
+    FaultImpact felt = felt(configuration, fault);
+    boolean keeps =
+        switch (configuration.topology()) {
+          case "single" -> single(configuration, felt);
+          case "dledger" -> dledger(configuration, felt);
+          case "async-master" -> asyncMaster(configuration, felt);
+          case "sync-master" ->
+              configuration.waitsForSlave()
+                  ? syncMaster(configuration, felt)
+                  : asyncMaster(configuration, felt);
+          case "controller" -> controller(configuration, felt);
+          default ->
+              throw UsageException.unknownName(
+                  "topology",
+                  configuration.topology(),
+                  List.of("single", "dledger", "async-master", "sync-master", "controller"));
+        };
+    return promise(
+        configuration,
+        keeps,
+        circumstances(fault == FaultImpact.NONE ? List.of() : List.of(fault.words())));
+  }
+
+  private static String circumstances(List<String> impacts) {
+    return impacts.isEmpty() ? "while no fault affects a broker" : "under " + and(impacts);
+  }
+
+  private static Promise promise(Configuration configuration, boolean keeps, String when) {
+    String name =
+        "%s with %s%s"
+            .formatted(
+                configuration.topology(),
+                configuration.sync() ? "SYNC_FLUSH" : "ASYNC_FLUSH",
+                replication(configuration));
+    return new Promise(
+        keeps,
+        keeps
+            ? "%s keeps every acknowledged message %s.".formatted(name, when)
+            : "%s may lose acknowledged messages %s.".formatted(name, when));
+  }
+
+  /** Names the settings that decide how many brokers have a message when it is acknowledged. */
+  private static String replication(Configuration configuration) {
+    return switch (configuration.topology()) {
+      case "sync-master" ->
+          configuration.waitsForSlave() || configuration.number("inSyncReplicas", 1) < 2
+              ? " and inSyncReplicas=" + configuration.number("inSyncReplicas", 1)
+              : " and a master that goes on without slaves";
+      case "controller" ->
+          configuration.electsComplete()
+              ? " and allAckInSyncStateSet=true"
+              : configuration.on("allAckInSyncStateSet")
+                  ? " and enableElectUncleanMaster=true"
+                  : " and allAckInSyncStateSet=false";
+      default -> "";
+    };
+  }
+
+  private static boolean single(Configuration configuration, FaultImpact fault) {
+    return switch (fault) {
+      case NONE, FAIL_OVER, KILL_ONE, KILL_ALL -> true;
+      case DISK_ERROR, DISK_ERROR_MANY, POWER_ONE, POWER_MANY -> configuration.sync();
+      case DISK_CORRUPT, DISK_LOST, DISK_LOST_MANY -> false;
+    };
+  }
+
+  private static boolean dledger(Configuration configuration, FaultImpact fault) {
+    return switch (fault) {
+      case NONE, FAIL_OVER, KILL_ONE, KILL_ALL -> true;
+      case DISK_ERROR, DISK_ERROR_MANY, POWER_ONE, POWER_MANY, DISK_LOST -> configuration.sync();
+      // A replica that rolls back what it acknowledged may vote for one that never had it.
+      case DISK_CORRUPT, DISK_LOST_MANY -> false;
+    };
+  }
+
+  private static boolean asyncMaster(Configuration configuration, FaultImpact fault) {
+    return switch (fault) {
+      case NONE, FAIL_OVER, KILL_ONE, KILL_ALL -> true; // the master comes back with its page cache
+      case DISK_ERROR, DISK_ERROR_MANY, POWER_ONE, POWER_MANY -> configuration.sync();
+      case DISK_CORRUPT, DISK_LOST, DISK_LOST_MANY -> false;
+    };
+  }
+
+  private static boolean syncMaster(Configuration configuration, FaultImpact fault) {
+    return switch (fault) {
+      case NONE, FAIL_OVER, KILL_ONE, KILL_ALL, DISK_LOST -> true;
+      case DISK_ERROR, POWER_ONE -> true; // the other has it in memory, where it is not hit too
+      case DISK_ERROR_MANY, POWER_MANY -> configuration.sync();
+      case DISK_CORRUPT, DISK_LOST_MANY -> false;
+    };
+  }
+
+  /**
+   * A controller group promises what sync-master does for the replicas that are in sync. Where
+   * these may shrink to the master alone, what only a disk has is as safe as that disk.
+   */
+  private static boolean controller(Configuration configuration, FaultImpact fault) {
+    if (!configuration.electsComplete()) {
+      return fault == FaultImpact.NONE;
+    }
+    return configuration.number("minInSyncReplicas", 1) > 1
+        ? syncMaster(configuration, fault)
+        : asyncMaster(configuration, fault);
+  }
+
+  /** Returns a kill as a power loss where messages wait in the memory of the process. */
+  private static FaultImpact felt(Configuration configuration, FaultImpact fault) {
+    if (!configuration.forgetsWhenKilled()) {
+      return fault;
+    }
+    return switch (fault) {
+      case KILL_ONE -> FaultImpact.POWER_ONE;
+      case KILL_ALL -> configuration.slavesPool() ? FaultImpact.POWER_MANY : FaultImpact.POWER_ONE;
+      default -> fault;
+    };
+  }
+
+  /** Returns the effect of each fault of a schedule on the worst-hit group, in order. */
+  private static List<FaultImpact> impacts(
+      Configuration configuration, Schedule schedule, List<List<String>> groups) {
+    boolean elected = configuration.topology().equals("controller");
+    List<FaultImpact> impacts = new ArrayList<>();
+    for (int i = 0; i < schedule.faults().size(); i++) {
+      Schedule.Entry entry = schedule.faults().get(i);
+      if (!missesBrokers(entry)) {
+        impacts.add(impact(configuration, i, schedule, groups));
+      } else {
+        impacts.add(
+            elected && hitsControllers(configuration, entry)
+                ? FaultImpact.FAIL_OVER
+                : FaultImpact.NONE);
+      }
+    }
+    return impacts;
+  }
+
+  private static FaultImpact impact(
+      Configuration configuration, int number, Schedule schedule, List<List<String>> groups) {
+    Schedule.Entry entry = schedule.faults().get(number);
+    FaultImpact alone = impactOf(entry);
+    int most = IN_TURN.contains(entry.fault()) ? 1 : hits(entry, groups);
+    if (forgets(configuration, alone)) {
+      for (int i = 0; i < schedule.faults().size(); i++) {
+        Schedule.Entry other = schedule.faults().get(i);
+        // What another has synced is safe from its power loss, but not from that of its disk.
+        boolean adds =
+            alone == FaultImpact.DISK_LOST
+                ? impactOf(other) == FaultImpact.DISK_LOST
+                : forgets(configuration, impactOf(other));
+        if (i != number && !missesBrokers(other) && adds && together(entry, other)) {
+          int forgetting = forgetting(configuration, entry, other, groups);
+          if (forgetting > 1
+              && alone == FaultImpact.KILL_ONE
+              && configuration.topology().equals("sync-master")) {
+            return FaultImpact.POWER_MANY; // KILL_ALL would rely on the slave's page cache.
+          }
+          most = Math.max(most, forgetting);
+        }
+      }
+    }
+    return most > 1 ? ofMany(alone) : alone;
+  }
+
+  /** Returns whether any replica forgets by this impact. */
+  private static boolean forgets(Configuration configuration, FaultImpact fault) {
+    return FORGETTING.contains(felt(configuration, fault));
+  }
+
+  /** Returns the impact of a fault that hits several replicas at about the same time. */
+  private static FaultImpact ofMany(FaultImpact one) {
+    return switch (one) {
+      case KILL_ONE -> FaultImpact.KILL_ALL;
+      case DISK_ERROR -> FaultImpact.DISK_ERROR_MANY;
+      case POWER_ONE -> FaultImpact.POWER_MANY;
+      case DISK_LOST -> FaultImpact.DISK_LOST_MANY;
+      default -> one;
+    };
+  }
+
+  /** Returns the impact of an entry on a replica, where it hits only one. */
+  private static FaultImpact impactOf(Schedule.Entry entry) {
+    return switch (entry.fault()) {
+      case "kill", "restart", "rolling-restart", "upgrade" -> FaultImpact.KILL_ONE;
+      case "power-loss" -> FaultImpact.POWER_ONE;
+      case "disk-error" -> diskError(entry.attributes());
+      case "disk-link" ->
+          new DiskLinkFault().failsRequests(entry.attributes())
+              ? FaultImpact.DISK_ERROR
+              : FaultImpact.FAIL_OVER;
+      case "bit-flip", "truncate", "stale-restore" -> FaultImpact.DISK_CORRUPT;
+      case "disk-loss" -> FaultImpact.DISK_LOST;
+      default -> FaultImpact.FAIL_OVER;
+    };
+  }
+
+  /** Of reads that fail nothing is forgotten, unless the disk is then replaced. */
+  private static FaultImpact diskError(Map<String, Object> attributes) {
+    DiskErrorFault fault = new DiskErrorFault();
+    if (fault.mayForget(attributes)) {
+      return FaultImpact.DISK_ERROR;
+    }
+    return fault.kills(attributes) ? FaultImpact.KILL_ONE : FaultImpact.FAIL_OVER;
+  }
+
+  /** Returns whether a fault hits clients alone. */
+  static boolean missesServers(String target, Collection<String> nodes) {
+    return target.startsWith("client")
+        || (!nodes.isEmpty() && nodes.stream().allMatch(node -> node.matches("c\\d+")));
+  }
+
+  private static boolean missesBrokers(Schedule.Entry entry) {
+    return missesBrokers(entry.target(), entry.nodes());
+  }
+
+  /** Returns whether a fault hits clients, name servers and controllers alone. */
+  static boolean missesBrokers(String target, Collection<String> nodes) {
+    return missesServers(target, nodes)
+        || target.startsWith("nameserver")
+        || target.equals("controller-leader")
+        || (!nodes.isEmpty() && nodes.stream().allMatch(n -> n.matches("(ns|ctl|c)\\d+")));
+  }
+
+  /** Returns whether an entry hits controllers, or the name servers that they run in. */
+  private static boolean hitsControllers(Configuration configuration, Schedule.Entry entry) {
+    boolean embedded = !Configuration.standaloneControllers(configuration.properties());
+    return entry.target().equals("controller-leader")
+        || (embedded && entry.target().startsWith("nameserver"))
+        || (embedded && entry.nodes().stream().anyMatch(node -> node.startsWith("ns")))
+        || anyController(entry.nodes());
+  }
+
+  /** Returns whether any of the nodes is a standalone controller. */
+  static boolean anyController(Collection<String> nodes) {
+    return nodes.stream().anyMatch(node -> node.startsWith("ctl"));
+  }
+
+  /** Returns whether two faults are so near each other that they count as one. */
+  public static boolean together(Schedule.Entry one, Schedule.Entry other) {
+    return Math.abs(one.atMillis() - other.atMillis())
+        <= TOGETHER_MILLIS + Math.max(one.durationMillis(), other.durationMillis());
+  }
+
+  /** Returns how many replicas of one group forget by two faults, at most. */
+  private static int forgetting(
+      Configuration configuration, Schedule.Entry a, Schedule.Entry b, List<List<String>> groups) {
+    Optional<List<String>> byA = forgetters(configuration, a, groups);
+    Optional<List<String>> byB = forgetters(configuration, b, groups);
+    if (byA.filter(List::isEmpty).isPresent() || byB.filter(List::isEmpty).isPresent()) {
+      return 1;
+    }
+    if (byA.isEmpty() || byB.isEmpty()) {
+      return 2; // who is hit is not known beforehand: it may be two different ones
+    }
+    Set<String> nodes = new HashSet<>(byA.get());
+    nodes.addAll(byB.get());
+    return groups.stream().mapToInt(g -> inBoth(g, nodes)).max().orElse(nodes.size());
+  }
+
+  /**
+   * Returns the nodes that forget by a fault, if they are known beforehand. In {@code sync-master}
+   * the first of a group is its master for good, and only that one forgets when it is killed.
+   */
+  private static Optional<List<String>> forgetters(
+      Configuration configuration, Schedule.Entry entry, List<List<String>> groups) {
+    boolean named = !entry.nodes().isEmpty();
+    if (configuration.topology().equals("sync-master")) {
+      List<String> masters = groups.stream().map(List::getFirst).toList();
+      if (impactOf(entry) == FaultImpact.KILL_ONE) {
+        return Optional.of(
+            masters.stream()
+                .filter(
+                    master ->
+                        named ? entry.nodes().contains(master) : !entry.target().equals("follower"))
+                .toList());
+      }
+      if (!named && entry.target().equals("leader")) {
+        return Optional.of(masters);
+      }
+    }
+    return named ? Optional.of(entry.nodes()) : Optional.empty();
+  }
+
+  /** Returns how many replicas of one group an entry hits at once, at most. */
+  private static int hits(Schedule.Entry entry, List<List<String>> groups) {
+    if (!entry.nodes().isEmpty()) {
+      return groups.stream().mapToInt(g -> inBoth(g, entry.nodes())).max().orElse(1);
+    }
+    int size = groups.stream().mapToInt(List::size).max().orElse(1);
+    return switch (entry.target()) {
+      case "all" -> size;
+      case "majority" -> size / 2 + 1;
+      case "others" -> Math.max(1, size - 1);
+      case "minority" -> Math.max(1, (size - 1) / 2);
+      default -> 1;
+    };
+  }
+
+  private static int inBoth(List<String> group, Collection<String> nodes) {
+    return (int) group.stream().filter(nodes::contains).count();
+  }
+}

@@ -1,0 +1,159 @@
+package org.ordeal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+
+/** Checks stored runs again; each directory in the resources once had the wrong verdict. */
+class RecheckTest {
+
+  @TempDir private Path scratch;
+
+  @ParameterizedTest
+  @CsvSource({
+    "vacuous-consumption, UNKNOWN, never received",
+    "end-went-back, FAIL, end-offset-regression",
+    "cas-broken-before, FAIL, not-linearizable",
+    "async-everything-lost, FAIL, unreadable",
+    "copy-lost-concurrent, FAIL, inconsistent-offset",
+    "copy-lost-concurrent-quiet, FAIL, inconsistent-offset",
+    "tx-cut, UNKNOWN, cut short"
+  })
+  void shouldReachTheVerdictThatTheHistoryDeserves(String name, Verdict verdict, String why)
+      throws IOException {
+    Judgement judgement = judge(copy(name), CheckBudget.standard());
+    assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
+    if (verdict == Verdict.FAIL) {
+      assertThat(judgement.failures())
+          .as(judgement.reason())
+          .anyMatch(
+              failure -> failure.anomalies().keySet().stream().anyMatch(a -> a.id().equals(why)));
+    } else {
+      assertThat(judgement.reason()).contains(why);
+    }
+  }
+
+  @Test
+  void shouldKeepADoubtThatNoCheckCanClear() throws IOException {
+    Path run = healthy();
+    assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
+    doubt(run, new Doubt(Doubt.Kind.HARNESS, "The machine's disk was full."));
+    Judgement judgement = judge(run, CheckBudget.standard());
+    assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(judgement.reason()).contains("The machine's disk was full.");
+  }
+
+  @Test
+  void shouldClearTheDoubtOfACheckThatNowDecides() throws IOException {
+    Path run = healthy();
+    doubt(run, new Doubt(Doubt.Kind.UNDECIDED_CHECK, "durability: out of time."));
+    assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void shouldNotPassAnUnknownRunOfAVersionThatStoredNoDoubts() throws IOException {
+    Path run = healthy();
+    doubt(run);
+    Judgement judgement = judge(run, CheckBudget.ofTime(Duration.ofSeconds(30)));
+    assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(judgement.reason()).contains("because of something");
+  }
+
+  @Test
+  void shouldNotPassAHistoryThatLacksTheDrainOfAReplica() throws IOException {
+    Path run = healthy();
+    Path history = run.resolve("history.jsonl");
+    List<String> lines = new ArrayList<>(Files.readAllLines(history));
+    lines.add(
+        "{\"index\": %d, \"time\": 99000000, \"process\": \"nemesis\", \"type\": \"info\", \"f\": \"role\", \"value\": {\"group\": \"g0\", \"node\": \"n1\", \"role\": \"follower\", \"term\": 1}, \"node\": \"n1\"}"
+            .formatted(lines.size()));
+    Files.write(history, lines);
+
+    Judgement judgement = judge(run, CheckBudget.standard());
+    assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(judgement.reason()).contains("no drain of n1");
+  }
+
+  private static Judgement judge(Path run, CheckBudget budget) throws IOException {
+    return Recheck.of(RunDirectory.existing(run), budget);
+  }
+
+  /** Makes a run of which every promise held: sends that a drain returned. */
+  private Path healthy() throws IOException {
+    Path run = copy("copy-lost-concurrent-quiet");
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      lines.add(line(lines.size(), i, "invoke", "send", "\"m%d\"".formatted(i)));
+      lines.add(line(lines.size(), i, "ok", "send", "[%d, \"m%d\"]".formatted(i, i)));
+    }
+    lines.add(line(lines.size(), 9, "invoke", "drain", "0"));
+    lines.add(
+        line(
+            lines.size(),
+            9,
+            "ok",
+            "drain",
+            "[[0,\"m0\"],[1,\"m1\"],[2,\"m2\"],[3,\"m3\"],[4,\"m4\"]]"));
+    lines.add(line(lines.size(), 9, "invoke", "drain-end", "null"));
+    lines.add(line(lines.size(), 9, "ok", "drain-end", "[0, 5]"));
+    Files.write(run.resolve("history.jsonl"), lines);
+    Results before = new RunDirectory(run).readResults();
+    write(run, before, Verdict.PASS, List.of());
+    return run;
+  }
+
+  private static String line(int index, int process, String type, String f, String value) {
+    return "{\"index\": %d, \"time\": %d, \"process\": %d, \"type\": \"%s\", \"f\": \"%s\", \"value\": %s, \"key\": \"q0\", \"node\": \"n0\"}"
+        .formatted(index, (index + 1) * 1_000_000L, process, type, f, value);
+  }
+
+  private static void doubt(Path run, Doubt... doubts) throws IOException {
+    write(run, new RunDirectory(run).readResults(), Verdict.UNKNOWN, List.of(doubts));
+  }
+
+  private static void write(Path run, Results before, Verdict verdict, List<Doubt> doubts)
+      throws IOException {
+    Documents.write(
+        run.resolve("results.json"),
+        new Results(
+            verdict,
+            verdict.exitCode(),
+            "because of something",
+            before.messages(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            doubts,
+            List.of()));
+  }
+
+  private Path copy(String name) throws IOException {
+    Path from = Path.of("src/test/resources/org/ordeal/verdict/recheck", name);
+    Path to = Files.createDirectories(scratch.resolve(name));
+    try (Stream<Path> files = Files.list(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+    }
+    return to;
+  }
+}

@@ -1,0 +1,333 @@
+package org.ordeal.verdict.evidence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Explanation;
+import org.ordeal.history.Failure;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.LossCause;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.Verdict;
+
+/** Tests the sentences of cause and effect that a verdict begins with. */
+class CausesTest {
+
+  private static final long SECOND = 1_000_000_000L;
+
+  private static final FaultRecord CUT =
+      new FaultRecord(
+          "power-loss",
+          "one",
+          List.of("n0"),
+          Map.of(),
+          31 * SECOND,
+          40 * SECOND,
+          true,
+          List.of(
+              new FaultRecord.Evidence(30_900_000_000L, "n0", "before: it runs"),
+              new FaultRecord.Evidence(31_200_000_000L, "n0", "after SIGKILL: it is gone"),
+              new FaultRecord.Evidence(40 * SECOND, "n0", "serves again")));
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldNameTheFaultTheMessagesAndWhoHadReadThem() throws Exception {
+    Histories history =
+        new Histories().sent(30, 0).sent(30.8, 1).sent(31, 2).read(31.1, "poll", 0, 2);
+    assertThat(sentences(history, 3, List.of(CUT), AnomalyKind.LOST))
+        .containsExactly(
+            "The power of n0 was cut at 31.2 s. 3 messages that it had acknowledged between 30.0 and"
+                + " 31.0 s are gone; consumers had read 2 of them.");
+  }
+
+  @Test
+  void shouldTellStoredMessagesThatNobodyServesFromLostOnes() throws Exception {
+    Histories history =
+        new Histories()
+            .sent(5, 0)
+            .sent(6, 1)
+            .add(50, "found-in-files", null, OperationType.OK, List.of("m0", "m1"));
+    assertThat(sentences(history, 2, List.of(CUT), AnomalyKind.UNREADABLE))
+        .containsExactly(
+            "The power of n0 was cut at 31.2 s. 2 messages that it had acknowledged between 5.0 and"
+                + " 6.0 s are in a node's files, and no node serves them.");
+  }
+
+  @Test
+  void shouldPutWhatFollowsFromALossUnderIt() throws Exception {
+    Histories history = new Histories().sent(30, 0);
+    CheckResult check =
+        check(
+            Map.of("lost", 1L, "consumed-then-lost", 1L, "stale-read", 2L),
+            List.of(explained(AnomalyKind.LOST, 1), explained(AnomalyKind.STALE_READ, 1)),
+            AnomalyKind.LOST,
+            AnomalyKind.CONSUMED_THEN_LOST,
+            AnomalyKind.STALE_READ);
+    List<Failure> failures =
+        new Causes(List.of(CUT), MissingMessages.in(history.in(directory))).of(List.of(check));
+    assertThat(failures)
+        .extracting(Failure::anomalies)
+        .containsExactly(
+            Map.of(
+                AnomalyKind.LOST,
+                1L,
+                AnomalyKind.CONSUMED_THEN_LOST,
+                1L,
+                AnomalyKind.STALE_READ,
+                1L),
+            Map.of(AnomalyKind.STALE_READ, 1L));
+  }
+
+  private static FaultRecord failing(FaultRecord.Evidence... evidence) {
+    return new FaultRecord(
+        "disk-error",
+        "one",
+        List.of("n0"),
+        Map.of("operation", "fsync"),
+        29 * SECOND,
+        40 * SECOND,
+        true,
+        List.of(evidence));
+  }
+
+  @Test
+  void shouldSayThatABrokerAcknowledgedWhileItsSyncsFailed() throws Exception {
+    assertThat(sentences(new Histories().sent(30, 0), 1, List.of(failing()), AnomalyKind.LOST))
+        .containsExactly(
+            "Syncs of the disk of n0 failed from 29.0 to 40.0 s, and n0 went on acknowledging. 1"
+                + " message that it had acknowledged at 30.0 s is gone.");
+  }
+
+  /** Just after a restart, a client may not know which node it sends to. */
+  @Test
+  void shouldExplainALossWhoseBrokerIsUnknown() {
+    var missing =
+        new MissingMessages(
+            Map.of("m0", new MissingMessages.Acknowledgement(30 * SECOND, null, false, true)));
+
+    assertThat(new Losses(List.of(failing()), missing, List.of()).of(AnomalyKind.UNREADABLE, 1))
+        .extracting(Failure::sentence)
+        .singleElement()
+        .asString()
+        .contains("1 message that the cluster had acknowledged at 30.0 s");
+  }
+
+  @Test
+  void shouldSayThatABrokerAcknowledgedWhatAFailedSyncHadDropped() throws Exception {
+    for (long dropped : new long[] {29 * SECOND, 31 * SECOND}) {
+      FaultRecord fault =
+          failing(
+              new FaultRecord.Evidence(
+                  dropped, "n0", "dropped", FaultRecord.Fact.DROPPED_BY_FAILED_SYNC));
+      assertThat(sentences(new Histories().sent(30, 0), 1, List.of(fault), AnomalyKind.LOST))
+          .singleElement()
+          .matches(
+              sentence ->
+                  sentence.contains("n0 acknowledged messages after a failed sync")
+                      == dropped < 30 * SECOND);
+    }
+  }
+
+  @Test
+  void shouldSayThatNoFaultExplainsALoss() throws Exception {
+    Histories history = new Histories().sent(5, 0).sent(30, 1);
+    assertThat(sentences(history, 2, List.of(CUT), AnomalyKind.LOST))
+        .containsExactly(
+            "No fault explains it: 1 message that n0 had acknowledged at 5.0 s is gone.",
+            "The power of n0 was cut at 31.2 s. 1 message that it had acknowledged at 30.0 s is"
+                + " gone.");
+  }
+
+  @Test
+  void shouldTellWhenAContradictionShowed() throws Exception {
+    assertThat(sentences(new Histories(), 1, List.of(CUT), AnomalyKind.DUPLICATE))
+        .containsExactly("At 30.5 s, before any fault: It is wrong.");
+  }
+
+  @Test
+  void shouldNameTheFaultAfterWhichANodeStayedAway() {
+    Causes causes = new Causes(List.of(CUT), new MissingMessages(Map.of()));
+    assertThat(causes.ofUnrecovered(List.of("n0")))
+        .extracting(Failure::sentence)
+        .containsExactly(
+            "The power of n0 was cut at 31.2 s. n0 did not recover after all faults were healed.");
+    assertThat(causes.ofUnrecovered(List.of())).isEmpty();
+  }
+
+  private List<String> sentences(
+      Histories history, long count, List<FaultRecord> faults, AnomalyKind kind)
+      throws IOException {
+    Explanation explanation =
+        new Explanation(
+            kind,
+            1,
+            List.of(
+                new Explanation.Candidate(
+                    LossCause.UNSYNCED, faults.getFirst().fault(), 0, 20 * SECOND, 41 * SECOND)));
+    CheckResult check = check(Map.of(kind.id(), count), List.of(explanation), kind);
+    return new Causes(faults, MissingMessages.in(history.in(directory)))
+        .of(List.of(check)).stream().map(Failure::sentence).toList();
+  }
+
+  private static Explanation explained(AnomalyKind kind, long count) {
+    return new Explanation(
+        kind,
+        count,
+        List.of(new Explanation.Candidate(LossCause.UNSYNCED, "power-loss", 0, 0, 41 * SECOND)));
+  }
+
+  private static CheckResult check(
+      Map<String, Long> counts, List<Explanation> explanations, AnomalyKind... kinds) {
+    Operation shown =
+        new Operation(
+            0, 30_500_000_000L, 1, OperationType.OK, "read", List.of(0L, "m0"), "q0", "n0", null);
+    return new CheckResult(
+        "durability",
+        Verdict.FAIL,
+        "Found.",
+        10,
+        0,
+        counts,
+        java.util.Arrays.stream(kinds)
+            .map(kind -> new Anomaly(kind, "q0", "It is wrong.", List.of(shown), Map.of()))
+            .toList(),
+        Map.of(),
+        explanations);
+  }
+
+  /** Two of three replicas lose power while the third is frozen: the cut is the cause. */
+  @ParameterizedTest
+  @CsvSource({"30, ' while'", "32, ; during that fault"})
+  void shouldNameThePowerLossBeforeThePauseThatKeptTheThirdReplicaAway(long pausedAt, String words)
+      throws Exception {
+    FaultRecord cut =
+        new FaultRecord(
+            "power-loss",
+            "majority",
+            List.of("n0", "n1"),
+            Map.of(),
+            31 * SECOND,
+            34 * SECOND,
+            true,
+            List.of());
+    FaultRecord pause =
+        new FaultRecord(
+            "pause",
+            "one",
+            List.of("n2"),
+            Map.of(),
+            pausedAt * SECOND,
+            60 * SECOND,
+            true,
+            List.of());
+    Explanation explanation =
+        new Explanation(
+            AnomalyKind.LOST,
+            2,
+            List.of(
+                new Explanation.Candidate(LossCause.UNREPLICATED, "pause", 0, 0, 61 * SECOND),
+                new Explanation.Candidate(LossCause.UNSYNCED, "power-loss", 1, 0, 61 * SECOND)));
+    CheckResult check = check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST);
+    Histories history = new Histories().sent(28, 0).sent(30.5, 1);
+    assertThat(
+            new Causes(List.of(pause, cut), MissingMessages.in(history.in(directory)))
+                .of(List.of(check)))
+        .extracting(Failure::sentence)
+        .containsExactly(
+            "The power of n0 and n1 was cut at 31.0 s"
+                + words
+                + " n2 was frozen. 2 messages that n0 had"
+                + " acknowledged between 28.0 and 30.5 s are gone.");
+  }
+
+  @Test
+  void shouldNameAnAnomalyOfWhichNoExampleWasKept() throws Exception {
+    CheckResult check = check(Map.of("duplicate", 2L), List.of());
+    assertThat(new Causes(List.of(), new MissingMessages(Map.of())).of(List.of(check)))
+        .singleElement()
+        .satisfies(
+            failure -> {
+              assertThat(failure.sentence()).startsWith("duplicate was found 2 times");
+              assertThat(failure.anomalies()).isEqualTo(Map.of(AnomalyKind.DUPLICATE, 2L));
+            });
+  }
+
+  @Test
+  void shouldNameThePartitionThatHadJustEndedAndTheTimesOfTheLoss() throws Exception {
+    List<FaultRecord> faults =
+        List.of(
+            new FaultRecord(
+                "partition",
+                "one",
+                List.of("n0"),
+                Map.of(),
+                20 * SECOND,
+                30 * SECOND,
+                true,
+                List.of()),
+            new FaultRecord(
+                "partition",
+                "one",
+                List.of("n1"),
+                Map.of(),
+                36 * SECOND,
+                40 * SECOND,
+                true,
+                List.of()));
+    Explanation explanation =
+        new Explanation(
+            AnomalyKind.LOST,
+            2,
+            List.of(
+                new Explanation.Candidate(LossCause.UNREPLICATED, "partition", 0, 0, 40 * SECOND),
+                new Explanation.Candidate(LossCause.UNREPLICATED, "partition", 1, 0, 50 * SECOND)));
+    Histories history = new Histories().sent(28, 0).sent(30.5, 1);
+    assertThat(
+            new Causes(faults, MissingMessages.in(history.in(directory)))
+                .of(List.of(check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST))))
+        .extracting(Failure::acknowledged)
+        .containsExactly(new Failure.Span(28_001_000_000L, 30_501_000_000L));
+  }
+
+  @Test
+  void shouldNameTheFaultThatTookACommittedMessage() {
+    Causes causes = new Causes(List.of(CUT), new MissingMessages(Map.of()));
+    AnomalyKind kind = AnomalyKind.COMMITTED_MISSING;
+    Map<String, Long> one = Map.of(kind.id(), 1L);
+    for (CheckResult check :
+        List.of(
+            check(one, List.of(explained(kind, 1)), kind),
+            check(Map.of(kind.id(), 1L, kind.inLog(), 1L), List.of(), kind))) {
+      assertThat(causes.of(List.of(check)).getFirst().sentence())
+          .startsWith("The power of n0 was cut at 31.2 s. When the queues");
+    }
+    assertThat(causes.of(List.of(check(one, List.of(), kind))).getFirst().sentence())
+        .startsWith("When the queues");
+  }
+
+  @Test
+  void shouldNameThePauseAndNotTheLatencyBeforeIt() throws Exception {
+    List<FaultRecord> faults =
+        List.of(
+            new FaultRecord(
+                "latency", "one", List.of("n0"), Map.of(), 4 * SECOND, 9 * SECOND, true, List.of()),
+            new FaultRecord(
+                "pause", "one", List.of("n0"), Map.of(), 6 * SECOND, 9 * SECOND, true, List.of()));
+    Histories history =
+        new Histories().sent(5, 0).add(50, "found-in-files", null, OperationType.OK, List.of("m0"));
+    assertThat(sentences(history, 1, faults, AnomalyKind.UNREADABLE).getFirst())
+        .startsWith("n0 was frozen");
+  }
+}

@@ -1,0 +1,244 @@
+package org.ordeal.verdict.evidence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.OperationType;
+
+/** Tests each floor below which a run proves nothing: one history below it, one above. */
+class ExposureTest {
+
+  private static final long SECOND = 1_000_000_000L;
+  private static final FaultRecord KILL = fault("kill", 10, 12);
+  private static final FaultRecord CUT = fault("power-loss", 10, 12);
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldAskForSendsBeforeDuringAndAfterTheFaults() throws Exception {
+    Histories all = history().sent(5, 0).sent(11, 1).sent(20, 2);
+    assertThat(doubts(all, false, KILL)).isEmpty();
+
+    Histories polls = history().sent(5, 0).sent(11, 1).read(20, "poll", 0, 2);
+    assertThat(doubts(polls, false, KILL)).singleElement().asString().contains("after the faults");
+    Histories quiet = history().sent(5, 0).sent(20, 1);
+    assertThat(doubts(quiet, false, KILL)).singleElement().asString().contains("attempted during");
+    Histories late = history().sent(11, 0).sent(20, 1);
+    assertThat(doubts(late, false, KILL)).singleElement().asString().contains("before the faults");
+  }
+
+  @Test
+  void shouldTakeAnAttemptForEnoughWhileABrokerIsDown() throws Exception {
+    Histories refused =
+        history().sent(5, 0).add(11, "send", "m1", OperationType.FAIL, "m1").sent(20, 1);
+    assertThat(doubts(refused, false, KILL)).isEmpty();
+  }
+
+  @Test
+  void shouldDoubtARunThatAcknowledgedNothing() throws Exception {
+    Histories refused = history().add(5, "send", "m1", OperationType.FAIL, "m1");
+    assertThat(doubts(refused, false)).containsExactly("Not one message was acknowledged.");
+  }
+
+  @Test
+  void shouldAskForUnsyncedMessagesBeforeAPowerLoss() throws Exception {
+    Histories recent = history().sent(9.5, 0).sent(11, 1).sent(20, 2);
+    assertThat(doubts(recent, false, CUT)).isEmpty();
+    Histories old = history().sent(8.5, 0).sent(11, 1).sent(20, 2);
+    assertThat(doubts(old, false, CUT))
+        .singleElement()
+        .asString()
+        .contains("nothing unsynced was at stake");
+    assertThat(doubts(old, false, KILL)).isEmpty();
+  }
+
+  @Test
+  void shouldAskForUnsyncedMessagesInTheGroupThatLosesPower() throws Exception {
+    for (String group : List.of("a", "b")) {
+      Histories history =
+          new Histories().member("n0", "a").member("n1", group).read(0, "read", 0, 1);
+      history.sent(9.5, 0).sent(11, 1).sent(20, 2);
+      FaultRecord cut =
+          new FaultRecord(
+              "power-loss",
+              "one",
+              List.of("n1"),
+              Map.of(),
+              10 * SECOND,
+              12 * SECOND,
+              true,
+              List.of());
+      assertThat(doubts(history, false, cut)).as(group).hasSize(group.equals("a") ? 0 : 1);
+    }
+  }
+
+  @Test
+  void shouldDoubtAPowerLossThatDropsNothing() throws Exception {
+    Histories recent = history().sent(9.5, 0).sent(11, 1).sent(20, 2);
+    for (double torn : new double[] {0, 0.25}) {
+      FaultRecord gentle =
+          new FaultRecord(
+              "power-loss",
+              "one",
+              List.of("n0"),
+              Map.of("keep", 1.0, "torn", torn),
+              10 * SECOND,
+              12 * SECOND,
+              true,
+              List.of());
+      assertThat(doubts(recent, false, gentle)).hasSize(torn == 0 ? 1 : 0);
+    }
+  }
+
+  @Test
+  void shouldCountWhatWasAcknowledgedSinceSyncsWereHeldUp() throws Exception {
+    Histories held = history().sent(5, 0).sent(7, 1).sent(11, 2).sent(20, 3);
+    assertThat(doubts(held, false, fault("slow-fsync", 6, 12), CUT)).isEmpty();
+    assertThat(doubts(held, false, fault("slow-fsync", 6, 8), CUT)).hasSize(1);
+  }
+
+  @Test
+  void shouldAskForOneOfSeveralPowerLossesOnly() throws Exception {
+    Histories second = history().sent(5, 0).sent(29.5, 1).sent(40, 2);
+    assertThat(doubts(second, false, CUT, fault("power-loss", 30, 32))).isEmpty();
+  }
+
+  @Test
+  void shouldAskThatConsumersCameToTheEnd() throws Exception {
+    Histories served =
+        sent(5).read(6, "poll", 0, 5).committed(6.5, 5).read(7, "poll", 5, 5).read(8, "poll", 5, 5);
+    assertThat(doubts(served, true)).isEmpty();
+
+    Histories nothing =
+        sent(5).committed(5, 0).read(6, "poll", 0, 0).read(7, "poll", 0, 0).read(8, "poll", 0, 0);
+    assertThat(doubts(nothing, true)).singleElement().asString().contains("never received 5 of 5");
+    assertThat(doubts(nothing, false)).isEmpty();
+    Histories some =
+        sent(5).read(6, "poll", 0, 2).committed(6.5, 2).read(7, "poll", 2, 2).read(8, "poll", 2, 2);
+    assertThat(doubts(some, true)).singleElement().asString().contains("never received 3 of 5");
+    assertThat(doubts(sent(5).committed(6, 0), true))
+        .singleElement()
+        .asString()
+        .contains("never received 5 of 5");
+  }
+
+  /** Also where the promise is about something else than consumers. */
+  @Test
+  void shouldDoubtARunWhoseConsumersAreServedNothing() throws Exception {
+    Histories nothing = sent(5);
+    for (int i = 0; i < Exposure.ATTEMPTS; i++) {
+      nothing.read(6 + i, "poll", 0, 0);
+    }
+    assertThat(doubts(nothing, false))
+        .singleElement()
+        .asString()
+        .contains("received nothing in 20 polls");
+    assertThat(doubts(nothing.read(30, "poll", 0, 1), false)).isEmpty();
+  }
+
+  @Test
+  void shouldAskThatConsumersGoOnUntilTheLoadEnds() throws Exception {
+    Histories left = sent(5).read(6, "poll", 0, 5).committed(7, 5).sent(10.9, 5);
+    assertThat(doubts(left, true)).as("4.9 s before the last message").isEmpty();
+
+    Histories stopped = sent(5).read(6, "poll", 0, 5).committed(7, 5).sent(11.1, 5);
+    assertThat(doubts(stopped, true)).singleElement().asString().contains("never received 1 of 6");
+  }
+
+  @Test
+  void shouldNotMissWhatAFaultTookFromTheEnd() throws Exception {
+    Histories truncated =
+        sent(5).read(6, "poll", 0, 3).committed(6.5, 3).read(7, "poll", 3, 3).read(8, "poll", 3, 3);
+    assertThat(doubts(truncated, true)).hasSize(1);
+    assertThat(doubts(truncated.read(30, "drain", 0, 3), true)).isEmpty();
+  }
+
+  @Test
+  void shouldAskThatOffsetsWereCommitted() throws Exception {
+    Histories done = sent(1).read(5, "poll", 0, 1).committed(6, 1);
+    assertThat(doubts(done, true)).isEmpty();
+    Histories refused = sent(1).read(5, "poll", 0, 1).add(6, "commit", 1L, OperationType.FAIL, 1L);
+    assertThat(doubts(refused, true)).singleElement().asString().contains("Only 0 of 1 commits");
+    Histories untried = sent(1).read(5, "poll", 0, 1);
+    assertThat(doubts(untried, true)).singleElement().asString().contains("Only 0 of 0 commits");
+  }
+
+  @Test
+  void shouldNotCountCommitsThatAFaultRefused() throws Exception {
+    Histories during =
+        history()
+            .sent(5, 0)
+            .read(6, "poll", 0, 1)
+            .committed(7, 1)
+            .sent(11, 1)
+            .add(11.2, "commit", 1L, OperationType.FAIL, 1L)
+            .add(11.5, "commit", 1L, OperationType.FAIL, 1L)
+            .sent(20, 2)
+            .read(21, "poll", 1, 3);
+    assertThat(doubts(during, true, KILL)).isEmpty();
+  }
+
+  @Test
+  void shouldAskThatEachOperationSucceededOnce() throws Exception {
+    Histories refused = sent(5);
+    for (int i = 0; i < Exposure.ATTEMPTS; i++) {
+      refused.add(5 + i, "max-offset", null, OperationType.FAIL, null);
+    }
+    assertThat(doubts(refused, false))
+        .singleElement()
+        .asString()
+        .contains("Not one of 20 operations 'max-offset' succeeded");
+    assertThat(doubts(refused.add(40, "max-offset", null, OperationType.OK, 5L), false)).isEmpty();
+  }
+
+  @Test
+  void shouldAskThatEachQueueTookAMessage() throws Exception {
+    Histories refused = history().sent(1, 0).on("q1");
+    for (int i = 0; i < Exposure.ATTEMPTS; i++) {
+      refused.add(5 + i, "send", "x" + i, OperationType.FAIL, "x" + i);
+    }
+    assertThat(doubts(refused, false))
+        .containsExactly("1 of 2 queues took no message in the whole run, such as q1.");
+    assertThat(doubts(refused.sent(40, 0), false)).isEmpty();
+  }
+
+  @Test
+  void shouldAskThatSomethingWasReadBack() throws Exception {
+    Histories written = new Histories().add(5, "write", 1L, OperationType.OK, 1L);
+    assertThat(doubts(written, false))
+        .containsExactly("Nothing was read back, so that no loss could show.");
+    assertThat(doubts(written.add(6, "read", null, OperationType.OK, 1L), false)).isEmpty();
+  }
+
+  /** A history in which something was read. */
+  private static Histories history() {
+    return new Histories().add(0, "read", 0L, OperationType.OK, List.of(0L, "m0"));
+  }
+
+  private static Histories sent(int messages) {
+    Histories history = history();
+    for (int offset = 0; offset < messages; offset++) {
+      history.sent(1 + offset / 10.0, offset);
+    }
+    return history;
+  }
+
+  private List<String> doubts(Histories history, boolean consumes, FaultRecord... faults)
+      throws IOException {
+    List<Doubt> doubts = Exposure.of(history.in(directory), List.of(faults)).doubts(1, consumes);
+    assertThat(doubts).allMatch(doubt -> doubt.kind() == Doubt.Kind.NOTHING_AT_STAKE);
+    return doubts.stream().map(Doubt::sentence).toList();
+  }
+
+  private static FaultRecord fault(String name, long from, long to) {
+    return new FaultRecord(
+        name, "one", List.of("n0"), Map.of(), from * SECOND, to * SECOND, true, List.of());
+  }
+}

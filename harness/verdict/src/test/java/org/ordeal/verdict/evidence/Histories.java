@@ -1,0 +1,94 @@
+package org.ordeal.verdict.evidence;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.HistorySource;
+import org.ordeal.history.HistoryWriter;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+
+/** A history that a test writes operation by operation; all of one process. */
+final class Histories {
+  private static final double SECOND = 1e9;
+
+  private final List<Operation> operations = new ArrayList<>();
+  private String queue = "q0";
+
+  /** Adds an operation that begins and ends at about one moment. */
+  Histories add(
+      double second, String f, @Nullable Object asked, OperationType end, @Nullable Object answer) {
+    add(second, OperationType.INVOKE, f, asked);
+    add(second + 0.001, end, f, answer);
+    return this;
+  }
+
+  /** Adds the news that a node belongs to a group. */
+  Histories member(String node, String group) {
+    operations.add(
+        new Operation(
+            operations.size(),
+            0,
+            Operation.NEMESIS,
+            OperationType.INFO,
+            "role",
+            Map.of("node", node, "group", group, "role", "leader"),
+            null,
+            node,
+            null));
+    return this;
+  }
+
+  /** Names the queue of what is added from here on. */
+  Histories on(String key) {
+    queue = key;
+    return this;
+  }
+
+  /** Adds a send that was acknowledged. */
+  Histories sent(double second, long offset) {
+    String value = "m" + offset;
+    return add(second, "send", value, OperationType.OK, List.of(offset, value));
+  }
+
+  /** Adds a commit of a group's offset that succeeded. */
+  Histories committed(double second, long offset) {
+    return add(second, "commit", offset, OperationType.OK, offset);
+  }
+
+  /** Adds an operation that returned these messages. */
+  Histories read(double second, String f, long from, long to) {
+    List<Object> messages = new ArrayList<>();
+    for (long offset = from; offset < to; offset++) {
+      messages.add(List.of(offset, "m" + offset));
+    }
+    return add(second, f, from, OperationType.OK, messages);
+  }
+
+  private void add(double second, OperationType type, String f, @Nullable Object value) {
+    operations.add(
+        new Operation(
+            operations.size(),
+            Math.round(second * SECOND),
+            1,
+            type,
+            f,
+            value,
+            queue,
+            "n0",
+            type == OperationType.FAIL ? "refused" : null));
+  }
+
+  HistorySource in(Path directory) throws IOException {
+    Path file = directory.resolve("history.jsonl");
+    try (HistoryWriter writer = HistoryWriter.create(file)) {
+      for (Operation operation : operations) {
+        writer.write(operation);
+      }
+    }
+    return HistorySource.of(file);
+  }
+}

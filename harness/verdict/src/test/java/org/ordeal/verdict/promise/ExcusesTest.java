@@ -1,0 +1,215 @@
+package org.ordeal.verdict.promise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ordeal.history.AnomalyKind.STALE_READ;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.explanation.OccurrenceTimes;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.Occurrences;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.Verdict;
+
+/** Tests what no promise covers, by anomaly and by system. */
+class ExcusesTest {
+
+  private static final Promise KEEPS = new Promise(true, "It keeps them.");
+  private static final long SECOND = 1_000_000_000L;
+
+  private static final FaultRecord KILL =
+      new FaultRecord(
+          "kill", "one", List.of("n0"), Map.of(), 10 * SECOND, 12 * SECOND, true, List.of());
+
+  private boolean controllers;
+  private Map<String, String> groups = Map.of();
+
+  @Test
+  void shouldExcuseWhatApacheNeverPromised() {
+    assertThat(excused("rocketmq:5.1.0", false, "linearizable-register", found(1))).isTrue();
+    assertThat(excused("reference", false, "linearizable-register", found(1))).isFalse();
+    assertThat(excused("rocketmq:5.1.0", true, "linearizable-register", found(1))).isFalse();
+    assertThat(excused("rocketmq:5.1.0", false, "linearizable-cas-register", found(1))).isFalse();
+  }
+
+  @Test
+  void shouldExcuseDisorderOfApacheFromTheFirstFaultOnOnly() {
+    Anomaly later = anomaly(AnomalyKind.ORDER_VIOLATION, 11);
+    Anomaly before = anomaly(AnomalyKind.ORDER_VIOLATION, 5);
+    Anomaly missing = anomaly(AnomalyKind.NEVER_DELIVERED, 11);
+
+    assertThat(excused("rocketmq:5.1.0", false, "ordered-delivery", List.of(later))).isTrue();
+    assertThat(excused("rocketmq:5.1.0", false, "ordered-delivery", List.of(later, before)))
+        .isFalse();
+    assertThat(excused("rocketmq:5.1.0", false, "ordered-delivery", List.of(later, missing)))
+        .isFalse();
+    assertThat(excused("reference", false, "ordered-delivery", List.of(later))).isFalse();
+  }
+
+  @Test
+  void shouldNotExcuseApacheInQuietTimesAfterAFault() {
+    for (AnomalyKind kind : List.of(AnomalyKind.STALE_READ, AnomalyKind.END_OFFSET_REGRESSION)) {
+      assertThat(excused("rocketmq:5.5.0", false, "log", List.of(anomaly(kind, 20)))).isTrue();
+      assertThat(excused("rocketmq:5.5.0", false, "log", List.of(anomaly(kind, 60)))).isFalse();
+      assertThat(excused("rocketmq:5.5.0", false, "log", List.of(anomaly(kind, 9)))).isFalse();
+    }
+  }
+
+  @Test
+  void shouldNotExcuseAStaleReadOfApacheByAFaultOfAClient() {
+    FaultRecord client =
+        new FaultRecord(
+            "partition", "client", List.of("c0"), Map.of(), 10 * SECOND, null, true, List.of());
+    List<Anomaly> read = List.of(anomaly(STALE_READ, 11));
+    assertThat(excused("rocketmq:5.5.0", false, "log", read, client)).isFalse();
+    assertThat(excused("rocketmq:5.5.0", false, "log", read)).isTrue();
+  }
+
+  /** A fault of one group is no reason for another to read worse. */
+  @Test
+  void shouldExcuseAStaleReadByAFaultOfItsOwnGroupOnly() {
+    Operation shown =
+        new Operation(0, 11 * SECOND, 1, OperationType.OK, "read", 1L, "t0-g1-0", "n3", null);
+    List<Anomaly> read =
+        List.of(new Anomaly(STALE_READ, "t0-g1-0", "It is wrong.", List.of(shown), Map.of()));
+    assertThat(excused("rocketmq:5.5.0", false, "log", read)).isTrue();
+    groups = Map.of("n0", "g0", "n3", "g1");
+    assertThat(excused("rocketmq:5.5.0", false, "log", read)).isFalse();
+    groups = Map.of("n0", "g1");
+    assertThat(excused("rocketmq:5.5.0", false, "log", read)).isTrue();
+  }
+
+  /** Without a controller in it, a name server that is down replaces no master. */
+  @ParameterizedTest
+  @CsvSource({"nameserver, ns0", "controller-leader, ns1", "one, ns0"})
+  void shouldExcuseAStaleReadByAFaultOfANameServerOnlyWhereThatElects(String target, String node) {
+    FaultRecord down =
+        new FaultRecord(
+            "kill", target, List.of(node), Map.of(), 10 * SECOND, null, true, List.of());
+    List<Anomaly> read = List.of(anomaly(STALE_READ, 11));
+    assertThat(excused("rocketmq:5.5.0", false, "log", read, down)).isFalse();
+    controllers = true;
+    assertThat(excused("rocketmq:5.5.0", false, "log", read, down)).isTrue();
+  }
+
+  @Test
+  void shouldNotExcuseAQueueOfApacheThatEndsTooEarlyInTheEnd() {
+    Operation drained =
+        new Operation(0, 20 * SECOND, 1, OperationType.OK, "drain-end", null, "q", "n0", null);
+    Anomaly early =
+        new Anomaly(
+            AnomalyKind.END_OFFSET_REGRESSION, "q", "It is wrong.", List.of(drained), Map.of());
+    assertThat(excused("rocketmq:5.5.0", false, "log", List.of(early))).isFalse();
+  }
+
+  private static List<Anomaly> found(long second) {
+    return List.of(anomaly(AnomalyKind.NOT_LINEARIZABLE, second));
+  }
+
+  private static Anomaly anomaly(AnomalyKind kind, long second) {
+    Operation shown =
+        new Operation(0, second * SECOND, 1, OperationType.OK, "read", 1L, "q", "n0", null);
+    return new Anomaly(kind, "q", "It is wrong.", List.of(shown), Map.of());
+  }
+
+  private boolean excused(
+      String system, boolean everything, String check, List<Anomaly> anomalies) {
+    return excused(system, everything, check, anomalies, KILL);
+  }
+
+  private boolean excused(
+      String system, boolean everything, String check, List<Anomaly> anomalies, FaultRecord fault) {
+    OccurrenceTimes times = new OccurrenceTimes();
+    Map<String, Long> counts = new HashMap<>();
+    anomalies.forEach(
+        anomaly -> {
+          counts.merge(anomaly.kind().id(), 1L, Long::sum);
+          times.add(anomaly.kind(), anomaly.operations().getLast());
+        });
+    // As a check does it: the first examples only, and the times of all occurrences.
+    List<Anomaly> examples = anomalies.subList(0, Math.min(10, anomalies.size()));
+    CheckResult result =
+        new CheckResult(
+            check,
+            Verdict.FAIL,
+            "What was found.",
+            1,
+            0,
+            counts,
+            examples,
+            Map.of(),
+            List.of(),
+            times.list());
+    Set<AnomalyKind> found = EnumSet.noneOf(AnomalyKind.class);
+    anomalies.forEach(anomaly -> found.add(anomaly.kind()));
+    return new Excuses(system, KEEPS, everything, controllers, groups)
+        .of(result, found, List.of(fault))
+        .isPresent();
+  }
+
+  @Test
+  void shouldNotExcuseTheEleventhStaleReadBecauseTenWereDuringAFault() {
+    List<Anomaly> reads = new ArrayList<>(Collections.nCopies(10, anomaly(STALE_READ, 11)));
+    assertThat(excused("rocketmq:5.5.0", false, "log", reads)).isTrue();
+    reads.add(anomaly(STALE_READ, 60));
+    assertThat(excused("rocketmq:5.5.0", false, "log", reads)).isFalse();
+  }
+
+  @Test
+  void shouldKnowTheTimeOfEveryAnomalyThatIsExcusedForAWhile() {
+    for (Unpromised entry : Unpromised.values()) {
+      if (entry.afterFaults().isPresent()) {
+        assertThat(entry.anomalies()).as(entry.name()).allMatch(Occurrences::timed);
+      }
+    }
+  }
+
+  @Test
+  void shouldExcuseByStandaloneControllersAndThenNotByNameServers() {
+    Excuses embedded =
+        Excuses.of("rocketmq:5.5.0", "controller", new Promise(true, ""), "documented");
+    controllers = embedded.with(Map.of("enableControllerInNamesrv", "false")).controllers();
+    for (String node : List.of("ctl0", "ns0")) {
+      FaultRecord down =
+          new FaultRecord(
+              "kill", "one", List.of(node), Map.of(), 10 * SECOND, null, true, List.of());
+      assertThat(excused("rocketmq:5.5.0", false, "log", List.of(anomaly(STALE_READ, 11)), down))
+          .isEqualTo(node.equals("ctl0"));
+    }
+  }
+
+  @Test
+  void shouldExcuseWhatALogStillHoldsOnlyWhereLossesAreWaived() {
+    AnomalyKind kind = AnomalyKind.COMMITTED_MISSING;
+    CheckResult stuck =
+        new CheckResult(
+            "transactions",
+            Verdict.FAIL,
+            "Stuck.",
+            1,
+            0,
+            Map.of(kind.id(), 2L, kind.inLog(), 2L),
+            List.of(),
+            Map.of());
+    for (String require : List.of("documented", "none")) {
+      Promise promise = Promises.required(require, new Promise(false, "It may lose."));
+      assertThat(
+              Excuses.of("reference", "single", promise, require)
+                  .of(stuck, Set.of(kind), List.of())
+                  .isPresent())
+          .isEqualTo(require.equals("none"));
+    }
+  }
+}

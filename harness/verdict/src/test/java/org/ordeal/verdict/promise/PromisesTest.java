@@ -1,0 +1,435 @@
+package org.ordeal.verdict.promise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+
+class PromisesTest {
+
+  /** The table of the guarantees, cell by cell. */
+  @ParameterizedTest
+  @CsvSource({
+    "single,       sync,  KILL_ONE, true",
+    "single,       sync,  KILL_ALL, true",
+    "single,       sync,  POWER_ONE, true",
+    "single,       sync,  POWER_MANY, true",
+    "single,       sync,  DISK_LOST, false",
+    "single,       async, KILL_ALL, true",
+    "single,       async, POWER_ONE, false",
+    "single,       async, POWER_MANY, false",
+    "async-master, sync,  KILL_ONE, true",
+    "async-master, sync,  POWER_MANY, true",
+    "async-master, sync,  DISK_LOST, false",
+    "async-master, async, POWER_ONE, false",
+    "single,       async, DISK_ERROR, false",
+    "async-master, async, DISK_ERROR, false",
+    "dledger,      async, DISK_ERROR, false",
+    "dledger,      sync,  DISK_ERROR_MANY, true",
+    "dledger,      sync,  KILL_ALL, true",
+    "dledger,      sync,  POWER_ONE, true",
+    "dledger,      sync,  POWER_MANY, true",
+    "dledger,      sync,  DISK_LOST, true",
+    "dledger,      sync,  DISK_LOST_MANY, false",
+    "dledger,      async, KILL_ALL, true",
+    "dledger,      async, POWER_ONE, false",
+    "dledger,      async, POWER_MANY, false",
+    "dledger,      async, DISK_LOST, false",
+    "controller,   sync,  NONE, true",
+    "controller,   sync,  KILL_ONE, false",
+    "controller,   sync,  FAIL_OVER, false",
+    "dledger,      async, FAIL_OVER, true",
+    "sync-master,  async, FAIL_OVER, true",
+  })
+  void shouldPromiseWhatTheTableSays(
+      String topology, String flush, FaultImpact impact, boolean keeps) {
+    assertThat(Promises.of(new Configuration(topology, flush, Map.of()), impact).keeps())
+        .isEqualTo(keeps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sync-master, sync,  POWER_MANY, true",
+    "sync-master, sync,  DISK_LOST, true",
+    "sync-master, async, POWER_ONE, true",
+    "sync-master, async, POWER_MANY, false",
+    "sync-master, async, DISK_ERROR, true",
+    "sync-master, async, DISK_ERROR_MANY, false",
+    "sync-master, sync,  DISK_ERROR_MANY, true",
+    "sync-master, async, DISK_LOST, true",
+    "controller,  async, KILL_ONE, true",
+    "controller,  async, FAIL_OVER, true",
+    "controller,  async, POWER_ONE, true",
+    "controller,  async, POWER_MANY, false",
+  })
+  void shouldPromiseMoreWithHardenedSettings(
+      String topology, String flush, FaultImpact impact, boolean keeps) {
+    Map<String, String> hardened = Topology.named(topology).orElseThrow().hardened();
+    assertThat(Promises.of(new Configuration(topology, flush, hardened), impact).keeps())
+        .isEqualTo(keeps);
+  }
+
+  @ParameterizedTest
+  @EnumSource(FaultImpact.class)
+  void shouldPromiseOfASyncMasterThatDoesNotWaitWhatAnAsyncMasterDoes(FaultImpact impact) {
+    for (String flush : List.of("sync", "async")) {
+      for (Map<String, String> alone :
+          List.<Map<String, String>>of(
+              Map.of(),
+              Map.of("inSyncReplicas", "1"),
+              Map.of("inSyncReplicas", "2", "duplicationEnable", "true"))) {
+        assertThat(Promises.of(new Configuration("sync-master", flush, alone), impact).keeps())
+            .isEqualTo(
+                Promises.of(new Configuration("async-master", flush, Map.of()), impact).keeps());
+      }
+    }
+  }
+
+  @Test
+  void shouldTakeAKillForAPowerLossWhereMessagesWaitInTheProcess() {
+    Map<String, String> pool = Map.of("transientStorePoolEnable", "true");
+    assertThat(
+            Promises.of(new Configuration("single", "async", pool), FaultImpact.KILL_ONE).keeps())
+        .isFalse();
+    assertThat(Promises.of(new Configuration("single", "sync", pool), FaultImpact.KILL_ONE).keeps())
+        .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "fsync, reboot,  false",
+    "write, nothing, false",
+    "read,  reboot,  false",
+    "read,  restart, true",
+    "read,  nothing, true",
+  })
+  void shouldPromiseUnderDiskErrorsWhatTheirAttributesLeave(
+      String operation, String after, boolean keeps) {
+    Schedule.Entry entry =
+        new Schedule.Entry(
+            1,
+            1_000,
+            "disk-error",
+            "one",
+            List.of("n0"),
+            Map.of("operation", operation, "after", after));
+    assertThat(documented(new Configuration("single", "async", Map.of()), entry).keeps())
+        .isEqualTo(keeps);
+  }
+
+  @Test
+  void shouldPromiseOfAControllerWhatItsSettingsGive() {
+    Map<String, String> replicated = Map.of("allAckInSyncStateSet", "true");
+    assertThat(
+            Promises.of(new Configuration("controller", "async", replicated), FaultImpact.KILL_ONE)
+                .keeps())
+        .isTrue();
+    Map<String, String> unclean =
+        Map.of("allAckInSyncStateSet", "true", "enableElectUncleanMaster", "true");
+    assertThat(
+            Promises.of(new Configuration("controller", "sync", unclean), FaultImpact.KILL_ONE)
+                .keeps())
+        .isFalse();
+  }
+
+  @Test
+  void shouldTakeTheWorstFaultOfASchedule() {
+    Configuration dledgerAsync = new Configuration("dledger", "async", Map.of());
+    assertThat(documented(dledgerAsync, entry(1, "kill", "all", "n0", "n1", "n2")).keeps())
+        .isTrue();
+    Promise promise =
+        documented(
+            dledgerAsync,
+            entry(1, "kill", "leader"),
+            entry(20_000, "power-loss", "one", "n1"),
+            entry(40_000, "pause", "all"));
+    assertThat(promise.keeps()).isFalse();
+    assertThat(promise.sentence())
+        .isEqualTo(
+            "dledger with ASYNC_FLUSH may lose acknowledged messages under power loss of one"
+                + " replica.");
+  }
+
+  @Test
+  void shouldNameEveryFaultThatAPromiseIsGivenFor() {
+    Configuration dledgerSync = new Configuration("dledger", "sync", Map.of());
+    assertThat(
+            documented(
+                    dledgerSync,
+                    entry(1, "power-loss", "all", "n0", "n1", "n2"),
+                    entry(1, "slow-fsync", "all"),
+                    entry(20_000, "kill", "one", "n1"),
+                    entry(40_000, "kill", "nameserver", "ns0"))
+                .sentence())
+        .isEqualTo(
+            "dledger with SYNC_FLUSH keeps every acknowledged message under kill of one replica,"
+                + " power loss of a majority or all replicas, kill of nameserver and slow-fsync.");
+    assertThat(
+            documented(
+                    new Configuration("single", "async", Map.of()),
+                    entry(1, "power-loss", "one", "n0"),
+                    entry(40_000, "truncate", "one", "n0"),
+                    entry(60_000, "kill", "one", "n0"))
+                .sentence())
+        .isEqualTo(
+            "single with ASYNC_FLUSH may lose acknowledged messages under power loss of one replica"
+                + " and corrupted or rolled-back files of one replica.");
+  }
+
+  @Test
+  void shouldCountPowerLossesThatComeCloseTogetherAsOne() {
+    Configuration syncMaster =
+        new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2"));
+    assertThat(documented(syncMaster, entry(1_000, "power-loss", "one", "n0")).keeps()).isTrue();
+    assertThat(
+            documented(
+                    syncMaster,
+                    entry(1_000, "power-loss", "one", "n0"),
+                    entry(4_000, "power-loss", "one", "n1"))
+                .keeps())
+        .isFalse();
+    assertThat(
+            documented(
+                    syncMaster,
+                    entry(1_000, "power-loss", "one", "n0"),
+                    entry(60_000, "power-loss", "one", "n1"))
+                .keeps())
+        .isTrue();
+  }
+
+  @Test
+  void shouldPromiseNothingWhereDisksAreLostBeforeTheFirstIsFilledAgain() {
+    Configuration dledger = new Configuration("dledger", "sync", Map.of());
+    Schedule.Entry first = entry(1_000, "disk-loss", "one", "n0");
+    assertThat(documented(dledger, first).keeps()).isTrue();
+    assertThat(documented(dledger, first, entry(4_000, "disk-loss", "one", "n1")).keeps())
+        .isFalse();
+    assertThat(documented(dledger, entry(1_000, "disk-loss", "others")).keeps()).isFalse();
+    assertThat(documented(dledger, first, entry(60_000, "disk-loss", "one", "n1")).keeps())
+        .isTrue();
+    assertThat(documented(dledger, first, entry(4_000, "power-loss", "one", "n1")).keeps())
+        .isTrue();
+  }
+
+  @Test
+  void shouldTellWhichOfSeveralLikeFaultsMayCostMessages() {
+    Configuration syncMaster =
+        new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2"));
+    Promise promise =
+        documented(
+            syncMaster,
+            entry(1_000, "power-loss", "one", "n0"),
+            entry(60_000, "power-loss", "all", "n0", "n1"),
+            entry(120_000, "kill", "one", "n1"));
+    assertThat(promise.losesTo()).containsExactly(1);
+  }
+
+  @Test
+  void shouldCountADiskErrorAsWhatAPowerLossTakesFromAReplica() {
+    Configuration syncMaster =
+        new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2"));
+    assertThat(documented(syncMaster, entry(1_000, "disk-error", "one", "n0")).keeps()).isTrue();
+    assertThat(documented(syncMaster, entry(1_000, "disk-error", "all", "n0", "n1")).sentence())
+        .isEqualTo(
+            "sync-master with ASYNC_FLUSH and inSyncReplicas=2 may lose acknowledged messages under disk errors of"
+                + " several replicas.");
+    assertThat(
+            documented(
+                    syncMaster,
+                    entry(1_000, "disk-error", "one", "n0"),
+                    entry(4_000, "power-loss", "one", "n1"))
+                .keeps())
+        .isFalse();
+    assertThat(
+            documented(
+                    syncMaster,
+                    entry(1_000, "disk-error", "one", "n0"),
+                    entry(60_000, "power-loss", "one", "n1"))
+                .keeps())
+        .isTrue();
+  }
+
+  @Test
+  void shouldPromiseEverythingUnderFaultsOfNameServersAndClients() {
+    Configuration async = new Configuration("async-master", "async", Map.of());
+    assertThat(documented(async, entry(1, "kill", "nameserver", "ns0")).keeps()).isTrue();
+    assertThat(documented(async, entry(1, "kill", "client", "c0")).keeps()).isTrue();
+  }
+
+  @Test
+  void shouldLetAControllerGroupLoseAtAnyFailOverUnlessAllReplicasAcknowledge() {
+    Configuration defaults = new Configuration("controller", "sync", Map.of());
+    Configuration hardened =
+        new Configuration("controller", "sync", Topology.CONTROLLER.hardened());
+    for (Schedule.Entry fault :
+        List.of(
+            entry(1, "partition", "leader", "n0"),
+            entry(1, "pause", "leader", "n0"),
+            entry(1, "kill", "nameserver", "ns0"))) {
+      assertThat(documented(defaults, fault).keeps()).as(fault.fault()).isFalse();
+      assertThat(documented(hardened, fault).keeps()).as(fault.fault()).isTrue();
+    }
+    assertThat(documented(defaults, entry(1, "pause", "leader", "n0")).sentence())
+        .isEqualTo(
+            "controller with SYNC_FLUSH and allAckInSyncStateSet=false may lose acknowledged"
+                + " messages under a fail-over.");
+    assertThat(documented(defaults, entry(1, "kill", "client", "c0")).keeps()).isTrue();
+    assertThat(documented(defaults).keeps()).isTrue();
+  }
+
+  @Test
+  void shouldLetRequireOverrideTheDocumentation() {
+    Promise may = new Promise(false, "It may lose.");
+    assertThat(Promises.required("documented", may)).isSameAs(may);
+    assertThat(Promises.required("keeps", may).keeps()).isTrue();
+    assertThat(Promises.required("none", new Promise(true, "Keeps.")).keeps()).isFalse();
+    assertThatThrownBy(() -> Promises.required("keep", may))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("Did you mean keeps?");
+  }
+
+  @Test
+  void shouldTellALinkThatFailsRequestsFromOneThatIsSlow() {
+    Configuration async = new Configuration("single", "async", Map.of());
+    for (Map<String, Object> slow :
+        List.<Map<String, Object>>of(
+            Map.of(),
+            Map.of("toxic", "bandwidth"),
+            Map.of("toxic", "bandwidth", "rate_kb_s", 0L))) {
+      assertThat(documented(async, link(slow)).keeps()).as("%s", slow).isTrue();
+    }
+    for (Map<String, Object> failing :
+        List.<Map<String, Object>>of(
+            Map.of("toxic", "reset_peer"),
+            Map.of("toxic", "timeout"),
+            Map.of("toxic", "timeout", "timeout_ms", 500L))) {
+      assertThat(documented(async, link(failing)).keeps()).as("%s", failing).isFalse();
+    }
+  }
+
+  @Test
+  void shouldCountKillsTogetherOnlyWhereTheyForget() {
+    Schedule both =
+        new Schedule(
+            1,
+            30_000,
+            List.of(
+                new Schedule.Entry(5_000, 1_000, "kill", "one", List.of("n0"), Map.of()),
+                new Schedule.Entry(5_000, 1_000, "kill", "one", List.of("n1"), Map.of())));
+    for (String topology : List.of("controller", "sync-master")) {
+      for (boolean pool : new boolean[] {true, false}) {
+        Configuration configuration =
+            new Configuration(
+                topology,
+                "async",
+                Map.of(
+                    "inSyncReplicas",
+                    "2",
+                    "minInSyncReplicas",
+                    "2",
+                    "allAckInSyncStateSet",
+                    "true",
+                    "transientStorePoolEnable",
+                    String.valueOf(pool)));
+        assertThat(Promises.documented(configuration, both, List.of(List.of("n0", "n1"))).keeps())
+            .isEqualTo(!pool || topology.equals("sync-master"));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "reference, single, flushCommitLogThoroughInterval, false",
+    "reference, dledger, flushIntervalCommitLog, true",
+    "rocketmq:5.5.0, dledger, flushIntervalCommitLog, false"
+  })
+  void shouldWidenNoExcuseByASettingThatTheBrokerIgnores(
+      String system, String topology, String key, boolean longer) {
+    assertThat(
+            new Configuration(topology, "async", Map.of(key, "60000"))
+                .longerFlushInterval(system)
+                .isPresent())
+        .isEqualTo(longer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"leader, true", "follower, false"})
+  void shouldKnowThatAStaticMasterIsTheSameNodeEachTime(String second, boolean keeps) {
+    assertThat(
+            documented(
+                    new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2")),
+                    new Schedule.Entry(1, 1_000, "power-loss", "leader", List.of(), Map.of()),
+                    new Schedule.Entry(5_000, 1_000, "power-loss", second, List.of(), Map.of()))
+                .keeps())
+        .isEqualTo(keeps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "async, flushIntervalCommitLog, 500, 0",
+    "async, flushIntervalCommitLog, 0, 0",
+    "async, flushIntervalCommitLog, 9000, 18000",
+    "async, flushIntervalCommitLog, 60000, 60000",
+    "async, flushCommitLogThoroughInterval, 45000, 45000",
+    "async, commitIntervalCommitLog, 60000, 0",
+    "async, transientStorePoolEnable, true, 10200",
+    "sync, flushIntervalCommitLog, 60000, 0"
+  })
+  void shouldTakeTheFlushIntervalFromTheSettings(
+      String flush, String key, String value, long millis) {
+    assertThat(
+            new Configuration("single", flush, Map.of(key, value))
+                .longerFlushInterval("rocketmq:5.5.0")
+                .orElse(Duration.ZERO))
+        .hasMillis(millis);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill, kill, true",
+    "power-loss, kill, true",
+    "power-loss, restart, true",
+    "kill, power-loss, false",
+    "kill, disk-loss, false"
+  })
+  void shouldRelyOnThePageCacheOfAStaticSlave(String ofMaster, String ofSlave, boolean keeps) {
+    Configuration pooled =
+        new Configuration(
+            "sync-master",
+            "async",
+            Map.of("inSyncReplicas", "2", "transientStorePoolEnable", "true"));
+    assertThat(Promises.of(pooled, FaultImpact.KILL_ALL).keeps()).isTrue();
+    assertThat(
+            documented(
+                    pooled,
+                    new Schedule.Entry(1, 1_000, ofMaster, "one", List.of("n0"), Map.of()),
+                    new Schedule.Entry(2, 1_000, ofSlave, "one", List.of("n1"), Map.of()))
+                .keeps())
+        .isEqualTo(keeps);
+  }
+
+  private static Schedule.Entry link(Map<String, Object> attributes) {
+    return new Schedule.Entry(1, 1_000, "disk-link", "one", List.of("n0"), attributes);
+  }
+
+  private static Promise documented(Configuration configuration, Schedule.Entry... entries) {
+    return Promises.documented(
+        configuration,
+        new Schedule(1, 100_000, List.of(entries)),
+        List.of(List.of("n0", "n1", "n2")));
+  }
+
+  private static Schedule.Entry entry(long at, String fault, String target, String... nodes) {
+    return new Schedule.Entry(at, 1_000, fault, target, List.of(nodes), Map.of());
+  }
+}

@@ -1,0 +1,51 @@
+package org.ordeal.verdict.promise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.ordeal.history.AnomalyKind;
+
+/** Compares the table in the documentation with the one that verdicts follow. */
+class UnpromisedTableTest {
+
+  @Test
+  void shouldStandInTheDocumentationAsItIsInTheCode() throws Exception {
+    String table =
+        "| checks | anomalies | when | why |\n|---|---|---|---|\n"
+            + Arrays.stream(Unpromised.values())
+                .map(UnpromisedTableTest::row)
+                .collect(Collectors.joining());
+    assertThat(Files.readString(Path.of("../../docs/verdict.md")))
+        .as("docs/verdict.md must hold this table:%n%s", table)
+        .contains(table);
+  }
+
+  private static String row(Unpromised entry) {
+    return "| %s | %s | %s | %s |\n"
+        .formatted(
+            code(entry.checks()),
+            code(entry.anomalies().stream().map(AnomalyKind::id).toList()),
+            entry
+                .afterFaults()
+                .map(after -> "during a fault and for %d s after it".formatted(after.toSeconds()))
+                .or(
+                    () ->
+                        entry
+                            .afterAcknowledgement()
+                            .map(
+                                after ->
+                                    "for %d s after the acknowledgement of what the read misses"
+                                        .formatted(after.toSeconds())))
+                .orElse("always"),
+            entry.reason());
+  }
+
+  private static String code(Collection<String> names) {
+    return names.stream().sorted().map(name -> "`" + name + "`").collect(Collectors.joining(", "));
+  }
+}
