@@ -13,6 +13,9 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.Html;
+import org.ordeal.reports.html.ScrollingTables;
 
 /** Each anomaly with the operations that show it. */
 final class AnomalySection {

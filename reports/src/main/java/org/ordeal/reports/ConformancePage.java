@@ -10,6 +10,12 @@ import org.ordeal.history.Verdict;
 import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.reports.ConformanceReport.Difference;
 import org.ordeal.reports.ConformanceReport.Outcome;
+import org.ordeal.reports.html.AtomicFile;
+import org.ordeal.reports.html.Badges;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.Html;
+import org.ordeal.reports.html.Page;
+import org.ordeal.reports.html.ScrollingTables;
 
 /** The page of a comparison with Apache RocketMQ: differences first, then each area. Stateless. */
 public final class ConformancePage {

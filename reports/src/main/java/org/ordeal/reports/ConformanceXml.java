@@ -10,6 +10,7 @@ import javax.xml.stream.XMLStreamWriter;
 import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.reports.ConformanceReport.Difference;
 import org.ordeal.reports.ConformanceReport.Outcome;
+import org.ordeal.reports.html.AtomicFile;
 
 /** {@code junit.xml} of a comparison with Apache RocketMQ: one test case per case. Stateless. */
 public final class ConformanceXml {

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.Html;
 
 /**
  * A linearizability counterexample: the operations of the witness as bars, one lane per process,

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.reports.html.Badges;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.Html;
 
 /** Each fault with the evidence that it took. */
 final class FaultSection {

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ordeal.reports.html.FileLinks;
+import org.ordeal.reports.html.Html;
+import org.ordeal.reports.html.Page;
 
 /** The files of one directory, with links. */
 final class FileList {

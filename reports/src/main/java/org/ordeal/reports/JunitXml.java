@@ -18,6 +18,7 @@ import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.AtomicFile;
 
 /**
  * {@code junit.xml}: what a run found, as build servers read it.

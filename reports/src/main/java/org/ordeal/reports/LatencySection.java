@@ -5,6 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.Html;
+import org.ordeal.reports.html.Plot;
+import org.ordeal.reports.html.ScrollingTables;
+import org.ordeal.reports.timeline.LatencySummary;
 
 /** The percentile histogram of each operation, one curve per phase, and the same in figures. */
 final class LatencySection {

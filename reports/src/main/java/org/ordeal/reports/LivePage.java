@@ -3,6 +3,7 @@ package org.ordeal.reports;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Map;
+import org.ordeal.reports.html.Page;
 
 /**
  * The page of a running cluster, in the style of the reports. Its script gets the cluster's state

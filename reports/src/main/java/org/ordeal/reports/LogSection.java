@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.FileLinks;
+import org.ordeal.reports.html.Html;
 
 /** The nodes' logs around the first anomaly. */
 final class LogSection {

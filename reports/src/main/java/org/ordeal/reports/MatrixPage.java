@@ -2,6 +2,7 @@ package org.ordeal.reports;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.ordeal.reports.html.AtomicFile;
 
 /** The page of a matrix: promised, measured and the verdict for each cell. Stateless. */
 public final class MatrixPage {

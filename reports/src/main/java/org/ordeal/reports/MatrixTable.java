@@ -4,6 +4,12 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.Map;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.Badges;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.FileLinks;
+import org.ordeal.reports.html.Html;
+import org.ordeal.reports.html.Page;
+import org.ordeal.reports.html.ScrollingTables;
 
 /** The grid of a matrix: one row per configuration, one column per fault. */
 final class MatrixTable {

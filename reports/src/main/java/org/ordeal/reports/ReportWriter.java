@@ -2,6 +2,7 @@ package org.ordeal.reports;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.ordeal.reports.html.AtomicFile;
 
 /**
  * {@code report.html}: what a run found and the evidence for it, as one page that needs nothing

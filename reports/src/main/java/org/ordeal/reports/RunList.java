@@ -17,6 +17,12 @@ import java.util.Optional;
 import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.Badges;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.FileLinks;
+import org.ordeal.reports.html.Html;
+import org.ordeal.reports.html.Page;
+import org.ordeal.reports.html.ScrollingTables;
 
 /** The runs of a store as a table, newest first. */
 final class RunList {

@@ -16,6 +16,16 @@ import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Unavailability;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.Badges;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.FileLinks;
+import org.ordeal.reports.html.Html;
+import org.ordeal.reports.html.Page;
+import org.ordeal.reports.html.ScrollingTables;
+import org.ordeal.reports.timeline.HistorySummary;
+import org.ordeal.reports.timeline.LatencySummary;
+import org.ordeal.reports.timeline.TimelineLanes;
+import org.ordeal.reports.timeline.TimelineSection;
 
 /** The report of one run: verdict first, then the evidence for it. */
 final class RunPage {

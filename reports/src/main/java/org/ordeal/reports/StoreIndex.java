@@ -3,6 +3,7 @@ package org.ordeal.reports;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import org.ordeal.reports.html.AtomicFile;
 
 /** The index of a store: every run, newest first, failed ones easy to find. Stateless. */
 public final class StoreIndex {

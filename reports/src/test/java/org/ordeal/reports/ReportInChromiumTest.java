@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.PageData;
 
 /** Loads pages in a real browser: what its console says, what its script does, what one sees. */
 @Timeout(400)

@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.FileLinks;
+import org.ordeal.reports.html.RateScale;
 
 @Timeout(300)
 final class ReportPageTest {

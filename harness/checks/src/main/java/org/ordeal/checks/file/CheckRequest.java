@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.knossos.Knossos;
 import org.ordeal.checks.linearizability.LinearizabilityCheck;
-import org.ordeal.checks.linearizability.ModelMismatchException;
+import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.HistorySource;

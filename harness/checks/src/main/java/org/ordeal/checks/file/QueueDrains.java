@@ -11,7 +11,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.linearizability.ModelMismatchException;
+import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Values;
 import org.ordeal.history.Operation;
 
 /**

@@ -1,6 +1,10 @@
 package org.ordeal.checks.linearizability;
 
 import java.util.Arrays;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.Values;
 
 /**
  * The states of one key of {@link KvAppendModel}: the prefixes of what was ever read, as nodes of a

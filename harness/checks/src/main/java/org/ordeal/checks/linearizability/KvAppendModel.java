@@ -2,6 +2,12 @@ package org.ordeal.checks.linearizability;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Cells;
+import org.ordeal.checks.linearizability.search.ObjectModel;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.ValueTable;
 
 /**
  * A text per key: {@code put v} replaces it, {@code append v} adds to its end, {@code get} returns
@@ -21,12 +27,12 @@ final class KvAppendModel extends ObjectModel {
   }
 
   @Override
-  List<String> operations() {
+  public List<String> operations() {
     return List.of("get", "put", "append");
   }
 
   @Override
-  int code(String f) {
+  public int code(String f) {
     return switch (f) {
       case "get" -> GET;
       case "put" -> PUT;
@@ -36,7 +42,7 @@ final class KvAppendModel extends ObjectModel {
   }
 
   @Override
-  void invoked(Cells cells, @Nullable Object value, ValueTable values) {
+  public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     if (cells.f == GET) {
       takesNoTuple("get", value);
     }
@@ -44,7 +50,7 @@ final class KvAppendModel extends ObjectModel {
   }
 
   @Override
-  void completed(Cells cells, @Nullable Object value, ValueTable values) {
+  public void completed(Cells cells, @Nullable Object value, ValueTable values) {
     if (cells.f == GET) {
       cells.a = values.idOf(value == null ? "" : text(cells, value));
     }
@@ -58,22 +64,22 @@ final class KvAppendModel extends ObjectModel {
   }
 
   @Override
-  boolean forget(Cells cells) {
+  public boolean forget(Cells cells) {
     return cells.f != GET;
   }
 
   @Override
-  boolean observer(Cells cells) {
+  public boolean observer(Cells cells) {
     return cells.f == GET;
   }
 
   @Override
-  Automaton automaton(Partition partition, RemainingBudget limits) {
+  public Automaton automaton(Partition partition, RemainingBudget limits) {
     return new KvAppendAutomaton(partition, limits);
   }
 
   @Override
-  boolean related(Partition partition, int row, int other) {
+  public boolean related(Partition partition, int row, int other) {
     return partition.f[other] == GET
         && String.valueOf(partition.values.value(partition.a[other]))
             .contains(String.valueOf(partition.values.value(partition.a[row])));

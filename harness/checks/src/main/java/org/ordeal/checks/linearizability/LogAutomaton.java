@@ -6,6 +6,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.ValueTable;
+import org.ordeal.checks.linearizability.search.Values;
 
 /** The states of a log, as nodes of a trie: a node is its parent with one more value at the end. */
 final class LogAutomaton implements Automaton {

@@ -2,6 +2,13 @@ package org.ordeal.checks.linearizability;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Cells;
+import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.checks.linearizability.search.ObjectModel;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.ValueTable;
 import org.ordeal.history.LogOperations;
 
 /**
@@ -35,12 +42,12 @@ final class LogModel extends ObjectModel {
   }
 
   @Override
-  List<String> operations() {
+  public List<String> operations() {
     return List.of("append", "read", "max-offset");
   }
 
   @Override
-  int code(String f) {
+  public int code(String f) {
     return switch (f) {
       case "append", "send" -> APPEND;
       case "read" -> READ;
@@ -51,7 +58,7 @@ final class LogModel extends ObjectModel {
 
   /** Ignores reads by followers and consumers: the log checks judge them. */
   @Override
-  boolean ignores(String f) {
+  public boolean ignores(String f) {
     return switch (f) {
       case LogOperations.POLL,
           LogOperations.DRAIN,
@@ -65,7 +72,7 @@ final class LogModel extends ObjectModel {
   }
 
   @Override
-  void invoked(Cells cells, @Nullable Object value, ValueTable values) {
+  public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     cells.a = Partition.UNKNOWN;
     cells.b = Partition.UNKNOWN;
     if (cells.f == APPEND) {
@@ -89,7 +96,7 @@ final class LogModel extends ObjectModel {
   }
 
   @Override
-  void completed(Cells cells, @Nullable Object value, ValueTable values) {
+  public void completed(Cells cells, @Nullable Object value, ValueTable values) {
     if (cells.f == MAX_OFFSET) {
       if (!(value instanceof Long number)) {
         throw wrongValue("max-offset ok", value, "a number");
@@ -116,28 +123,28 @@ final class LogModel extends ObjectModel {
   }
 
   @Override
-  boolean forget(Cells cells) {
+  public boolean forget(Cells cells) {
     cells.b = Partition.UNKNOWN;
     return cells.f == APPEND;
   }
 
   @Override
-  boolean observer(Cells cells) {
+  public boolean observer(Cells cells) {
     return cells.f != APPEND;
   }
 
   @Override
-  Automaton automaton(Partition partition, RemainingBudget limits) {
+  public Automaton automaton(Partition partition, RemainingBudget limits) {
     return new LogAutomaton(partition, limits);
   }
 
   @Override
-  @Nullable Decision decide(Partition partition, RemainingBudget limits) {
+  public @Nullable Decision decide(Partition partition, RemainingBudget limits) {
     return LogSweep.decide(partition);
   }
 
   @Override
-  boolean related(Partition partition, int row, int other) {
+  public boolean related(Partition partition, int row, int other) {
     return partition.b[row] == partition.b[other]
         || (partition.a[row] > ValueTable.NULL && partition.a[row] == partition.a[other]);
   }

@@ -4,6 +4,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.ValueTable;
 
 /**
  * Decides a log, in O(n log n): offsets say in which order the appends took effect, so all that is

@@ -5,6 +5,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.ObjectModel;
 
 /** The models by name: those of Ordeal, and those that other jars bring. */
 public final class Models {

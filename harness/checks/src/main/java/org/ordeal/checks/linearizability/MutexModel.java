@@ -2,6 +2,12 @@ package org.ordeal.checks.linearizability;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Cells;
+import org.ordeal.checks.linearizability.search.ObjectModel;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.ValueTable;
 
 /**
  * A lock: {@code acquire} needs it free, {@code release} needs it held. Who holds it is not part of
@@ -20,12 +26,12 @@ final class MutexModel extends ObjectModel {
   }
 
   @Override
-  List<String> operations() {
+  public List<String> operations() {
     return List.of("acquire", "release");
   }
 
   @Override
-  int code(String f) {
+  public int code(String f) {
     return switch (f) {
       case "acquire" -> ACQUIRE;
       case "release" -> RELEASE;
@@ -34,27 +40,27 @@ final class MutexModel extends ObjectModel {
   }
 
   @Override
-  void invoked(Cells cells, @Nullable Object value, ValueTable values) {
+  public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     takesNoTuple(operations().get(cells.f), value);
   }
 
   @Override
-  void completed(Cells cells, @Nullable Object value, ValueTable values) {
+  public void completed(Cells cells, @Nullable Object value, ValueTable values) {
     // Nor has it a result beyond having happened.
   }
 
   @Override
-  boolean forget(Cells cells) {
+  public boolean forget(Cells cells) {
     return true;
   }
 
   @Override
-  boolean observer(Cells cells) {
+  public boolean observer(Cells cells) {
     return false;
   }
 
   @Override
-  Automaton automaton(Partition partition, RemainingBudget limits) {
+  public Automaton automaton(Partition partition, RemainingBudget limits) {
     return new Automaton() {
       @Override
       public int initial() {

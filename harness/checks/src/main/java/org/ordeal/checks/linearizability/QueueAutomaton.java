@@ -5,6 +5,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.ValueTable;
+import org.ordeal.checks.linearizability.search.Values;
 
 /** The states of a queue: what is in it, in order of age, or in order of number if unordered. */
 final class QueueAutomaton implements Automaton {

@@ -2,6 +2,13 @@ package org.ordeal.checks.linearizability;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Cells;
+import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.checks.linearizability.search.ObjectModel;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.ValueTable;
 
 /**
  * A queue: {@code enqueue v} adds, {@code dequeue} removes and returns a value, or returns {@code
@@ -27,12 +34,12 @@ final class QueueModel extends ObjectModel {
   }
 
   @Override
-  List<String> operations() {
+  public List<String> operations() {
     return List.of("enqueue", "dequeue");
   }
 
   @Override
-  int code(String f) {
+  public int code(String f) {
     return switch (f) {
       case "enqueue" -> ENQUEUE;
       case "dequeue" -> DEQUEUE;
@@ -41,7 +48,7 @@ final class QueueModel extends ObjectModel {
   }
 
   @Override
-  void invoked(Cells cells, @Nullable Object value, ValueTable values) {
+  public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     if (cells.f == DEQUEUE) {
       takesNoTuple("dequeue", value);
       cells.a = Partition.UNKNOWN;
@@ -54,14 +61,14 @@ final class QueueModel extends ObjectModel {
   }
 
   @Override
-  void completed(Cells cells, @Nullable Object value, ValueTable values) {
+  public void completed(Cells cells, @Nullable Object value, ValueTable values) {
     if (cells.f == DEQUEUE) {
       cells.a = values.idOf(value);
     }
   }
 
   @Override
-  boolean forget(Cells cells) {
+  public boolean forget(Cells cells) {
     if (cells.f == DEQUEUE) {
       cells.a = Partition.UNKNOWN;
     }
@@ -69,17 +76,17 @@ final class QueueModel extends ObjectModel {
   }
 
   @Override
-  boolean observer(Cells cells) {
+  public boolean observer(Cells cells) {
     return cells.f == DEQUEUE && cells.a == ValueTable.NULL;
   }
 
   @Override
-  Automaton automaton(Partition partition, RemainingBudget limits) {
+  public Automaton automaton(Partition partition, RemainingBudget limits) {
     return new QueueAutomaton(partition, fifo, limits);
   }
 
   @Override
-  @Nullable Decision decide(Partition partition, RemainingBudget limits) {
+  public @Nullable Decision decide(Partition partition, RemainingBudget limits) {
     return QueueSweep.decide(partition, fifo);
   }
 }

@@ -2,6 +2,9 @@ package org.ordeal.checks.linearizability;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.ValueTable;
 
 /**
  * Decides a queue in which no value was enqueued twice, by looking for the few patterns that every

@@ -5,6 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Cells;
+import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.checks.linearizability.search.ObjectModel;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.ValueTable;
+import org.ordeal.checks.linearizability.search.Values;
 import org.ordeal.history.LogOperations;
 
 /**
@@ -38,12 +46,12 @@ final class RegisterModel extends ObjectModel {
   }
 
   @Override
-  List<String> operations() {
+  public List<String> operations() {
     return withCas ? List.of("read", "write", "cas") : List.of("read", "write");
   }
 
   @Override
-  int code(String f) {
+  public int code(String f) {
     return switch (f) {
       case "read" -> READ;
       case "write" -> WRITE;
@@ -54,7 +62,7 @@ final class RegisterModel extends ObjectModel {
 
   /** A run's register may live on a queue, which the harness drains. */
   @Override
-  boolean ignores(String f) {
+  public boolean ignores(String f) {
     return switch (f) {
       case LogOperations.DRAIN, LogOperations.DRAIN_END, LogOperations.FOUND_IN_FILES -> true;
       default -> false;
@@ -62,7 +70,7 @@ final class RegisterModel extends ObjectModel {
   }
 
   @Override
-  void invoked(Cells cells, @Nullable Object value, ValueTable values) {
+  public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     switch (cells.f) {
       case READ -> {
         takesNoTuple("read", value);
@@ -80,14 +88,14 @@ final class RegisterModel extends ObjectModel {
   }
 
   @Override
-  void completed(Cells cells, @Nullable Object value, ValueTable values) {
+  public void completed(Cells cells, @Nullable Object value, ValueTable values) {
     if (cells.f == READ) {
       cells.a = values.idOf(value);
     }
   }
 
   @Override
-  boolean failed(Cells cells) {
+  public boolean failed(Cells cells) {
     if (strict && cells.f == CAS) {
       cells.f = CAS_FAILED;
       return true;
@@ -96,7 +104,7 @@ final class RegisterModel extends ObjectModel {
   }
 
   @Override
-  boolean forget(Cells cells) {
+  public boolean forget(Cells cells) {
     if (cells.f == CAS_FAILED) {
       cells.f = CAS;
     }
@@ -104,7 +112,7 @@ final class RegisterModel extends ObjectModel {
   }
 
   @Override
-  boolean observer(Cells cells) {
+  public boolean observer(Cells cells) {
     return cells.f == READ || cells.f == CAS_FAILED;
   }
 
@@ -156,7 +164,7 @@ final class RegisterModel extends ObjectModel {
   }
 
   @Override
-  Automaton automaton(Partition partition, RemainingBudget limits) {
+  public Automaton automaton(Partition partition, RemainingBudget limits) {
     int initialId = initialId(partition);
     return new Automaton() {
       @Override
@@ -185,12 +193,12 @@ final class RegisterModel extends ObjectModel {
   }
 
   @Override
-  @Nullable Decision decide(Partition partition, RemainingBudget limits) {
+  public @Nullable Decision decide(Partition partition, RemainingBudget limits) {
     return RegisterZones.decide(partition, initialId(partition));
   }
 
   @Override
-  boolean related(Partition partition, int row, int other) {
+  public boolean related(Partition partition, int row, int other) {
     return wrote(partition, row) == partition.a[other];
   }
 

@@ -2,6 +2,8 @@ package org.ordeal.checks.linearizability;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.checks.linearizability.search.Partition;
 
 /**
  * Decides a register whose writes all write different values, by zones (Gibbons and Korach, Testing

@@ -3,6 +3,12 @@ package org.ordeal.checks.linearizability;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Cells;
+import org.ordeal.checks.linearizability.search.ObjectModel;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.ValueTable;
 
 /** A register that faults can have set back to values which it held shortly before them. */
 final class RollbackModel extends ObjectModel {
@@ -22,37 +28,37 @@ final class RollbackModel extends ObjectModel {
   }
 
   @Override
-  List<String> operations() {
+  public List<String> operations() {
     return register.operations();
   }
 
   @Override
-  int code(String f) {
+  public int code(String f) {
     return register.code(f);
   }
 
   @Override
-  void invoked(Cells cells, @Nullable Object value, ValueTable values) {
+  public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     register.invoked(cells, value, values);
   }
 
   @Override
-  void completed(Cells cells, @Nullable Object value, ValueTable values) {
+  public void completed(Cells cells, @Nullable Object value, ValueTable values) {
     register.completed(cells, value, values);
   }
 
   @Override
-  boolean forget(Cells cells) {
+  public boolean forget(Cells cells) {
     return cells.f == LOSS || register.forget(cells);
   }
 
   @Override
-  boolean observer(Cells cells) {
+  public boolean observer(Cells cells) {
     return cells.f != LOSS && register.observer(cells);
   }
 
   @Override
-  Automaton automaton(Partition partition, RemainingBudget limits) {
+  public Automaton automaton(Partition partition, RemainingBudget limits) {
     Automaton automaton = register.automaton(partition, limits);
     int unread = partition.values.size();
     return new Automaton() {

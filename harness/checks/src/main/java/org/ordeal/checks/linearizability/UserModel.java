@@ -5,6 +5,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Cells;
+import org.ordeal.checks.linearizability.search.ObjectModel;
+import org.ordeal.checks.linearizability.search.Partition;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.ValueTable;
+import org.ordeal.checks.linearizability.search.Values;
 
 /** Adapts a {@link SequentialModel}: cells are the numbers of its argument and result. */
 final class UserModel extends ObjectModel {
@@ -24,44 +31,44 @@ final class UserModel extends ObjectModel {
   }
 
   @Override
-  List<String> operations() {
+  public List<String> operations() {
     return operations;
   }
 
   @Override
-  int code(String f) {
+  public int code(String f) {
     return operations.indexOf(f);
   }
 
   @Override
-  void invoked(Cells cells, @Nullable Object value, ValueTable values) {
+  public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     cells.a = values.idOf(value);
     cells.b = Partition.UNKNOWN;
   }
 
   @Override
-  void completed(Cells cells, @Nullable Object value, ValueTable values) {
+  public void completed(Cells cells, @Nullable Object value, ValueTable values) {
     cells.b = values.idOf(value);
   }
 
   @Override
-  boolean forget(Cells cells) {
+  public boolean forget(Cells cells) {
     cells.b = Partition.UNKNOWN;
     return !observer(cells);
   }
 
   @Override
-  boolean observer(Cells cells) {
+  public boolean observer(Cells cells) {
     return model.observer(operations.get(cells.f));
   }
 
   @Override
-  boolean related(Partition partition, int row, int other) {
+  public boolean related(Partition partition, int row, int other) {
     return true;
   }
 
   @Override
-  Automaton automaton(Partition partition, RemainingBudget limits) {
+  public Automaton automaton(Partition partition, RemainingBudget limits) {
     return new UserAutomaton(partition, limits);
   }
 

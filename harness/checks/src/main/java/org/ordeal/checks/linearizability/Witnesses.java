@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;

@@ -24,16 +24,16 @@
  *
  * <h2>How it is decided</h2>
  *
- * {@link org.ordeal.checks.linearizability.FrontierEngine} decides any model. Where values are
- * unique there are faster ways: {@link org.ordeal.checks.linearizability.RegisterZones}, {@link
+ * {@link org.ordeal.checks.linearizability.search.FrontierEngine} decides any model. Where values
+ * are unique there are faster ways: {@link org.ordeal.checks.linearizability.RegisterZones}, {@link
  * org.ordeal.checks.linearizability.QueueSweep}, {@link
  * org.ordeal.checks.linearizability.LogSweep}; each says in its documentation where it comes from
  * and returns nothing where it does not apply. All of them work on a {@link
- * org.ordeal.checks.linearizability.Partition}: the operations on one object as columns of numbers.
- * Tests hold every one of them against trying all orders.
+ * org.ordeal.checks.linearizability.search.Partition}: the operations on one object as columns of
+ * numbers. Tests hold every one of them against trying all orders.
  *
- * <p>A failure is explained by a {@link org.ordeal.checks.linearizability.Counterexample}: the
- * first completion by which no order is left, and the fewest operations that show it.
+ * <p>A failure is explained by a {@link org.ordeal.checks.linearizability.search.Counterexample}:
+ * the first completion by which no order is left, and the fewest operations that show it.
  *
  * <p>{@link org.ordeal.checks.linearizability.SequentialModel} is for models of your own.
  */

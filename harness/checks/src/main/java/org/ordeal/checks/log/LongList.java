@@ -3,23 +3,23 @@ package org.ordeal.checks.log;
 import java.util.Arrays;
 
 /** Longs, as many as come. */
-final class LongList {
+public final class LongList {
 
   private long[] items = new long[16];
   private int size;
 
-  void add(long item) {
+  public void add(long item) {
     if (size == items.length) {
       items = Arrays.copyOf(items, Math.multiplyExact(size, 2));
     }
     items[size++] = item;
   }
 
-  long get(int i) {
+  public long get(int i) {
     return items[i];
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.linearizability.LinearizabilityCheck;
-import org.ordeal.checks.linearizability.ModelMismatchException;
+import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.HistorySource;

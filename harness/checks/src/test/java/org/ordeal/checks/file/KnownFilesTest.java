@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.linearizability.ModelMismatchException;
+import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.Verdict;
 
 /** History files of other tools that were once refused, or judged wrongly. */

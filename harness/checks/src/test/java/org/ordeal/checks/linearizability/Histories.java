@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.linearizability.search.ObjectModel;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.history.HistoryReader;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;

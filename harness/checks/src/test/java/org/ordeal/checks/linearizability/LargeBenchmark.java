@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.HistoryWriter;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.checks.file.FileCheck;
+import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;

@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.checks.linearizability.search.ObjectModel;
+import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 

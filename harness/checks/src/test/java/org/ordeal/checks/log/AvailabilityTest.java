@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.ordeal.checks.availability.Availability;
+import org.ordeal.checks.availability.AvailabilityCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Unavailability;
 import org.ordeal.history.Verdict;

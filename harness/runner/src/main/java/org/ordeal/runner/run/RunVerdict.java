@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.log.Availability;
+import org.ordeal.checks.availability.Availability;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.HistoryFormatException;

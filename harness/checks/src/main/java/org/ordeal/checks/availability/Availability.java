@@ -1,0 +1,249 @@
+package org.ordeal.checks.availability;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.log.LongList;
+import org.ordeal.history.HistorySource;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.Unavailability;
+
+/**
+ * Times for which queues, or registers, could not be written.
+ *
+ * <p>A window opens with the invocation of a send that did not succeed (failed, unknown, or never
+ * ended) and closes with the first acknowledgement of a send that was invoked after it, or with the
+ * end of the load. So does a send that succeeded after a second or more in which no other did:
+ * where a cluster hangs, nothing needs to fail. Overlapping windows are one. The longest is the
+ * recovery time (RTO) that a client saw. One refused send among others that succeed makes a window
+ * of some milliseconds, which is what it was. The cluster as a whole, key {@code "*"}, is
+ * unavailable while no queue can be written.
+ *
+ * @param unavailability the cluster first, then each queue by key
+ * @param writable for each second of the load: the share of queues with an acknowledgement among
+ *     those that were tried
+ */
+public record Availability(List<Unavailability> unavailability, List<Double> writable) {
+
+  private static final int LONGEST_SECONDS = 24 * 3600;
+
+  /** Shortest time without a success that counts although nothing failed. */
+  private static final long LEAST_HANG_NANOS = 1_000_000_000L;
+
+  public Availability {
+    unavailability = List.copyOf(unavailability);
+    writable = List.copyOf(writable);
+  }
+
+  private static final int BUDGET_EVERY = 1 << 12;
+
+  /** Measures a history, however long it takes. */
+  public static Availability of(HistorySource history) throws IOException {
+    return of(history, new CheckBudget(Duration.ofDays(1), Long.MAX_VALUE));
+  }
+
+  /** Thrown, without a stack, when the budget is used up; the message is a sentence. */
+  static final class BudgetSpentException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    BudgetSpentException(String sentence) {
+      super(sentence, null, false, false);
+    }
+  }
+
+  /**
+   * Measures a history.
+   *
+   * @throws BudgetSpentException if the budget does not suffice
+   */
+  static Availability of(HistorySource history, CheckBudget budget) throws IOException {
+    long start = System.nanoTime();
+    try (OperationStream operations = history.open()) {
+      Meter meter = new Meter();
+      for (long events = 1; operations.hasNext(); events++) {
+        meter.take(operations.next());
+        if (events % BUDGET_EVERY != 0) {
+          continue;
+        }
+        if (Duration.ofNanos(System.nanoTime() - start).compareTo(budget.time()) > 0) {
+          throw new BudgetSpentException(
+              "After %d events the time of %s was used up.".formatted(events, budget.time()));
+        }
+        if (meter.bytes() > budget.bytes()) {
+          throw new BudgetSpentException(
+              "After %d events the memory of %d bytes was used up."
+                  .formatted(events, budget.bytes()));
+        }
+      }
+      return meter.result();
+    }
+  }
+
+  private static int second(long nanos) {
+    return (int) Math.max(0, Math.min(nanos / 1_000_000_000L, LONGEST_SECONDS));
+  }
+
+  private record Open(String key, long invoked) {}
+
+  /** The sends of one queue, or of all. */
+  private static final class Sends {
+    /**
+     * The successes that were invoked later than every one that ended before: only these can be the
+     * first to end of those invoked after a failure.
+     */
+    final LongList succeededInvoked = new LongList();
+
+    final LongList succeededEnded = new LongList();
+    final LongList failedInvoked = new LongList();
+    final List<Unavailability.Window> hangs = new ArrayList<>();
+    long lastEnded = Long.MIN_VALUE;
+    final BitSet triedSeconds = new BitSet();
+    final BitSet writtenSeconds = new BitSet();
+
+    /** Takes a success; they come in the order of their ends. */
+    void succeeded(long invoked, long ended) {
+      long waited = Math.max(invoked, lastEnded);
+      if (ended - waited >= LEAST_HANG_NANOS) {
+        hangs.add(new Unavailability.Window(waited, ended));
+      }
+      lastEnded = ended;
+      int size = succeededInvoked.size();
+      if (size == 0 || invoked > succeededInvoked.get(size - 1)) {
+        succeededInvoked.add(invoked);
+        succeededEnded.add(ended);
+      }
+      writtenSeconds.set(second(ended));
+    }
+
+    long bytes() {
+      return 24L * succeededInvoked.size() + 12L * failedInvoked.size() + 300;
+    }
+
+    Unavailability windows(String key, long endOfLoad) {
+      long[] failures =
+          IntStream.range(0, failedInvoked.size()).mapToLong(failedInvoked::get).sorted().toArray();
+      List<Unavailability.Window> single = new ArrayList<>(hangs);
+      int next = 0;
+      for (long failure : failures) {
+        while (next < succeededInvoked.size() && succeededInvoked.get(next) <= failure) {
+          next++;
+        }
+        long closed = next < succeededInvoked.size() ? succeededEnded.get(next) : endOfLoad;
+        single.add(
+            new Unavailability.Window(failure, Math.max(failure, Math.min(closed, endOfLoad))));
+      }
+      List<Unavailability.Window> windows = joined(single);
+      double longest = 0;
+      double total = 0;
+      for (Unavailability.Window window : windows) {
+        double millis = (window.toNanos() - window.fromNanos()) / 1e6;
+        longest = Math.max(longest, millis);
+        total += millis;
+      }
+      return new Unavailability(key, longest, total, windows);
+    }
+  }
+
+  /** Makes one window of those that overlap; the result is in order of time. */
+  private static List<Unavailability.Window> joined(List<Unavailability.Window> single) {
+    single.sort(Comparator.comparingLong(Unavailability.Window::fromNanos));
+    List<Unavailability.Window> windows = new ArrayList<>();
+    for (Unavailability.Window window : single) {
+      int end = windows.size() - 1;
+      Unavailability.Window last = end < 0 ? null : windows.get(end);
+      if (last != null && window.fromNanos() <= last.toNanos()) {
+        long to = Math.max(window.toNanos(), last.toNanos());
+        windows.set(end, new Unavailability.Window(last.fromNanos(), to));
+      } else {
+        windows.add(window);
+      }
+    }
+    return windows;
+  }
+
+  private static final class Meter {
+    private final Map<Integer, Open> open = new HashMap<>();
+    private final Map<String, Sends> byKey = new LinkedHashMap<>();
+    private final Sends all = new Sends();
+    private long endOfLoad;
+
+    void take(Operation operation) {
+      if (operation.byNemesis() || !LogOperations.writes(operation.f())) {
+        return;
+      }
+      endOfLoad = Math.max(endOfLoad, operation.time());
+      if (operation.type() == OperationType.INVOKE) {
+        String key = place(operation.key());
+        open.put(operation.process(), new Open(key, operation.time()));
+        sends(key).triedSeconds.set(second(operation.time()));
+        all.triedSeconds.set(second(operation.time()));
+        return;
+      }
+      Open invoked = open.remove(operation.process());
+      if (invoked != null) {
+        ended(invoked, operation.type() == OperationType.OK ? operation.time() : null);
+      }
+    }
+
+    /** A register is {@code queue/register}, and only the queue is there for the whole load. */
+    private static String place(@Nullable String key) {
+      String named = String.valueOf(key);
+      int slash = named.indexOf('/');
+      return slash < 0 ? named : named.substring(0, slash);
+    }
+
+    long bytes() {
+      return all.bytes()
+          + byKey.values().stream().mapToLong(Sends::bytes).sum()
+          + 100L * open.size();
+    }
+
+    private Sends sends(String key) {
+      return byKey.computeIfAbsent(key, k -> new Sends());
+    }
+
+    private void ended(Open invoked, @Nullable Long succeeded) {
+      for (Sends sends : List.of(sends(invoked.key), all)) {
+        if (succeeded == null) {
+          sends.failedInvoked.add(invoked.invoked);
+        } else {
+          sends.succeeded(invoked.invoked, succeeded);
+        }
+      }
+    }
+
+    Availability result() {
+      open.values().forEach(invoked -> ended(invoked, null));
+      List<Unavailability> found = new ArrayList<>();
+      found.add(all.windows("*", endOfLoad));
+      byKey.entrySet().stream()
+          .sorted(Map.Entry.comparingByKey())
+          .forEach(entry -> found.add(entry.getValue().windows(entry.getKey(), endOfLoad)));
+      List<Double> writable = new ArrayList<>();
+      int first = Math.max(0, all.triedSeconds.nextSetBit(0));
+      for (int second = first; second < all.triedSeconds.length(); second++) {
+        int at = second;
+        long written =
+            byKey.values().stream().filter(sends -> sends.writtenSeconds.get(at)).count();
+        long tried =
+            byKey.values().stream()
+                .filter(sends -> sends.triedSeconds.get(at) || sends.writtenSeconds.get(at))
+                .count();
+        writable.add(tried == 0 ? 0.0 : (double) written / tried);
+      }
+      return new Availability(found, writable);
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package org.ordeal.checks.linearizability.search;
+
+import org.jspecify.annotations.Nullable;
+
+/** Values as text, short enough for one line. */
+public final class Values {
+
+  private static final int LONGEST = 80;
+
+  private Values() {}
+
+  public static String show(@Nullable Object value) {
+    String text = value instanceof String string ? "\"" + string + "\"" : String.valueOf(value);
+    return text.length() <= LONGEST
+        ? text
+        : text.substring(0, LONGEST / 2 - 2) + "..." + text.substring(text.length() - LONGEST / 2);
+  }
+}

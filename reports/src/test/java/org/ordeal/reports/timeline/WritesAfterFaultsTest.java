@@ -1,0 +1,54 @@
+package org.ordeal.reports.timeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.reports.html.Html;
+
+class WritesAfterFaultsTest {
+
+  private static final long MILLI = 1_000_000;
+
+  private final WritesAfterFaults writes =
+      new WritesAfterFaults(
+          List.of(
+              new FaultRecord(
+                  "kill",
+                  "leader",
+                  List.of("n0"),
+                  Map.of(),
+                  100 * MILLI,
+                  900 * MILLI,
+                  true,
+                  List.of())));
+
+  private void write(int process, long begin, long end, OperationType type, String f) {
+    writes.add(
+        new Operation(0, begin * MILLI, process, OperationType.INVOKE, f, null, null, null, null));
+    writes.add(new Operation(1, end * MILLI, process, type, f, null, null, null, null));
+  }
+
+  @Test
+  void shouldFindTheFirstWriteThatBeganAfterAFault() throws Exception {
+    write(1, 90, 110, OperationType.OK, "send"); // was under way
+    write(2, 120, 130, OperationType.OK, "read");
+    write(3, 150, 400, OperationType.FAIL, "send");
+    write(4, 160, 700, OperationType.INFO, "send");
+    assertThat(writes.firstWriteNanos(0)).isEmpty();
+    write(5, 500, 600, OperationType.OK, "send");
+    write(6, 700, 710, OperationType.OK, "send");
+    write(7, 950, 960, OperationType.FAIL, "send"); // after it was healed
+    assertThat(writes.firstWriteNanos(0)).hasValue(500 * MILLI);
+    StringWriter page = new StringWriter();
+    writes.write(new Html(page));
+    assertThat(page.toString())
+        .contains("<th scope=\"row\">kill leader</th>")
+        .contains(">500 ms</td><td class=\"number\">1</td><td class=\"number\">1</td>");
+  }
+}
