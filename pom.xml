@@ -35,9 +35,6 @@
   </scm>
 
   <modules>
-    <module>reference-broker/peers/rocketmq-4.9.8</module>
-    <module>reference-broker/peers/rocketmq-5.1.0</module>
-    <module>reference-broker/peers/rocketmq-proxy-5.5.0</module>
     <module>reference-broker</module>
     <module>harness/bom</module>
     <module>harness/history</module>
@@ -45,7 +42,16 @@
     <module>faults</module>
     <module>workloads</module>
     <module>reports</module>
+    <module>harness/model</module>
+    <module>harness/verdict</module>
+    <module>harness/cluster</module>
+    <module>harness/lint</module>
+    <module>harness/conformance</module>
     <module>harness/runner</module>
+    <module>harness/campaigns</module>
+    <module>harness/live</module>
+    <module>harness/cli</module>
+    <module>harness/detection</module>
     <module>harness/junit</module>
     <module>harness/distribution</module>
     <module>harness/example</module>
@@ -58,6 +64,11 @@
     <!-- Flags every JVM that this project starts for its own code needs: foreign-function calls, and the
          Unsafe of Netty and JRaft, without a warning on standard error. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
+    <!-- -DskipUnitTests skips the first tier of tests only. CONTRIBUTING.md describes the tiers. -->
+    <skipTests>false</skipTests>
+    <skipUnitTests>${skipTests}</skipUnitTests>
+    <!-- The analysis puts JaCoCo's agent here. -->
+    <argLine/>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -312,41 +323,13 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>true</fork>
-            <showWarnings>true</showWarnings>
+            <proc>none</proc>
             <compilerArgs>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-path,-requires-automatic,-this-escape,-restricted</arg>
-              <arg>-Werror</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:UnusedVariable:WARN -Xep:StaticAssignmentInConstructor:ERROR</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+              <!-- For the compiler's own JVM, where Maven runs on an older JDK. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms256m</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -354,9 +337,15 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.flags} -Xmx1g -XX:+UseSerialGC</argLine>
+            <skipTests>${skipUnitTests}</skipTests>
+            <!-- These JVMs end before the optimizing compiler pays. -->
+            <argLine>@{argLine} ${jvm.flags} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <failIfNoTests>false</failIfNoTests>
+            <systemPropertyVariables>
+              <ordeal.home>${maven.multiModuleProjectDirectory}</ordeal.home>
+              <rmq.logback.configurationFile>${maven.multiModuleProjectDirectory}/harness/cli/src/main/resources/org/ordeal/cli/no-client-log.xml</rmq.logback.configurationFile>
+              <jqwik.tries.default>50</jqwik.tries.default>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -365,7 +354,18 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${jvm.flags} -Xmx1g -XX:+UseSerialGC</argLine>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <ordeal.home>${maven.multiModuleProjectDirectory}</ordeal.home>
+              <rmq.logback.configurationFile>${maven.multiModuleProjectDirectory}/harness/cli/src/main/resources/org/ordeal/cli/no-client-log.xml</rmq.logback.configurationFile>
+            </systemPropertyVariables>
+            <!-- Tests with containers must not ask a registry for Testcontainers' own images. -->
+            <environmentVariables>
+              <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+              <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
+              <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -398,6 +398,206 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Tests with child processes, mounts, containers or elections, and all cases of generated tests. -->
+      <id>integration</id>
+      <modules>
+        <module>reference-broker/peers/rocketmq-4.9.8</module>
+        <module>reference-broker/peers/rocketmq-5.1.0</module>
+        <module>reference-broker/peers/rocketmq-proxy-5.5.0</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>integration</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <summaryFile>${project.build.directory}/failsafe-reports/integration-summary.xml</summaryFile>
+                  <includes>
+                    <include>**/*IT.java</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*ChaosIT.java</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>generated</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <summaryFile>${project.build.directory}/failsafe-reports/generated-summary.xml</summaryFile>
+                  <includes>
+                    <include>**/*Test.java</include>
+                  </includes>
+                  <groups>generated</groups>
+                  <failIfNoTests>false</failIfNoTests>
+                  <systemPropertyVariables>
+                    <ordeal.exhaustive>true</ordeal.exhaustive>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Promises must hold and broken brokers must be caught: real clusters that take minutes. -->
+      <id>chaos</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>chaos</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <summaryFile>${project.build.directory}/failsafe-reports/chaos-summary.xml</summaryFile>
+                  <includes>
+                    <include>**/*ChaosIT.java</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <ordeal.store>${maven.multiModuleProjectDirectory}/store</ordeal.store>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Formatter, Error Prone, NullAway and coverage. The formatter needs Maven itself to run on JDK 25. -->
+      <id>analysis</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <configuration>
+              <java>
+                <googleJavaFormat>
+                  <version>${googlejavaformat.version}</version>
+                  <style>GOOGLE</style>
+                  <reorderImports>true</reorderImports>
+                </googleJavaFormat>
+                <removeUnusedImports/>
+              </java>
+            </configuration>
+            <executions>
+              <execution>
+                <id>check-format</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Classes that are up to date would not be analysed. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-again</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>*classes/**/*.class</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <showWarnings>true</showWarnings>
+              <proc>full</proc>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xlint:all,-processing,-serial,-classfile,-path,-requires-automatic,-this-escape,-restricted</arg>
+                <arg>-Werror</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:UnusedVariable:WARN -Xep:StaticAssignmentInConstructor:ERROR</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <!-- Coverage by the first tier, in each module's target/site/jacoco. -->
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <configuration>
+              <append>false</append>
+              <includes>
+                <include>org/ordeal/**</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <id>coverage</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- mvn deploy -Prelease -Dordeal.repository.url=URL publishes all modules with sources and Javadoc. -->
       <id>release</id>
@@ -488,40 +688,6 @@
                 <phase>verify</phase>
                 <goals>
                   <goal>sign</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- The formatter parses with the compiler of the JVM that runs Maven, so it needs that to be 25 too. -->
-      <id>format</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <configuration>
-              <java>
-                <googleJavaFormat>
-                  <version>${googlejavaformat.version}</version>
-                  <style>GOOGLE</style>
-                  <reorderImports>true</reorderImports>
-                </googleJavaFormat>
-                <removeUnusedImports/>
-              </java>
-            </configuration>
-            <executions>
-              <execution>
-                <id>check-format</id>
-                <phase>validate</phase>
-                <goals>
-                  <goal>check</goal>
                 </goals>
               </execution>
             </executions>

@@ -26,7 +26,7 @@ while [ $# -gt 0 ]; do
 done
 
 "$root/ordeal" --version >/dev/null # builds what is not built yet
-(cd "$root" && mvn -q -pl harness/runner -am -DskipTests test-compile) # benchmarks are in the test tree
+(cd "$root" && mvn -q -pl harness/cli -am -DskipTests test-compile) # benchmarks are in the test tree
 # The JDK is looked for where ./ordeal and the scripts of the reference broker look.
 . "$root/reference-broker/bin/launch.bash"
 work="$(mktemp -d)"

@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-history</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -88,6 +88,18 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Apache's client writes its logs below it. -->
+            <user.home>${project.build.directory}</user.home>
+            <!-- A lite pull consumer first looks for its queues after this many milliseconds: else 20 s. -->
+            <rocketmq.client.rebalance.waitInterval>500</rocketmq.client.rebalance.waitInterval>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -119,4 +131,52 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>integration</id>
+      <!-- For the order of the build only: the tests read the class paths that these modules write. -->
+      <dependencies>
+        <dependency>
+          <groupId>org.ordeal</groupId>
+          <artifactId>ordeal-peers-rocketmq-4.9.8</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.ordeal</groupId>
+          <artifactId>ordeal-peers-rocketmq-5.1.0</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.ordeal</groupId>
+          <artifactId>ordeal-peers-rocketmq-proxy-5.5.0</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -41,7 +41,27 @@
     <dependencies>
       <dependency>
         <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-campaigns</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
         <artifactId>ordeal-checks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-conformance</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -66,6 +86,21 @@
       </dependency>
       <dependency>
         <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-lint</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-live</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
         <artifactId>ordeal-reference-broker</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -77,6 +112,11 @@
       <dependency>
         <groupId>org.ordeal</groupId>
         <artifactId>ordeal-runner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-verdict</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

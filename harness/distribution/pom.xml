@@ -19,7 +19,7 @@
     <!-- For the order of the build: the archive takes what these modules have gathered. -->
     <dependency>
       <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-runner</artifactId>
+      <artifactId>ordeal-cli</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -58,15 +58,6 @@
                 <rocketmq.log.root>${project.build.directory}/client-logs</rocketmq.log.root>
               </systemPropertyVariables>
             </configuration>
-            <executions>
-              <execution>
-                <id>example</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -32,7 +32,7 @@
     <dependency>
       <!-- Writes tests for this module. -->
       <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-runner</artifactId>
+      <artifactId>ordeal-campaigns</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

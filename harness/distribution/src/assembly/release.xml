@@ -18,7 +18,7 @@
       <filtered>true</filtered>
     </file>
     <file>
-      <source>../runner/target/ordeal-runner-${project.version}.jar</source>
+      <source>../cli/target/ordeal-cli-${project.version}.jar</source>
       <outputDirectory>lib</outputDirectory>
     </file>
     <file>
@@ -45,10 +45,10 @@
       <outputDirectory>harness/policies</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>../runner/target/lib</directory>
+      <directory>../cli/target/lib</directory>
       <outputDirectory>lib</outputDirectory>
       <excludes>
-        <exclude>ordeal-runner-*.jar</exclude>
+        <exclude>ordeal-cli-*.jar</exclude>
       </excludes>
     </fileSet>
     <fileSet>

@@ -74,7 +74,7 @@ class LauncherTest {
     Files.writeString(
         source,
         """
-        package org.ordeal.runner.cli;
+        package org.ordeal.cli;
 
         class Main {
           public static void main(String[] args) {

@@ -1,0 +1,31 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.ordeal</groupId>
+    <artifactId>ordeal</artifactId>
+    <version>1.0.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>ordeal-campaigns</artifactId>
+  <name>Ordeal: campaigns</name>
+  <description>Series of runs: matrix, compare, reproduce, and the gate.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-runner</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-conformance</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+  </dependencies>
+</project>
