@@ -1,5 +1,7 @@
 package org.ordeal.faults;
 
+import org.ordeal.history.NodeKind;
+
 /**
  * One node as a plan knows it, before anything runs.
  *

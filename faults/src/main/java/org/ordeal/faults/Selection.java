@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import org.ordeal.history.NodeKind;
 
 /**
  * The selectors that say whom a fault hits.

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.ordeal.history.NodeKind;
 
 /** Selectors that the moment decides, on three brokers of which n1 leads. */
 @Timeout(60)

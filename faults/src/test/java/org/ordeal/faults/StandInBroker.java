@@ -3,6 +3,7 @@ package org.ordeal.faults;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.ordeal.history.NodeKind;
 
 /** A broker that is pretended: it runs, and nothing can be done to it unless a test says what. */
 public abstract class StandInBroker implements TargetNode {

@@ -16,11 +16,11 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.Target;
+import org.ordeal.history.NodeKind;
 
 /**
  * {@code partition}: what brokers say to each other is swallowed, in some shape; clients and

@@ -11,12 +11,12 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.Target;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WallClock;
+import org.ordeal.history.NodeKind;
 
 /**
  * {@code clock}: nodes read another wall clock than the rest. Healing sets it right in one step, so

@@ -7,13 +7,13 @@ import java.util.Optional;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.Target;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.history.NodeKind;
 
 /**
  * {@code disk-loss}: brokers are killed and their stores emptied. Healing starts them with nothing,

@@ -6,10 +6,10 @@ import java.util.Map;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.history.NodeKind;
 
 /** {@code restart}: nodes end in order (SIGTERM), all at once, and are started again. */
 public final class RestartFault extends ProcessFault {

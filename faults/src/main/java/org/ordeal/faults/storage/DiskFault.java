@@ -12,11 +12,11 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.Target;
 import org.ordeal.faults.disk.DiskControl;
+import org.ordeal.history.NodeKind;
 
 /** Common part of all faults of storage: they hit brokers, by selector. */
 abstract class DiskFault implements Fault {

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
+import org.ordeal.history.NodeKind;
 
 /** Tests the links that each shape cuts, and the nodes that each selector hits. */
 class PartitionShapesTest {

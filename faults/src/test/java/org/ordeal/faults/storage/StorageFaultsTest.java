@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.history.NodeKind;
 
 /** The faults of storage as the plan sees them. */
 class StorageFaultsTest {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.ordeal.cluster.ClusterFile;
 import org.ordeal.cluster.RoleObserver;
-import org.ordeal.faults.NodeKind;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

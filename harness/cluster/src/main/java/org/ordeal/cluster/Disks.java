@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -26,6 +25,7 @@ import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
 import org.ordeal.faults.disk.daemon.StaleMounts;
 import org.ordeal.faults.storage.DiskLinks;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.FileTree;
 

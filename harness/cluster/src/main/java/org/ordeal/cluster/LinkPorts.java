@@ -1,8 +1,8 @@
 package org.ordeal.cluster;
 
 import java.util.List;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 
 /** Ports that nodes dial on each other. */
 public final class LinkPorts {

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.WallClock;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 
 /**

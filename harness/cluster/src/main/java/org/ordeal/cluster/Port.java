@@ -1,7 +1,7 @@
 package org.ordeal.cluster;
 
 import java.util.Set;
-import org.ordeal.faults.NodeKind;
+import org.ordeal.history.NodeKind;
 
 /**
  * One port that a node listens on.

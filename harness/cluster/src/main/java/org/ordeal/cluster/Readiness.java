@@ -10,9 +10,9 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 
 /** Starts the nodes of a cluster and waits until it serves; tells why where it does not. */
 public final class Readiness {

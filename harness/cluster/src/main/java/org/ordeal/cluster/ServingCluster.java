@@ -23,12 +23,12 @@ import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.NodeHolds;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.history.NodeKind;
 
 /** Common part of running clusters, which ask their nodes over the wire. */
 public abstract class ServingCluster implements RunningCluster {

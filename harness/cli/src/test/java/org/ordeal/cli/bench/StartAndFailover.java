@@ -25,9 +25,9 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.wire.RemotingCall;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Selection;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 

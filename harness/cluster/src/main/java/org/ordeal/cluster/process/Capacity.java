@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 
 /** Refuses a cluster that this machine cannot carry, before anything is started. */

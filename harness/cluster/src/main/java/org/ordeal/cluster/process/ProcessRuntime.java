@@ -21,8 +21,8 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.ServingCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 
 /** The runtime {@code process}: every node is a JVM on this machine. */

@@ -8,8 +8,8 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.Port.Binding;
 import org.ordeal.cluster.Port.Protocol;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.ControllerType;
 
 /**

@@ -10,8 +10,8 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.Topology;
 
 /**

@@ -2,7 +2,7 @@ package org.ordeal.cluster.systems;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ordeal.faults.NodeKind;
+import org.ordeal.history.NodeKind;
 
 /**
  * Flags of the JVMs that nodes run on: small heaps and sparing compilers, so that a whole cluster

@@ -20,8 +20,8 @@ import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Link;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.NodeState;
+import org.ordeal.history.NodeKind;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.workloads.client.BrokerWire;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.cluster.ClusterNode;
-import org.ordeal.faults.NodeKind;
+import org.ordeal.history.NodeKind;
 import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.workloads.control.Request;
 

@@ -11,7 +11,7 @@ import org.ordeal.checks.HistoryChecks;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
-import org.ordeal.faults.NodeKind;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.load.ClientFleet;
 import org.ordeal.runner.load.Fleet;

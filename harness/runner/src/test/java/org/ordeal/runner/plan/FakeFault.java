@@ -15,11 +15,11 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Target;
+import org.ordeal.history.NodeKind;
 
 /**
  * A fault that touches nothing, for tests of what stands around faults.

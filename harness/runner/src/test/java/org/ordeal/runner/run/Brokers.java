@@ -11,9 +11,9 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeHolds;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.history.NodeKind;
 
 /** One group of brokers that have names and a leader, and nothing else. */
 public final class Brokers implements FaultEnvironment {

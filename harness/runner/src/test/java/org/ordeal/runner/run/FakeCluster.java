@@ -21,11 +21,11 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeHolds;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.history.NodeKind;
 
 /** A cluster that is nothing but its answers. */
 final class FakeCluster implements RunningCluster {

@@ -1,0 +1,41 @@
+package org.ordeal.history;
+
+/** The kinds of node in a cluster, and the names that the harness gives to such nodes. */
+public enum NodeKind {
+  /** Stores messages. */
+  BROKER("n", "broker"),
+  /** Answers where topics are. */
+  NAMESERVER("ns", "NameServer"),
+  /** Elects masters, in a process apart from the NameServers. */
+  CONTROLLER("ctl", "controller"),
+  /** Sends and receives on behalf of the workload. */
+  CLIENT("c", "client node");
+
+  private final String prefix;
+  private final String words;
+
+  NodeKind(String prefix, String words) {
+    this.prefix = prefix;
+    this.words = words;
+  }
+
+  /** Returns the name of the node of this kind with a number from 0, such as {@code ns1}. */
+  public String node(int number) {
+    return prefix + number;
+  }
+
+  /** Returns whether the harness gives this name to a node of this kind. */
+  public boolean names(String node) {
+    return node.matches(prefix + "\\d+");
+  }
+
+  /** Returns the number in a name that {@link #node} gave. */
+  public int number(String node) {
+    return Integer.parseInt(node.substring(prefix.length()));
+  }
+
+  /** Returns the kind as part of a sentence. */
+  public String words() {
+    return words;
+  }
+}
