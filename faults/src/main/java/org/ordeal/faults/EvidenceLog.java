@@ -3,6 +3,7 @@ package org.ordeal.faults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.ordeal.history.FaultRecord.Evidence;
 
 /** Takes down what an injection sees, with its time. Thread-safe. */
 public final class EvidenceLog {
@@ -31,6 +32,6 @@ public final class EvidenceLog {
 
   /** Returns everything noted so far, in order of time. */
   public synchronized List<Evidence> entries() {
-    return entries.stream().sorted(Comparator.comparingLong(Evidence::nanos)).toList();
+    return entries.stream().sorted(Comparator.comparingLong(Evidence::timeNanos)).toList();
   }
 }

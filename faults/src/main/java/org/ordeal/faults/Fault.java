@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
 
 /**
  * A way to break a cluster. Implementations are found by {@link java.util.ServiceLoader}, have a
@@ -19,11 +21,28 @@ public interface Fault {
   /** One sentence. */
   String description();
 
-  /** Whom it may hit, or in what shapes; the first is what a bare name stands for. */
-  List<Target> targets();
+  /**
+   * Returns what it can do to data and to leadership. Plans, promises, checks and reports know the
+   * fault by these traits alone. Too few traits cause false alarms, too many excuse real losses.
+   *
+   * @param attributes those that were given; {@link #complete} adds the defaults
+   */
+  FaultTraits traits(Map<String, Object> attributes);
 
-  /** Its settings. */
-  List<Attribute> attributes();
+  /** Returns the targets that it offers; the first is what a bare name stands for. */
+  default List<TargetOption> options() {
+    return Selection.options();
+  }
+
+  /** Returns the targets of {@link #options}. */
+  default List<FaultTarget> targets() {
+    return options().stream().map(TargetOption::target).toList();
+  }
+
+  /** Returns its settings. */
+  default List<Attribute> attributes() {
+    return List.of();
+  }
 
   /** Returns the requirements on the environment. */
   Set<FaultRequirement> needs();
@@ -47,7 +66,11 @@ public interface Fault {
    * @param members every node of the cluster
    * @param target one of {@link #targets}
    */
-  Optional<String> refusal(List<PlannedNode> members, String target);
+  default Optional<String> refusal(List<PlannedNode> members, FaultTarget target) {
+    return targets().contains(target)
+        ? Selection.refusal(members, target)
+        : Optional.of(Selection.unknown(target, options()));
+  }
 
   /**
    * Draws the nodes that can be decided before anything runs.
@@ -55,7 +78,10 @@ public interface Fault {
    * @return the nodes, in an order that means something to this fault; empty where the moment
    *     decides, as for {@code leader}
    */
-  List<String> choose(List<PlannedNode> members, String target, RandomGenerator random);
+  default List<String> choose(
+      List<PlannedNode> members, FaultTarget target, RandomGenerator random) {
+    return Selection.choose(members, target, random);
+  }
 
   /**
    * Injects the fault and returns once it is in force and its first evidence was taken.

@@ -2,6 +2,7 @@ package org.ordeal.faults;
 
 import java.util.List;
 import java.util.Map;
+import org.ordeal.history.FaultRecord.Evidence;
 
 /**
  * A fault in force, from its injection until it is healed.

@@ -2,6 +2,7 @@ package org.ordeal.faults;
 
 import java.util.List;
 import java.util.Map;
+import org.ordeal.history.FaultTarget;
 
 /**
  * Instructions for one injection.
@@ -17,7 +18,7 @@ import java.util.Map;
  */
 public record Order(
     String id,
-    String target,
+    FaultTarget target,
     List<String> nodes,
     Map<String, Object> attributes,
     long seed,
@@ -31,7 +32,11 @@ public record Order(
 
   /** An order for the only fault of a run. */
   public Order(
-      String id, String target, List<String> nodes, Map<String, Object> attributes, long seed) {
+      String id,
+      FaultTarget target,
+      List<String> nodes,
+      Map<String, Object> attributes,
+      long seed) {
     this(id, target, nodes, attributes, seed, List.of());
   }
 }

@@ -10,4 +10,10 @@ import org.ordeal.history.NodeKind;
  * @param group the replication group it belongs to; for nodes that replicate nothing (NameServers,
  *     controllers, clients) the name of their kind in lower case
  */
-public record PlannedNode(String name, NodeKind kind, String group) {}
+public record PlannedNode(String name, NodeKind kind, String group) {
+
+  /** Returns its number among the nodes of its kind, from 0. */
+  public int number() {
+    return kind.number(name);
+  }
+}

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
 
 /**
@@ -25,58 +26,71 @@ public final class Selection {
 
   private static final long LOOK_NANOS = Duration.ofMillis(50).toNanos();
 
-  private static final List<Target> TARGETS =
+  private static final List<TargetOption> OPTIONS =
       List.of(
-          new Target("one", "a broker drawn from the seed"),
-          new Target("leader", "the broker that leads a group, drawn from the seed, at the moment"),
-          new Target("minority", "the largest minority of every group"),
-          new Target("majority", "the smallest majority of every group"),
-          new Target("all", "every broker", true),
-          new Target("follower", "a broker that does not lead, drawn from the seed", true),
-          new Target(
-              "others",
+          new TargetOption(FaultTarget.ONE, "a broker drawn from the seed"),
+          new TargetOption(
+              FaultTarget.LEADER,
+              "the broker that leads a group, drawn from the seed, at the moment"),
+          new TargetOption(FaultTarget.MINORITY, "the largest minority of every group"),
+          new TargetOption(FaultTarget.MAJORITY, "the smallest majority of every group"),
+          new TargetOption(FaultTarget.ALL, "every broker", true),
+          new TargetOption(
+              FaultTarget.FOLLOWER, "a broker that does not lead, drawn from the seed", true),
+          new TargetOption(
+              FaultTarget.OTHERS,
               "every member of the groups that another fault hit, but not those that it hit",
               true),
-          new Target("another", "one of 'others', drawn from the seed", true),
-          new Target(
-              "new-leader", "the broker that leads instead of those that another fault hit", true),
-          new Target("nameserver", "a NameServer drawn from the seed", true),
-          new Target("nameservers", "every NameServer", true),
-          new Target(
-              "controller-leader",
+          new TargetOption(FaultTarget.ANOTHER, "one of 'others', drawn from the seed", true),
+          new TargetOption(
+              FaultTarget.NEW_LEADER,
+              "the broker that leads instead of those that another fault hit",
+              true),
+          new TargetOption(FaultTarget.NAMESERVER, "a NameServer drawn from the seed", true),
+          new TargetOption(FaultTarget.NAMESERVERS, "every NameServer", true),
+          new TargetOption(
+              FaultTarget.CONTROLLER_LEADER,
               "the leading controller, or the NameServer that it runs in",
               true),
-          new Target("leaders", "the leader of a group and the leading controller, together", true),
-          new Target("client", "a client node drawn from the seed", true),
-          new Target("clients", "every client node", true));
+          new TargetOption(
+              FaultTarget.LEADERS,
+              "the leader of a group and the leading controller, together",
+              true),
+          new TargetOption(FaultTarget.CLIENT, "a client node drawn from the seed", true),
+          new TargetOption(FaultTarget.CLIENTS, "every client node", true));
 
   private Selection() {}
 
   /** Every selector. */
-  public static List<Target> targets() {
-    return TARGETS;
+  public static List<TargetOption> options() {
+    return OPTIONS;
   }
 
   /** The selectors of nodes of one kind. */
-  public static List<Target> targets(NodeKind kind) {
-    return TARGETS.stream().filter(target -> kind(target.name()) == kind).toList();
+  public static List<TargetOption> options(NodeKind kind) {
+    return OPTIONS.stream().filter(option -> option.target().kind() == kind).toList();
+  }
+
+  /** Some of the selectors, in the order of {@link #options()}. */
+  public static List<TargetOption> options(FaultTarget... some) {
+    return OPTIONS.stream().filter(option -> List.of(some).contains(option.target())).toList();
   }
 
   /** Returns why a selector selects nobody, as a sentence; empty where it selects somebody. */
-  public static Optional<String> refusal(List<PlannedNode> members, String target) {
-    if (TARGETS.stream().noneMatch(known -> known.name().equals(target))) {
-      return Optional.of(unknown(target, TARGETS));
+  public static Optional<String> refusal(List<PlannedNode> members, FaultTarget target) {
+    if (OPTIONS.stream().noneMatch(known -> known.target() == target)) {
+      return Optional.of(unknown(target, OPTIONS));
     }
-    List<PlannedNode> candidates = of(members, kind(target));
+    List<PlannedNode> candidates = of(members, target.kind());
     if (candidates.isEmpty()) {
       return Optional.of(
           "The target %s selects nobody: the cluster has no %s."
-              .formatted(target, kindName(kind(target))));
+              .formatted(target, target.kind().words()));
     }
     int least =
         switch (target) {
-          case "minority" -> 3;
-          case "follower", "new-leader", "others", "another" -> 2;
+          case MINORITY -> 3;
+          case FOLLOWER, NEW_LEADER, OTHERS, ANOTHER -> 2;
           default -> 1;
         };
     for (Map.Entry<String, List<PlannedNode>> group : groups(members).entrySet()) {
@@ -90,30 +104,25 @@ public final class Selection {
   }
 
   /** Sentence for a target that a fault does not know. */
-  public static String unknown(String target, List<Target> known) {
+  public static String unknown(FaultTarget target, List<TargetOption> known) {
     return "There is no target '%s'; there are %s."
-        .formatted(target, String.join(", ", known.stream().map(Target::name).toList()));
+        .formatted(
+            target,
+            String.join(", ", known.stream().map(option -> option.target().toString()).toList()));
   }
 
   /** Draws nodes; empty where the moment decides, as for {@code leader}. */
   public static List<String> choose(
-      List<PlannedNode> members, String target, RandomGenerator random) {
-    List<PlannedNode> candidates = of(members, kind(target));
+      List<PlannedNode> members, FaultTarget target, RandomGenerator random) {
+    List<PlannedNode> candidates = of(members, target.kind());
     return switch (target) {
-      case "one", "nameserver", "client" ->
+      case ONE, NAMESERVER, CLIENT ->
           List.of(candidates.get(random.nextInt(candidates.size())).name());
-      case "leader",
-          "follower",
-          "others",
-          "another",
-          "new-leader",
-          "controller-leader",
-          "leaders" ->
-          List.of();
-      case "minority" -> share(members, random, size -> (size - 1) / 2);
-      case "majority" -> share(members, random, size -> size / 2 + 1);
-      case "all", "nameservers", "clients" -> candidates.stream().map(PlannedNode::name).toList();
-      default -> throw new IllegalArgumentException(unknown(target, TARGETS));
+      case LEADER, FOLLOWER, OTHERS, ANOTHER, NEW_LEADER, CONTROLLER_LEADER, LEADERS -> List.of();
+      case MINORITY -> share(members, random, size -> (size - 1) / 2);
+      case MAJORITY -> share(members, random, size -> size / 2 + 1);
+      case ALL, NAMESERVERS, CLIENTS -> candidates.stream().map(PlannedNode::name).toList();
+      default -> throw new IllegalArgumentException(unknown(target, OPTIONS));
     };
   }
 
@@ -136,16 +145,16 @@ public final class Selection {
     }
     Random random = new Random(order.seed());
     return switch (order.target()) {
-      case "leader" -> List.of(leader(environment, random));
-      case "follower" -> List.of(follower(environment, members, random));
-      case "others" -> others(members, order);
-      case "another" -> {
+      case LEADER -> List.of(leader(environment, random));
+      case FOLLOWER -> List.of(follower(environment, members, random));
+      case OTHERS -> others(members, order);
+      case ANOTHER -> {
         List<String> others = others(members, order);
         yield List.of(others.get(random.nextInt(others.size())));
       }
-      case "new-leader" -> List.of(newLeader(environment, members, order));
-      case "controller-leader" -> List.of(controllerLeader(environment));
-      case "leaders" -> List.of(leader(environment, random), controllerLeader(environment));
+      case NEW_LEADER -> List.of(newLeader(environment, members, order));
+      case CONTROLLER_LEADER -> List.of(controllerLeader(environment));
+      case LEADERS -> List.of(leader(environment, random), controllerLeader(environment));
       default -> choose(members, order.target(), random);
     };
   }
@@ -280,17 +289,6 @@ public final class Selection {
     return standalone.isEmpty() ? of(members, NodeKind.NAMESERVER) : standalone;
   }
 
-  /** Returns whether a target selects by the nodes that other faults have hit. */
-  public static boolean isRelative(String target) {
-    return List.of("others", "another", "new-leader").contains(target);
-  }
-
-  /** Returns whether a target, of any fault, is possible only in a topology with controllers. */
-  public static boolean needsControllers(String target) {
-    return List.of("controller-leader", "leaders", "to-controllers", "from-controllers")
-        .contains(target);
-  }
-
   /** The brokers of each group, by group, in order. */
   public static Map<String, List<PlannedNode>> groups(List<PlannedNode> members) {
     Map<String, List<PlannedNode>> groups = new LinkedHashMap<>();
@@ -317,22 +315,5 @@ public final class Selection {
     }
     Collections.sort(chosen);
     return chosen;
-  }
-
-  private static NodeKind kind(String target) {
-    return switch (target) {
-      case "nameserver", "nameservers", "controller-leader", "leaders" -> NodeKind.NAMESERVER;
-      case "client", "clients" -> NodeKind.CLIENT;
-      default -> NodeKind.BROKER;
-    };
-  }
-
-  private static String kindName(NodeKind kind) {
-    return switch (kind) {
-      case BROKER -> "broker";
-      case NAMESERVER -> "NameServer";
-      case CONTROLLER -> "controller";
-      case CLIENT -> "client node";
-    };
   }
 }

@@ -2,6 +2,7 @@ package org.ordeal.faults;
 
 import java.util.List;
 import java.util.Map;
+import org.ordeal.history.FaultRecord.Evidence;
 
 /**
  * An injection that writes down what it sees. A subclass injects, says {@link #took(boolean)}, and

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
 
 /** Selectors that the moment decides, on three brokers of which n1 leads. */
@@ -58,9 +59,9 @@ class SelectionTest {
   @Test
   void shouldRefuseFollowersWhereNobodyFollows() {
     List<PlannedNode> alone = List.of(new PlannedNode("n0", NodeKind.BROKER, "g0"));
-    assertThat(Selection.refusal(alone, "follower")).isPresent();
-    assertThat(Selection.refusal(alone, "others")).isPresent();
-    assertThat(Selection.refusal(alone, "leader")).isEmpty();
+    assertThat(Selection.refusal(alone, FaultTarget.FOLLOWER)).isPresent();
+    assertThat(Selection.refusal(alone, FaultTarget.OTHERS)).isPresent();
+    assertThat(Selection.refusal(alone, FaultTarget.LEADER)).isEmpty();
   }
 
   @Test
@@ -70,7 +71,14 @@ class SelectionTest {
 
   private List<String> hit(String target, long seed, String... hitByOthers) throws Exception {
     return Selection.resolve(
-        group, new Order("f0", target, List.of(), Map.of(), seed, List.of(hitByOthers)));
+        group,
+        new Order(
+            "f0",
+            FaultTarget.named(target).orElseThrow(),
+            List.of(),
+            Map.of(),
+            seed,
+            List.of(hitByOthers)));
   }
 
   private static final class Group implements FaultEnvironment {

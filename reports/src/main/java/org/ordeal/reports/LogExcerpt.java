@@ -22,6 +22,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ordeal.history.NodeKind;
 
 /**
  * Lines that the servers logged within a second of a moment, merged by time. Memory and result are
@@ -45,7 +46,6 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
       Pattern.compile(
           "(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d)(?:[.,](\\d{3}))?(Z|[+-]\\d\\d:\\d\\d)? +");
   private static final Pattern NUMBER = Pattern.compile("\\d+");
-  private static final Pattern CLIENT = Pattern.compile("c\\d+");
   private static final Pattern STATISTICS = Pattern.compile("(watermark|stats|.*_traffic)\\.log");
 
   /** Apache's lines for each connection and each idle round, which would bury the rest. */
@@ -71,7 +71,7 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
   static LogExcerpt read(Path run, Instant moment) {
     Scan scan = new Scan(run, moment);
     for (Path node : scan.children(run.resolve("nodes"))) {
-      if (!CLIENT.matcher(name(node)).matches()) {
+      if (!NodeKind.CLIENT.names(name(node))) {
         for (Path file : scan.logs(node)) {
           scan.read(name(node), file);
         }

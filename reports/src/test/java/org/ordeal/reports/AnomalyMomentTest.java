@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 
@@ -53,6 +55,15 @@ final class AnomalyMomentTest {
   }
 
   private static FaultRecord fault(String node, long from, long to) {
-    return new FaultRecord("kill", node, List.of(node), Map.of(), from, to, true, List.of());
+    return new FaultRecord(
+        "kill",
+        OlderFaults.traits("kill", Map.of()),
+        FaultTarget.named(node).orElseThrow(),
+        List.of(node),
+        Map.of(),
+        from,
+        to,
+        true,
+        List.of());
   }
 }

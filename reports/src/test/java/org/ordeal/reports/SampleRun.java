@@ -20,7 +20,9 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
@@ -332,7 +334,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
     return List.of(
         new FaultRecord(
             or("kill"),
-            or("leader"),
+            OlderFaults.traits(or("kill"), Map.of("signal", "SIGKILL")),
+            FaultTarget.named(or("leader")).orElseThrow(),
             List.of(or("n0")),
             Map.of("signal", "SIGKILL"),
             15 * SECOND,
@@ -344,7 +347,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
                 new FaultRecord.Evidence(22 * SECOND, "n0", "process 4822 answers on port 10911"))),
         new FaultRecord(
             "partition",
-            "one-way",
+            OlderFaults.traits("partition", Map.of(or("direction"), or("n1->n2"))),
+            FaultTarget.ONE_WAY,
             List.of("n1", "n2"),
             Map.of(or("direction"), or("n1->n2")),
             34 * SECOND,

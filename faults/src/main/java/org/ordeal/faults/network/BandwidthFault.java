@@ -3,20 +3,19 @@ package org.ordeal.faults.network;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code bandwidth}: each connection of some nodes carries only so much. */
 public final class BandwidthFault extends NodeLinksFault {
 
   private static final String RATE = "rate_kb_s";
 
-  @Override
-  public String name() {
-    return "bandwidth";
-  }
-
-  @Override
-  public String description() {
-    return "limits the bandwidth of each connection of nodes, in each direction";
+  public BandwidthFault() {
+    super(
+        "bandwidth",
+        "limits the bandwidth of each connection of nodes, in each direction",
+        FaultTraits.of(Trait.SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."));
   }
 
   @Override

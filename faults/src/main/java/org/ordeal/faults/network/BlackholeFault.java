@@ -3,6 +3,8 @@ package org.ordeal.faults.network;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code blackhole}: connections of some nodes stay open, and nothing that is put into them comes
@@ -10,14 +12,12 @@ import org.ordeal.faults.Attribute;
  */
 public final class BlackholeFault extends NodeLinksFault {
 
-  @Override
-  public String name() {
-    return "blackhole";
-  }
-
-  @Override
-  public String description() {
-    return "drops all traffic of nodes, while their connections stay open";
+  public BlackholeFault() {
+    super(
+        "blackhole",
+        "drops all traffic of nodes, while their connections stay open",
+        FaultTraits.of(Trait.CUTS_NETWORK, Trait.SILENCES)
+            .worded("The connections of {nodes} were cut {during}."));
   }
 
   @Override

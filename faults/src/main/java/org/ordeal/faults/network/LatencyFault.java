@@ -3,6 +3,8 @@ package org.ordeal.faults.network;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code latency}: everything that some nodes say and hear comes late. */
 public final class LatencyFault extends NodeLinksFault {
@@ -10,14 +12,11 @@ public final class LatencyFault extends NodeLinksFault {
   private static final String LATENCY = "latency_ms";
   private static final String JITTER = "jitter_ms";
 
-  @Override
-  public String name() {
-    return "latency";
-  }
-
-  @Override
-  public String description() {
-    return "delays all traffic of nodes, in each direction";
+  public LatencyFault() {
+    super(
+        "latency",
+        "delays all traffic of nodes, in each direction",
+        FaultTraits.of(Trait.SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."));
   }
 
   @Override

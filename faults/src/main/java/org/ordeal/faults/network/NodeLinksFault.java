@@ -3,10 +3,8 @@ package org.ordeal.faults.network;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
-import org.ordeal.faults.Fault;
+import org.ordeal.faults.DescribedFault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
@@ -14,32 +12,21 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.Target;
+import org.ordeal.history.FaultTraits;
 
 /** A fault on everything that some nodes say and hear, whoever they talk to. */
-abstract class NodeLinksFault implements Fault {
+abstract class NodeLinksFault extends DescribedFault {
+
+  NodeLinksFault(String name, String description, FaultTraits traits) {
+    super(name, description, traits);
+  }
 
   /** The effect for these attributes. */
   abstract Effect effect(Map<String, Object> attributes);
 
   @Override
-  public List<Target> targets() {
-    return Selection.targets();
-  }
-
-  @Override
   public Set<FaultRequirement> needs() {
     return EnumSet.of(FaultRequirement.NETWORK);
-  }
-
-  @Override
-  public Optional<String> refusal(List<PlannedNode> members, String target) {
-    return Selection.refusal(members, target);
-  }
-
-  @Override
-  public List<String> choose(List<PlannedNode> members, String target, RandomGenerator random) {
-    return Selection.choose(members, target, random);
   }
 
   @Override

@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import org.ordeal.faults.Attribute;
-import org.ordeal.faults.Fault;
+import org.ordeal.faults.DescribedFault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
@@ -19,7 +18,10 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.Target;
+import org.ordeal.faults.TargetOption;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 
 /**
@@ -43,41 +45,47 @@ import org.ordeal.history.NodeKind;
  *
  * Shapes after Jepsen's {@code jepsen.nemesis} (bridge, majorities-ring).
  */
-public final class PartitionFault implements Fault {
+public final class PartitionFault extends DescribedFault {
 
-  @Override
-  public String name() {
-    return "partition";
+  public PartitionFault() {
+    super(
+        "partition",
+        "separates brokers of a group from each other, in one of several shapes",
+        FaultTraits.of(Trait.CUTS_NETWORK, Trait.SILENCES)
+            .worded("A partition ({target}) separated {nodes} from other nodes {during}."));
   }
 
   @Override
-  public String description() {
-    return "separates brokers of a group from each other, in one of several shapes";
-  }
-
-  @Override
-  public List<Target> targets() {
+  public List<TargetOption> options() {
     return List.of(
-        new Target("one", "a broker drawn from the seed against the rest of its group"),
-        new Target("leader", "the leader of the moment against the rest of its group"),
-        new Target("halves", "every group in two parts"),
-        new Target("bridge", "every group in two parts, and one broker that hears both"),
-        new Target("majorities-ring", "each broker hears a majority, no two the same"),
-        new Target("one-way", "what a drawn broker says to its group is lost, not what it hears"),
-        new Target("nameservers", "brokers and NameServers do not hear each other", true),
-        new Target("clients", "a drawn client node and the brokers do not hear each other", true),
-        new Target("to-controllers", "what the leader says to the controllers is lost", true),
-        new Target("from-controllers", "what the controllers say to the leader is lost", true),
-        new Target(
-            "sites",
+        new TargetOption(
+            FaultTarget.ONE, "a broker drawn from the seed against the rest of its group"),
+        new TargetOption(
+            FaultTarget.LEADER, "the leader of the moment against the rest of its group"),
+        new TargetOption(FaultTarget.HALVES, "every group in two parts"),
+        new TargetOption(
+            FaultTarget.BRIDGE, "every group in two parts, and one broker that hears both"),
+        new TargetOption(
+            FaultTarget.MAJORITIES_RING, "each broker hears a majority, no two the same"),
+        new TargetOption(
+            FaultTarget.ONE_WAY,
+            "what a drawn broker says to its group is lost, not what it hears"),
+        new TargetOption(
+            FaultTarget.NAMESERVERS, "brokers and NameServers do not hear each other", true),
+        new TargetOption(
+            FaultTarget.CLIENTS,
+            "a drawn client node and the brokers do not hear each other",
+            true),
+        new TargetOption(
+            FaultTarget.TO_CONTROLLERS, "what the leader says to the controllers is lost", true),
+        new TargetOption(
+            FaultTarget.FROM_CONTROLLERS, "what the controllers say to the leader is lost", true),
+        new TargetOption(
+            FaultTarget.SITES,
             "two sites that do not hear each other, each with brokers, NameServers and clients",
             true),
-        new Target("leader-site", "as sites, with the leader in the smaller site", true));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of();
+        new TargetOption(
+            FaultTarget.LEADER_SITE, "as sites, with the leader in the smaller site", true));
   }
 
   @Override
@@ -86,17 +94,14 @@ public final class PartitionFault implements Fault {
   }
 
   @Override
-  public Optional<String> refusal(List<PlannedNode> members, String target) {
-    if (targets().stream().noneMatch(known -> known.name().equals(target))) {
-      return Optional.of(Selection.unknown(target, targets()));
+  public Optional<String> refusal(List<PlannedNode> members, FaultTarget target) {
+    if (!targets().contains(target)) {
+      return Optional.of(Selection.unknown(target, options()));
     }
-    if (target.equals("nameservers")) {
+    if (!target.hitsBrokers()) {
       return Selection.refusal(members, target);
     }
-    if (target.equals("clients")) {
-      return Selection.refusal(members, target);
-    }
-    int least = target.equals("bridge") || target.equals("majorities-ring") ? 3 : 2;
+    int least = target == FaultTarget.BRIDGE || target == FaultTarget.MAJORITIES_RING ? 3 : 2;
     for (Map.Entry<String, List<PlannedNode>> group : Selection.groups(members).entrySet()) {
       if (group.getValue().size() < least) {
         return Optional.of(
@@ -108,13 +113,14 @@ public final class PartitionFault implements Fault {
   }
 
   @Override
-  public List<String> choose(List<PlannedNode> members, String target, RandomGenerator random) {
+  public List<String> choose(
+      List<PlannedNode> members, FaultTarget target, RandomGenerator random) {
     return switch (target) {
-      case "one", "one-way" -> Selection.choose(members, "one", random);
-      case "leader", "leader-site", "to-controllers", "from-controllers" -> List.of();
-      case "clients" -> Selection.choose(members, "client", random);
-      case "nameservers" -> Selection.choose(members, "nameservers", random);
-      case "sites" -> {
+      case ONE, ONE_WAY -> Selection.choose(members, FaultTarget.ONE, random);
+      case LEADER, LEADER_SITE, TO_CONTROLLERS, FROM_CONTROLLERS -> List.of();
+      case CLIENTS -> Selection.choose(members, FaultTarget.CLIENT, random);
+      case NAMESERVERS -> Selection.choose(members, FaultTarget.NAMESERVERS, random);
+      case SITES -> {
         List<String> site = new ArrayList<>();
         for (List<PlannedNode> group : Selection.groups(members).values()) {
           site.addAll(smallerHalf(group, random));
@@ -124,7 +130,7 @@ public final class PartitionFault implements Fault {
         site.addAll(smallerHalf(Selection.of(members, NodeKind.CONTROLLER), random));
         yield site;
       }
-      case "halves", "bridge", "majorities-ring" -> {
+      case HALVES, BRIDGE, MAJORITIES_RING -> {
         // All members in the order that makes the shape: each group's beginning is one part.
         List<String> order = new ArrayList<>();
         for (List<PlannedNode> group : Selection.groups(members).values()) {
@@ -132,7 +138,7 @@ public final class PartitionFault implements Fault {
         }
         yield order;
       }
-      default -> throw new IllegalArgumentException(Selection.unknown(target, targets()));
+      default -> throw new IllegalArgumentException(Selection.unknown(target, options()));
     };
   }
 
@@ -155,7 +161,7 @@ public final class PartitionFault implements Fault {
       Random random = new Random(order.seed());
       List<String> drawn = choose(members, order.target(), random);
       nodes = drawn.isEmpty() ? List.of(Selection.leader(environment, random)) : drawn;
-      if (order.target().equals("leader-site")) {
+      if (order.target() == FaultTarget.LEADER_SITE) {
         nodes = siteOf(nodes.getFirst(), members, random);
       }
     }
@@ -170,7 +176,7 @@ public final class PartitionFault implements Fault {
 
   /** Draws the smaller site so that a broker is its first member. */
   List<String> siteOf(String broker, List<PlannedNode> members, RandomGenerator random) {
-    List<String> site = new ArrayList<>(choose(members, "sites", random));
+    List<String> site = new ArrayList<>(choose(members, FaultTarget.SITES, random));
     for (List<PlannedNode> group : Selection.groups(members).values()) {
       List<String> names = group.stream().map(PlannedNode::name).toList();
       if (names.contains(broker) && !site.contains(broker)) {
@@ -183,24 +189,24 @@ public final class PartitionFault implements Fault {
   }
 
   /** Returns the links that are cut, given the nodes that {@link #choose} gave. */
-  static Set<DirectedLink> ways(List<PlannedNode> members, String target, List<String> nodes) {
+  static Set<DirectedLink> ways(List<PlannedNode> members, FaultTarget target, List<String> nodes) {
     List<String> brokers =
         Selection.of(members, NodeKind.BROKER).stream().map(PlannedNode::name).toList();
     Set<DirectedLink> ways = new LinkedHashSet<>();
     switch (target) {
-      case "nameservers" -> ways.addAll(DirectedLink.between(nodes, brokers));
-      case "clients" -> ways.addAll(DirectedLink.between(nodes, brokers));
-      case "to-controllers", "from-controllers" -> {
+      case NAMESERVERS -> ways.addAll(DirectedLink.between(nodes, brokers));
+      case CLIENTS -> ways.addAll(DirectedLink.between(nodes, brokers));
+      case TO_CONTROLLERS, FROM_CONTROLLERS -> {
         for (PlannedNode controller : Selection.controllers(members)) {
           for (String broker : nodes) {
             ways.add(
-                target.equals("to-controllers")
+                target == FaultTarget.TO_CONTROLLERS
                     ? new DirectedLink(broker, controller.name())
                     : new DirectedLink(controller.name(), broker));
           }
         }
       }
-      case "sites", "leader-site" ->
+      case SITES, LEADER_SITE ->
           ways.addAll(
               DirectedLink.between(
                   nodes, without(members.stream().map(PlannedNode::name).toList(), nodes)));
@@ -217,20 +223,21 @@ public final class PartitionFault implements Fault {
     return ways;
   }
 
-  private static Set<DirectedLink> within(List<String> group, String target, List<String> named) {
+  private static Set<DirectedLink> within(
+      List<String> group, FaultTarget target, List<String> named) {
     Set<DirectedLink> ways = new LinkedHashSet<>();
     int size = named.size();
     switch (target) {
-      case "one", "leader" -> ways.addAll(DirectedLink.between(named, without(group, named)));
-      case "halves" ->
+      case ONE, LEADER -> ways.addAll(DirectedLink.between(named, without(group, named)));
+      case HALVES ->
           ways.addAll(
               DirectedLink.between(named.subList(0, size / 2), named.subList(size / 2, size)));
-      case "bridge" -> {
+      case BRIDGE -> {
         List<String> rest = named.subList(1, size);
         int half = rest.size() / 2;
         ways.addAll(DirectedLink.between(rest.subList(0, half), rest.subList(half, rest.size())));
       }
-      case "majorities-ring" -> {
+      case MAJORITIES_RING -> {
         int majority = size / 2 + 1;
         for (int first = 0; first < size; first++) {
           List<String> heard = new ArrayList<>();
@@ -243,7 +250,7 @@ public final class PartitionFault implements Fault {
           }
         }
       }
-      case "one-way" -> {
+      case ONE_WAY -> {
         for (String speaker : named) {
           for (String other : without(group, named)) {
             ways.add(new DirectedLink(speaker, other));

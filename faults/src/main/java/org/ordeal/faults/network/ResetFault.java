@@ -3,20 +3,19 @@ package org.ordeal.faults.network;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code reset}: connections of some nodes break, and new ones break too while it lasts. */
 public final class ResetFault extends NodeLinksFault {
 
   private static final String AFTER = "after_ms";
 
-  @Override
-  public String name() {
-    return "reset";
-  }
-
-  @Override
-  public String description() {
-    return "resets all connections of nodes, also new ones";
+  public ResetFault() {
+    super(
+        "reset",
+        "resets all connections of nodes, also new ones",
+        FaultTraits.of(Trait.CUTS_NETWORK).worded("The connections of {nodes} were cut {during}."));
   }
 
   @Override

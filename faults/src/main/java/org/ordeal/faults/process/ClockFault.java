@@ -13,9 +13,11 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.Target;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.WallClock;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 
 /**
@@ -29,20 +31,18 @@ public final class ClockFault extends ProcessFault {
   private static final long DAY = 86_400_000;
   private static final String SHIFTED = "given a wrong clock";
 
-  @Override
-  public String name() {
-    return "clock";
+  public ClockFault() {
+    super(
+        "clock",
+        "sets the wall clock of nodes wrong, and corrects it when healed",
+        FaultTraits.of(Trait.SHIFTS_CLOCK)
+            .worded("The clock of {nodes} was set apart from the others' {during}."));
   }
 
   @Override
-  public String description() {
-    return "sets the wall clock of nodes wrong, and corrects it when healed";
-  }
-
-  @Override
-  public List<Target> targets() {
+  public List<TargetOption> options() {
     return Stream.of(NodeKind.BROKER, NodeKind.NAMESERVER)
-        .flatMap(kind -> Selection.targets(kind).stream())
+        .flatMap(kind -> Selection.options(kind).stream())
         .toList();
   }
 

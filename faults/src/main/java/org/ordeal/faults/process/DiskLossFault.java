@@ -9,10 +9,12 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.Target;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 
 /**
@@ -21,19 +23,17 @@ import org.ordeal.history.NodeKind;
  */
 public final class DiskLossFault extends ProcessFault {
 
-  @Override
-  public String name() {
-    return "disk-loss";
+  public DiskLossFault() {
+    super(
+        "disk-loss",
+        "kills brokers, deletes their stores, and starts them again when healed",
+        FaultTraits.of(Trait.ENDS_PROCESS, Trait.LOSES_DISK)
+            .worded("The disk of {nodes} was lost {at}."));
   }
 
   @Override
-  public String description() {
-    return "kills brokers, deletes their stores, and starts them again when healed";
-  }
-
-  @Override
-  public List<Target> targets() {
-    return Selection.targets(NodeKind.BROKER);
+  public List<TargetOption> options() {
+    return Selection.options(NodeKind.BROKER);
   }
 
   @Override

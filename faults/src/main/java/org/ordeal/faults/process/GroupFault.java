@@ -9,14 +9,20 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.Target;
+import org.ordeal.faults.TargetOption;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
 
 /** Common part of changes that an operator orders and a group carries out itself. */
 abstract class GroupFault extends ProcessFault {
 
+  GroupFault(String name, String description, FaultTraits traits) {
+    super(name, description, traits);
+  }
+
   @Override
-  public final List<Target> targets() {
-    return Selection.targets().stream().filter(each -> each.name().equals("follower")).toList();
+  public final List<TargetOption> options() {
+    return Selection.options(FaultTarget.FOLLOWER);
   }
 
   @Override

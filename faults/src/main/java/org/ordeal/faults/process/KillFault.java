@@ -10,6 +10,8 @@ import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code kill}: SIGKILL. What the process had in memory is gone; what it had written to files,
@@ -19,14 +21,11 @@ public final class KillFault extends ProcessFault {
 
   private static final String DOWN = "down";
 
-  @Override
-  public String name() {
-    return "kill";
-  }
-
-  @Override
-  public String description() {
-    return "kills nodes with SIGKILL, and starts them again when healed";
+  public KillFault() {
+    super(
+        "kill",
+        "kills nodes with SIGKILL, and starts them again when healed",
+        FaultTraits.of(Trait.ENDS_PROCESS).worded("{nodes} {was} killed {at}."));
   }
 
   @Override

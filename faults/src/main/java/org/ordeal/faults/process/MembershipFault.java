@@ -13,6 +13,9 @@ import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.WitnessedInjection;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code membership}: a follower is removed from its group under load and goes on running. Healing
@@ -29,21 +32,16 @@ public final class MembershipFault extends GroupFault {
   }
 
   MembershipFault(Duration bound) {
+    super(
+        "membership",
+        "removes a follower from its group, and adds it again when healed",
+        FaultTraits.of(Trait.DEPOSES_LEADER)
+            .worded("{nodes} was taken out of its group {during}."));
     this.bound = bound;
   }
 
   @Override
-  public String name() {
-    return "membership";
-  }
-
-  @Override
-  public String description() {
-    return "removes a follower from its group, and adds it again when healed";
-  }
-
-  @Override
-  public Optional<String> refusal(List<PlannedNode> members, String target) {
+  public Optional<String> refusal(List<PlannedNode> members, FaultTarget target) {
     Optional<String> refusal = super.refusal(members, target);
     return refusal.isPresent()
         ? refusal

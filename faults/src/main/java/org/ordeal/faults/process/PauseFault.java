@@ -10,6 +10,8 @@ import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code pause}: SIGSTOP. The process stands still, its connections stay open, and when it goes on
@@ -19,14 +21,11 @@ public final class PauseFault extends ProcessFault {
 
   private static final String PAUSED = "paused";
 
-  @Override
-  public String name() {
-    return "pause";
-  }
-
-  @Override
-  public String description() {
-    return "freezes nodes with SIGSTOP, and continues them with SIGCONT when healed";
+  public PauseFault() {
+    super(
+        "pause",
+        "freezes nodes with SIGSTOP, and continues them with SIGCONT when healed",
+        FaultTraits.of(Trait.SILENCES).worded("{nodes} {was} frozen {during}."));
   }
 
   @Override

@@ -9,19 +9,18 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 
 /** {@code restart}: nodes end in order (SIGTERM), all at once, and are started again. */
 public final class RestartFault extends ProcessFault {
 
-  @Override
-  public String name() {
-    return "restart";
-  }
-
-  @Override
-  public String description() {
-    return "stops nodes with SIGTERM, all at the same time, and starts them again";
+  public RestartFault() {
+    super(
+        "restart",
+        "stops nodes with SIGTERM, all at the same time, and starts them again",
+        FaultTraits.of(Trait.ENDS_PROCESS).worded("{nodes} {was} restarted {at}."));
   }
 
   @Override

@@ -7,7 +7,10 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.Target;
+import org.ordeal.faults.TargetOption;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code rolling-restart}: what an upgrade does. Each node is stopped in order and started again,
@@ -15,21 +18,17 @@ import org.ordeal.faults.Target;
  */
 public final class RollingRestartFault extends ProcessFault {
 
-  @Override
-  public String name() {
-    return "rolling-restart";
+  public RollingRestartFault() {
+    super(
+        "rolling-restart",
+        "restarts nodes one after the other, each when the previous one serves again",
+        FaultTraits.of(Trait.ENDS_PROCESS, Trait.IN_TURN)
+            .worded("{nodes} {was} restarted one after another {during}."));
   }
 
   @Override
-  public String description() {
-    return "restarts nodes one after the other, each when the previous one serves again";
-  }
-
-  @Override
-  public List<Target> targets() {
-    return Selection.targets().stream()
-        .filter(target -> List.of("all", "nameservers", "clients").contains(target.name()))
-        .toList();
+  public List<TargetOption> options() {
+    return Selection.options(FaultTarget.ALL, FaultTarget.NAMESERVERS, FaultTarget.CLIENTS);
   }
 
   @Override

@@ -12,6 +12,8 @@ import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.Throttle;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code throttle}: nodes get a share of one processor, as on a machine that others overload.
@@ -22,14 +24,11 @@ public final class ThrottleFault extends ProcessFault {
   private static final String SHARE = "share";
   private static final String THROTTLED = "throttled";
 
-  @Override
-  public String name() {
-    return "throttle";
-  }
-
-  @Override
-  public String description() {
-    return "limits nodes to a share of one processor";
+  public ThrottleFault() {
+    super(
+        "throttle",
+        "limits nodes to a share of one processor",
+        FaultTraits.of(Trait.SLOWS_PROCESS).worded("{nodes} got little processor time {during}."));
   }
 
   @Override

@@ -11,6 +11,8 @@ import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.WitnessedInjection;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code transfer}: the leader of a group hands over to a follower, as before maintenance. Nothing
@@ -25,14 +27,11 @@ public final class TransferFault extends GroupFault {
 
   private static final long LOOK_MILLIS = 50;
 
-  @Override
-  public String name() {
-    return "transfer";
-  }
-
-  @Override
-  public String description() {
-    return "makes the leader of a group hand over to a follower";
+  public TransferFault() {
+    super(
+        "transfer",
+        "makes the leader of a group hand over to a follower",
+        FaultTraits.of(Trait.DEPOSES_LEADER).worded("The leadership was handed to {nodes} {at}."));
   }
 
   @Override

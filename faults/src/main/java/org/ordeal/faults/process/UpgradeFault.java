@@ -13,8 +13,11 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.Target;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.TargetOption;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code upgrade}: nodes are restarted with another version or build on the data that they have,
@@ -28,22 +31,22 @@ public final class UpgradeFault extends ProcessFault {
   /** Attribute that names the system to change to. */
   public static final String TO = "to";
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String description() {
-    return "restarts nodes with another version, one after the other, and with their own when healed";
+  public UpgradeFault() {
+    super(
+        NAME,
+        "restarts nodes with another version, one after the other, and with their own when healed",
+        FaultTraits.of(Trait.ENDS_PROCESS, Trait.IN_TURN)
+            .worded("{nodes} ran {to} instead of {its} own version {during}."));
   }
 
   /** Every broker, where no target is named. */
   @Override
-  public List<Target> targets() {
-    return Selection.targets().stream()
-        .filter(target -> List.of("all", "one", "nameservers").contains(target.name()))
-        .map(each -> new Target(each.name(), each.description(), !each.name().equals("all")))
+  public List<TargetOption> options() {
+    return Selection.options(FaultTarget.ALL, FaultTarget.ONE, FaultTarget.NAMESERVERS).stream()
+        .map(
+            each ->
+                new TargetOption(
+                    each.target(), each.description(), each.target() != FaultTarget.ALL))
         .toList();
   }
 

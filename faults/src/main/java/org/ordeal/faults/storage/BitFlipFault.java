@@ -5,18 +5,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.Corruption;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code bit-flip}: bits of files change at rest. */
 public final class BitFlipFault extends DamageFault {
 
-  @Override
-  public String name() {
-    return "bit-flip";
-  }
-
-  @Override
-  public String description() {
-    return "kills nodes, flips bits in their files, and starts them when healed";
+  public BitFlipFault() {
+    super(
+        "bit-flip",
+        "kills nodes, flips bits in their files, and starts them when healed",
+        FaultTraits.of(Trait.ENDS_PROCESS, Trait.DAMAGES_FILES)
+            .worded("Files of {nodes} were damaged ({fault}) {at}."));
   }
 
   @Override

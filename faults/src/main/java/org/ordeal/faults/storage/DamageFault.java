@@ -17,6 +17,7 @@ import org.ordeal.faults.disk.Corruption;
 import org.ordeal.faults.disk.CorruptionReport;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.history.FaultTraits;
 
 /**
  * A fault that damages files at rest: the broker is killed, its durable files are damaged while
@@ -39,6 +40,10 @@ abstract class DamageFault extends DiskFault {
 
   /** Number of damaged places that the evidence names. */
   private static final int NAMED = 8;
+
+  DamageFault(String name, String description, FaultTraits traits) {
+    super(name, description, traits);
+  }
 
   /** Prepares the damage on one disk; null where there is nothing to prepare. */
   @Nullable String prepare(DiskControl disks, String disk, Map<String, Object> attributes)

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code disk-error}: reads, writes or syncs fail. A failed sync is reported once, as on Linux:
@@ -16,14 +18,11 @@ import org.ordeal.faults.disk.DiskToxic;
 public final class DiskErrorFault extends ToxicFault {
   private static final String PERSISTENT = "persistent";
 
-  @Override
-  public String name() {
-    return "disk-error";
-  }
-
-  @Override
-  public String description() {
-    return "makes operations of disks fail with EIO";
+  public DiskErrorFault() {
+    super(
+        "disk-error",
+        "makes operations of disks fail with EIO",
+        FaultTraits.of(Trait.DEPOSES_LEADER));
   }
 
   @Override
@@ -63,27 +62,16 @@ public final class DiskErrorFault extends ToxicFault {
     return "yes".equals(attributes.get(PERSISTENT));
   }
 
-  /**
-   * Returns whether a fault with these attributes can cost what a node has not made durable:
-   * because a write or a sync fails, or because the disk is replaced by one that holds only what is
-   * durable.
-   *
-   * @throws IllegalArgumentException with a sentence, where an attribute is unknown or out of
-   *     bounds
-   */
-  public boolean mayForget(Map<String, Object> given) {
+  /** Of reads that fail nothing is forgotten, unless the disk is then replaced. */
+  @Override
+  public FaultTraits traits(Map<String, Object> given) {
     Map<String, Object> attributes = complete(given);
-    return !"read".equals(attributes.get("operation"))
-        || after(attributes) == Replacement.After.REBOOT;
-  }
-
-  /**
-   * Returns whether the nodes are killed and started again when it is healed.
-   *
-   * @throws IllegalArgumentException as {@link #mayForget}
-   */
-  public boolean kills(Map<String, Object> given) {
-    return after(complete(given)) != Replacement.After.NOTHING;
+    Object operation = attributes.get("operation");
+    boolean reads = "read".equals(operation);
+    String failing = reads ? "Reads" : "write".equals(operation) ? "Writes" : "Syncs";
+    return after(attributes)
+        .addTo(super.traits(given).withIf(!reads, Trait.FAILS_SYNCS))
+        .worded(failing + " of the disk of {nodes} failed {during}.");
   }
 
   @Override

@@ -4,18 +4,17 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code disk-full}: what needs new space fails with ENOSPC. */
 public final class DiskFullFault extends ToxicFault {
 
-  @Override
-  public String name() {
-    return "disk-full";
-  }
-
-  @Override
-  public String description() {
-    return "fills disks, so that nothing more can be allocated";
+  public DiskFullFault() {
+    super(
+        "disk-full",
+        "fills disks, so that nothing more can be allocated",
+        FaultTraits.of(Trait.FILLS_DISK).worded("The disk of {nodes} was full {during}."));
   }
 
   @Override

@@ -21,6 +21,8 @@ import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.LinkStatistics;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code disk-link}: a toxic of Toxiproxy on the TCP connections over which the disks of nodes
@@ -29,14 +31,12 @@ import org.ordeal.faults.disk.LinkStatistics;
  */
 public final class DiskLinkFault extends DiskFault {
 
-  @Override
-  public String name() {
-    return "disk-link";
-  }
-
-  @Override
-  public String description() {
-    return "puts a Toxiproxy toxic between disks and their storage";
+  public DiskLinkFault() {
+    super(
+        "disk-link",
+        "puts a Toxiproxy toxic between disks and their storage",
+        FaultTraits.of(Trait.STALLS_SYNCS)
+            .worded("The disk of {nodes} was disturbed ({fault}) {during}."));
   }
 
   @Override
@@ -51,15 +51,13 @@ public final class DiskLinkFault extends DiskFault {
     return attributes;
   }
 
-  /**
-   * Returns whether requests fail under a fault with these attributes, so that the disk is replaced
-   * when it is healed.
-   *
-   * @throws IllegalArgumentException with a sentence, where an attribute is unknown or out of
-   *     bounds
-   */
-  public boolean failsRequests(Map<String, Object> given) {
-    return LinkToxic.of(complete(given)).breaks();
+  /** Only where requests fail under the toxic is the disk replaced when it is healed. */
+  @Override
+  public FaultTraits traits(Map<String, Object> given) {
+    Map<String, Object> attributes = complete(given);
+    boolean breaks = LinkToxic.of(attributes).breaks();
+    FaultTraits traits = super.traits(given).withIf(breaks, Trait.FAILS_SYNCS);
+    return breaks ? Replacement.After.of(attributes).addTo(traits) : traits;
   }
 
   @Override

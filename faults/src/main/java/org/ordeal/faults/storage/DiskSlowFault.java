@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code disk-slow}: reads and writes share a bandwidth. */
 public final class DiskSlowFault extends ToxicFault {
 
-  @Override
-  public String name() {
-    return "disk-slow";
-  }
-
-  @Override
-  public String description() {
-    return "limits the bandwidth of disks";
+  public DiskSlowFault() {
+    super(
+        "disk-slow",
+        "limits the bandwidth of disks",
+        FaultTraits.of(Trait.SLOWS_DISK)
+            .worded("The disk of {nodes} was disturbed ({fault}) {during}."));
   }
 
   @Override

@@ -4,18 +4,17 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code disk-stall}: operations wait or hang. A hang ends for a caller that is killed. */
 public final class DiskStallFault extends ToxicFault {
 
-  @Override
-  public String name() {
-    return "disk-stall";
-  }
-
-  @Override
-  public String description() {
-    return "delays operations of disks, or blocks them until healed";
+  public DiskStallFault() {
+    super(
+        "disk-stall",
+        "delays operations of disks, or blocks them until healed",
+        FaultTraits.of(Trait.STALLS_SYNCS).worded("The disk of {nodes} did not answer {during}."));
   }
 
   @Override

@@ -1,11 +1,12 @@
 package org.ordeal.faults.storage;
 
 import java.util.List;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.EvidenceLog;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultRecord.Fact;
 
 /**
  * Writes that the machine's own disk refused, such as for lack of room. They look like a failure of
@@ -22,7 +23,7 @@ final class HostRefusals {
     for (String node : nodes) {
       String refusal = disks.statistics(node).hostRefusal();
       if (refusal != null) {
-        log.add(new Evidence(environment.nanos(), node, refusal, Evidence.Fact.HOST_REFUSED));
+        log.add(new Evidence(environment.nanos(), node, refusal, Fact.HOST_REFUSED));
       }
     }
   }

@@ -15,6 +15,8 @@ import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.WriteBackPolicy;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code power-loss}: brokers are killed, then their disks lose, in one instant, all that was not
@@ -76,15 +78,13 @@ public final class PowerLossFault extends DiskFault {
 
   private static final String LAST_SYNC = "last_sync_ms";
 
-  @Override
-  public String name() {
-    return "power-loss";
-  }
-
-  @Override
-  public String description() {
-    return "cuts the power of nodes, so that all unsynced data is lost, and starts them again when"
-        + " healed";
+  public PowerLossFault() {
+    super(
+        "power-loss",
+        "cuts the power of nodes, so that all unsynced data is lost, and starts them again when"
+            + " healed",
+        FaultTraits.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED)
+            .worded("The power of {nodes} was cut {at}."));
   }
 
   @Override

@@ -8,6 +8,8 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.PowerLoss;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * Replaces nodes whose disks failed, as an operator does: a node whose sync failed takes no further
@@ -27,6 +29,13 @@ final class Replacement {
     /** As {@link #ATTRIBUTE} says it. */
     static After of(Map<String, Object> attributes) {
       return valueOf(String.valueOf(attributes.get(ATTRIBUTE.name())).toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns the traits of a fault that is healed in this way. */
+    FaultTraits addTo(FaultTraits traits) {
+      return traits
+          .withIf(this != NOTHING, Trait.ENDS_PROCESS)
+          .withIf(this == REBOOT, Trait.REBOOTS_WHEN_HEALED);
     }
   }
 

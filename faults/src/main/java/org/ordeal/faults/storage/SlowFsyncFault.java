@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code slow-fsync}: an acknowledgement that does not wait for its sync shows in the next power
@@ -13,14 +15,12 @@ import org.ordeal.faults.disk.DiskToxic;
 public final class SlowFsyncFault extends ToxicFault {
   private static final Duration FIRST_HIT = Duration.ofSeconds(5);
 
-  @Override
-  public String name() {
-    return "slow-fsync";
-  }
-
-  @Override
-  public String description() {
-    return "delays every sync of disks before it takes effect";
+  public SlowFsyncFault() {
+    super(
+        "slow-fsync",
+        "delays every sync of disks before it takes effect",
+        FaultTraits.of(Trait.SLOWS_SYNCS)
+            .worded("The disk of {nodes} was disturbed ({fault}) {during}."));
   }
 
   @Override

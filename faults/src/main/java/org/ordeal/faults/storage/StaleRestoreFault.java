@@ -7,18 +7,18 @@ import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.Corruption;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code stale-restore}: files are rolled back to what they were when the fault began. */
 public final class StaleRestoreFault extends DamageFault {
 
-  @Override
-  public String name() {
-    return "stale-restore";
-  }
-
-  @Override
-  public String description() {
-    return "saves files of nodes; when healed, kills the nodes, restores the files and starts the nodes";
+  public StaleRestoreFault() {
+    super(
+        "stale-restore",
+        "saves files of nodes; when healed, kills the nodes, restores the files and starts the nodes",
+        FaultTraits.of(Trait.ENDS_PROCESS, Trait.ROLLS_BACK_FILES)
+            .worded("The files of {nodes} were rolled back to an older state {at}."));
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.faults.Attribute;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
@@ -17,6 +16,9 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.ToxicEvidence;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultRecord.Fact;
+import org.ordeal.history.FaultTraits;
 
 /** A fault that a toxic on each disk brings about, and that is over when the toxics are removed. */
 abstract class ToxicFault extends DiskFault {
@@ -29,6 +31,10 @@ abstract class ToxicFault extends DiskFault {
   static final String OPERATION = "operation";
 
   private static final String ALL = "all";
+
+  ToxicFault(String name, String description, FaultTraits traits) {
+    super(name, description, traits);
+  }
 
   /** {@link #OPERATION}, by default all. */
   static Attribute operation(String description, String... operations) {
@@ -172,7 +178,7 @@ abstract class ToxicFault extends DiskFault {
                 "from now on %d syncs of its disk failed; each was reported once and dropped what it should have written, %d pages in all"
                     .formatted(
                         evidence.failed().getOrDefault("fsync", 0L), evidence.pagesDropped()),
-                Evidence.Fact.DROPPED_BY_FAILED_SYNC));
+                Fact.DROPPED_BY_FAILED_SYNC));
       }
     }
 
@@ -184,7 +190,7 @@ abstract class ToxicFault extends DiskFault {
                 node,
                 "%d KiB of its memory maps did not fit on the disk"
                     .formatted((evidence.mappedWithoutSpace() + 1023) / 1024),
-                Evidence.Fact.MAPPED_WRITE_ON_FULL_DISK));
+                Fact.MAPPED_WRITE_ON_FULL_DISK));
       }
     }
 

@@ -5,18 +5,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.Corruption;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code truncate}: files lose their tail at rest. */
 public final class TruncateFault extends DamageFault {
 
-  @Override
-  public String name() {
-    return "truncate";
-  }
-
-  @Override
-  public String description() {
-    return "kills nodes, truncates the data in their files, and starts them when healed";
+  public TruncateFault() {
+    super(
+        "truncate",
+        "kills nodes, truncates the data in their files, and starts them when healed",
+        FaultTraits.of(Trait.ENDS_PROCESS, Trait.DAMAGES_FILES)
+            .worded("Files of {nodes} were damaged ({fault}) {at}."));
   }
 
   @Override

@@ -32,6 +32,7 @@ import org.ordeal.faults.NodeHolds;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
+import org.ordeal.history.FaultTarget;
 
 /** Tests the evidence of network faults; the proxies are real, the nodes behind them are not. */
 class LinkInjectionTest {
@@ -51,7 +52,8 @@ class LinkInjectionTest {
   }
 
   private Injection partition() throws FaultException, InterruptedException {
-    return new PartitionFault().inject(world, new Order("f1", "one", List.of("n0"), Map.of(), 1));
+    return new PartitionFault()
+        .inject(world, new Order("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1));
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
 
 /** Tests the links that each shape cuts, and the nodes that each selector hits. */
@@ -31,13 +32,13 @@ class PartitionShapesTest {
     return members;
   }
 
-  private Set<DirectedLink> ways(List<PlannedNode> members, String shape, String... nodes) {
+  private Set<DirectedLink> ways(List<PlannedNode> members, FaultTarget shape, String... nodes) {
     return PartitionFault.ways(members, shape, List.of(nodes));
   }
 
   @Test
   void shouldSeparateOneBrokerBothWays() {
-    assertThat(ways(cluster(1, 3), "one", "n1"))
+    assertThat(ways(cluster(1, 3), FaultTarget.ONE, "n1"))
         .containsExactlyInAnyOrder(
             new DirectedLink("n1", "n0"),
             new DirectedLink("n0", "n1"),
@@ -47,13 +48,13 @@ class PartitionShapesTest {
 
   @Test
   void shouldMuteOneBrokerAndLetItHear() {
-    assertThat(ways(cluster(1, 3), "one-way", "n1"))
+    assertThat(ways(cluster(1, 3), FaultTarget.ONE_WAY, "n1"))
         .containsExactlyInAnyOrder(new DirectedLink("n1", "n0"), new DirectedLink("n1", "n2"));
   }
 
   @Test
   void shouldLeaveTheBridgeInTouchWithBothSides() {
-    assertThat(ways(cluster(1, 3), "bridge", "n2", "n0", "n1"))
+    assertThat(ways(cluster(1, 3), FaultTarget.BRIDGE, "n2", "n0", "n1"))
         .containsExactlyInAnyOrder(new DirectedLink("n0", "n1"), new DirectedLink("n1", "n0"));
   }
 
@@ -61,8 +62,8 @@ class PartitionShapesTest {
   @ValueSource(ints = {3, 5, 7})
   void shouldLetEveryBrokerOfARingHearAMajorityAndNoTwoTheSame(int size) {
     List<PlannedNode> members = cluster(1, size);
-    List<String> order = partition.choose(members, "majorities-ring", new Random(1));
-    Set<DirectedLink> cut = PartitionFault.ways(members, "majorities-ring", order);
+    List<String> order = partition.choose(members, FaultTarget.MAJORITIES_RING, new Random(1));
+    Set<DirectedLink> cut = PartitionFault.ways(members, FaultTarget.MAJORITIES_RING, order);
     Set<Set<String>> heard = new HashSet<>();
     for (String hearer : order) {
       Set<String> hears = new HashSet<>(order);
@@ -76,8 +77,8 @@ class PartitionShapesTest {
   @Test
   void shouldCutEveryGroupInHalvesAndNeverAcrossGroups() {
     List<PlannedNode> members = cluster(2, 3);
-    List<String> order = partition.choose(members, "halves", new Random(7));
-    Set<DirectedLink> cut = PartitionFault.ways(members, "halves", order);
+    List<String> order = partition.choose(members, FaultTarget.HALVES, new Random(7));
+    Set<DirectedLink> cut = PartitionFault.ways(members, FaultTarget.HALVES, order);
     assertThat(cut).hasSize(8);
     assertThat(cut)
         .allMatch(way -> number(way.from()) / 3 == number(way.to()) / 3, "within a group");
@@ -89,11 +90,11 @@ class PartitionShapesTest {
     members.add(new PlannedNode("ns1", NodeKind.NAMESERVER, "nameserver"));
     members.add(new PlannedNode("ns2", NodeKind.NAMESERVER, "nameserver"));
     members.add(new PlannedNode("c1", NodeKind.CLIENT, "client"));
-    List<String> site = partition.choose(members, "sites", new Random(7));
+    List<String> site = partition.choose(members, FaultTarget.SITES, new Random(7));
     assertThat(site).hasSize(4).anyMatch(name -> name.startsWith("ns"));
     List<String> rest = new ArrayList<>(members.stream().map(PlannedNode::name).toList());
     rest.removeAll(site);
-    assertThat(PartitionFault.ways(members, "sites", site))
+    assertThat(PartitionFault.ways(members, FaultTarget.SITES, site))
         .isEqualTo(DirectedLink.between(site, rest));
   }
 
@@ -106,8 +107,8 @@ class PartitionShapesTest {
       assertThat(site).startsWith("n" + leader).doesNotHaveDuplicates();
       assertThat(site).filteredOn(name -> number(name) < size).hasSize(size / 2);
       assertThat(site).filteredOn(name -> number(name) >= size).hasSize(size / 2);
-      assertThat(PartitionFault.ways(members, "leader-site", site))
-          .isEqualTo(PartitionFault.ways(members, "sites", site));
+      assertThat(PartitionFault.ways(members, FaultTarget.LEADER_SITE, site))
+          .isEqualTo(PartitionFault.ways(members, FaultTarget.SITES, site));
     }
   }
 
@@ -122,29 +123,29 @@ class PartitionShapesTest {
         continue;
       }
       for (var target : fault.targets()) {
-        assertThat(fault.choose(cluster(2, 3), target.name(), new Random(5)))
-            .isEqualTo(fault.choose(cluster(2, 3), target.name(), new Random(5)));
+        assertThat(fault.choose(cluster(2, 3), target, new Random(5)))
+            .isEqualTo(fault.choose(cluster(2, 3), target, new Random(5)));
       }
     }
   }
 
   @Test
   void shouldRefuseAShapeThatTheGroupsAreTooSmallFor() {
-    assertThat(partition.refusal(cluster(3, 1), "one")).isPresent();
-    assertThat(partition.refusal(cluster(1, 2), "bridge"))
+    assertThat(partition.refusal(cluster(3, 1), FaultTarget.ONE)).isPresent();
+    assertThat(partition.refusal(cluster(1, 2), FaultTarget.BRIDGE))
         .hasValueSatisfying(s -> assertThat(s).contains("at least 3 brokers; g0 has 2"));
-    assertThat(partition.refusal(cluster(1, 3), "bridge")).isEmpty();
-    assertThat(partition.refusal(cluster(1, 3), "sideways"))
-        .hasValueSatisfying(s -> assertThat(s).contains("There is no target 'sideways'"));
+    assertThat(partition.refusal(cluster(1, 3), FaultTarget.BRIDGE)).isEmpty();
+    assertThat(partition.refusal(cluster(1, 3), FaultTarget.MINORITY))
+        .hasValueSatisfying(s -> assertThat(s).contains("There is no target 'minority'"));
   }
 
   @Test
   void shouldSelectAMinorityAndAMajorityOfEveryGroup() {
-    assertThat(Selection.choose(cluster(2, 5), "minority", new Random(3))).hasSize(4);
-    assertThat(Selection.choose(cluster(2, 5), "majority", new Random(3))).hasSize(6);
-    assertThat(Selection.refusal(cluster(1, 2), "minority")).isPresent();
-    assertThat(Selection.refusal(cluster(1, 1), "majority")).isEmpty();
-    assertThat(Selection.choose(cluster(1, 3), "leader", new Random(3))).isEmpty();
+    assertThat(Selection.choose(cluster(2, 5), FaultTarget.MINORITY, new Random(3))).hasSize(4);
+    assertThat(Selection.choose(cluster(2, 5), FaultTarget.MAJORITY, new Random(3))).hasSize(6);
+    assertThat(Selection.refusal(cluster(1, 2), FaultTarget.MINORITY)).isPresent();
+    assertThat(Selection.refusal(cluster(1, 1), FaultTarget.MAJORITY)).isEmpty();
+    assertThat(Selection.choose(cluster(1, 3), FaultTarget.LEADER, new Random(3))).isEmpty();
   }
 
   @Test
@@ -152,11 +153,15 @@ class PartitionShapesTest {
     PlannedNode broker = new PlannedNode("n0", NodeKind.BROKER, "g0");
     PlannedNode nameServer = new PlannedNode("ns0", NodeKind.NAMESERVER, "nameserver");
     PlannedNode controller = new PlannedNode("ctl0", NodeKind.CONTROLLER, "controller");
-    assertThat(PartitionFault.ways(List.of(broker, nameServer), "to-controllers", List.of("n0")))
+    assertThat(
+            PartitionFault.ways(
+                List.of(broker, nameServer), FaultTarget.TO_CONTROLLERS, List.of("n0")))
         .containsExactly(new DirectedLink("n0", "ns0"));
     assertThat(
             PartitionFault.ways(
-                List.of(broker, nameServer, controller), "from-controllers", List.of("n0")))
+                List.of(broker, nameServer, controller),
+                FaultTarget.FROM_CONTROLLERS,
+                List.of("n0")))
         .containsExactly(new DirectedLink("ctl0", "n0"));
   }
 }

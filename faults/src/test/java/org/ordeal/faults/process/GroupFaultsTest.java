@@ -30,6 +30,7 @@ import org.ordeal.faults.Selection;
 import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.Throttle;
+import org.ordeal.history.FaultTarget;
 
 /** Faults in a pretended group of three that n0 leads. */
 @Timeout(120)
@@ -38,7 +39,7 @@ class GroupFaultsTest {
   private final Group group = new Group();
 
   private Injection inject(Fault fault) throws FaultException, InterruptedException {
-    return fault.inject(group, new Order("f0", "follower", List.of("n2"), Map.of(), 1));
+    return fault.inject(group, new Order("f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of(), 1));
   }
 
   @Test
@@ -54,7 +55,7 @@ class GroupFaultsTest {
     List<String> displaced = inject(new TransferFault()).displaced();
     assertThat(
             Selection.resolve(
-                group, new Order("f1", "new-leader", List.of(), Map.of(), 1, displaced)))
+                group, new Order("f1", FaultTarget.NEW_LEADER, List.of(), Map.of(), 1, displaced)))
         .containsExactly("n2");
   }
 
@@ -134,7 +135,7 @@ class GroupFaultsTest {
     group.nodes.get(2).waits = second;
     Injection throttle =
         new ThrottleFault()
-            .inject(group, new Order("f0", "majority", List.of("n1", "n2"), Map.of(), 1));
+            .inject(group, new Order("f0", FaultTarget.MAJORITY, List.of("n1", "n2"), Map.of(), 1));
     assertThat(group.nodes).filteredOn(node -> node.throttled).hasSize(2);
     throttle.heal();
     assertThat(throttle.took()).isEqualTo(took);

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
@@ -32,6 +31,8 @@ import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.LinkStatistics;
 import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTarget;
 
 /** Toxics of Toxiproxy between a disk and its storage. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -64,7 +65,8 @@ class DiskLinkFaultTest {
   }
 
   private Injection inject(Map<String, Object> attributes) throws Exception {
-    return new DiskLinkFault().inject(world, new Order("f1", "one", List.of("n0"), attributes, 42));
+    return new DiskLinkFault()
+        .inject(world, new Order("f1", FaultTarget.ONE, List.of("n0"), attributes, 42));
   }
 
   private void write(String node, String text) throws IOException {
@@ -282,7 +284,8 @@ class DiskLinkFaultTest {
       assertThatThrownBy(
               () ->
                   new DiskLinkFault()
-                      .inject(unlinked, new Order("f1", "one", List.of("n0"), Map.of(), 1)))
+                      .inject(
+                          unlinked, new Order("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1)))
           .isInstanceOf(FaultException.class)
           .hasMessageContaining("not mounted with a link");
     }

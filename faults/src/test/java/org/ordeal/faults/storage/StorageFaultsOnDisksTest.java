@@ -27,7 +27,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.NodeState;
@@ -36,6 +35,9 @@ import org.ordeal.faults.disk.DaemonOrSkip;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultRecord.Fact;
+import org.ordeal.history.FaultTarget;
 
 /**
  * Each fault of storage on a real mount: that it does what it says, that its evidence tells it, and
@@ -83,7 +85,7 @@ class StorageFaultsOnDisksTest {
   }
 
   private Injection inject(Fault fault, Map<String, Object> attributes) throws Exception {
-    return fault.inject(world, new Order("f1", "one", List.of("n0"), attributes, 42));
+    return fault.inject(world, new Order("f1", FaultTarget.ONE, List.of("n0"), attributes, 42));
   }
 
   private static byte[] filled(char with, int length) {
@@ -377,7 +379,9 @@ class StorageFaultsOnDisksTest {
       }
       Injection cut =
           new PowerLossFault()
-              .inject(world, new Order("f1", "one", List.of("n0"), Map.of("keep", 1.0), seed));
+              .inject(
+                  world,
+                  new Order("f1", FaultTarget.ONE, List.of("n0"), Map.of("keep", 1.0), seed));
       cut.heal();
       int survived = 0;
       while (survived < 20 && Files.exists(place.resolve("f" + survived))) {
@@ -413,12 +417,12 @@ class StorageFaultsOnDisksTest {
     assertThat(error.took()).isTrue();
     assertThat(world.target("n0").done).containsExactly("kill", "start");
     assertThat(error.evidence())
-        .filteredOn(seen -> seen.fact() == Evidence.Fact.DROPPED_BY_FAILED_SYNC)
+        .filteredOn(seen -> seen.fact() == Fact.DROPPED_BY_FAILED_SYNC)
         .singleElement()
         .satisfies(
             seen -> {
-              assertThat(seen.subject()).isEqualTo("n0");
-              assertThat(seen.nanos()).isBetween(before, after);
+              assertThat(seen.node()).isEqualTo("n0");
+              assertThat(seen.timeNanos()).isBetween(before, after);
               assertThat(seen.observation()).contains("1 pages in all");
             });
     nothingElseChanged();
@@ -504,7 +508,7 @@ class StorageFaultsOnDisksTest {
     assertThatThrownBy(() -> writeThroughMap("sparse")).isInstanceOf(UncheckedIOException.class);
     full.heal();
     assertThat(full.evidence())
-        .filteredOn(seen -> seen.fact() == Evidence.Fact.MAPPED_WRITE_ON_FULL_DISK)
+        .filteredOn(seen -> seen.fact() == Fact.MAPPED_WRITE_ON_FULL_DISK)
         .singleElement()
         .matches(seen -> seen.observation().startsWith("4 KiB of its memory maps"));
   }

@@ -15,6 +15,7 @@ import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
 
 /** The faults of storage as the plan sees them. */
@@ -49,10 +50,10 @@ class StorageFaultsTest {
   @Test
   void shouldHitBrokersOnly() {
     PowerLossFault fault = new PowerLossFault();
-    assertThat(fault.refusal(MEMBERS, "all")).isEmpty();
-    assertThat(fault.refusal(MEMBERS, "nameserver"))
+    assertThat(fault.refusal(MEMBERS, FaultTarget.ALL)).isEmpty();
+    assertThat(fault.refusal(MEMBERS, FaultTarget.NAMESERVER))
         .hasValueSatisfying(s -> assertThat(s).contains("nameserver"));
-    assertThat(fault.choose(MEMBERS, "all", new Random(1))).containsExactly("n0");
+    assertThat(fault.choose(MEMBERS, FaultTarget.ALL, new Random(1))).containsExactly("n0");
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.Fault;
-import org.ordeal.faults.Target;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.runner.plan.FaultCatalogue;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -38,7 +38,8 @@ final class ClusterFaultCommand implements Callable<Integer> {
               + fault.description().substring(1)
               + ".");
       description.add(
-          "Targets: " + String.join(", ", fault.targets().stream().map(Target::name).toList()));
+          "Targets: "
+              + String.join(", ", fault.targets().stream().map(FaultTarget::toString).toList()));
       for (Attribute setting : fault.attributes()) {
         description.add(
             "Setting %s: %s. Default: %s."
@@ -49,8 +50,7 @@ final class ClusterFaultCommand implements Callable<Integer> {
           .usageMessage()
           .description(
               description.stream().map(line -> line.replace("%", "%%")).toArray(String[]::new))
-          .footer(
-              "  ordeal cluster %s %s".formatted(fault.name(), fault.targets().getFirst().name()));
+          .footer("  ordeal cluster %s %s".formatted(fault.name(), fault.targets().getFirst()));
       cluster.addSubcommand(fault.name(), command);
     }
   }

@@ -15,8 +15,8 @@ import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
-import org.ordeal.faults.Target;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
@@ -121,7 +121,7 @@ final class ListCommand implements Callable<Integer> {
 
   private static Item fault(Fault fault) {
     Map<String, List<String>> details = new LinkedHashMap<>();
-    details.put("Targets", fault.targets().stream().map(Target::name).toList());
+    details.put("Targets", fault.targets().stream().map(FaultTarget::toString).toList());
     details.put(
         "Attributes",
         fault.attributes().stream()

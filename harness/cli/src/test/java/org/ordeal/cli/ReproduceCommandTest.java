@@ -17,6 +17,8 @@ import org.ordeal.campaigns.reproduce.Candidate;
 import org.ordeal.campaigns.reproduce.Reproduction;
 import org.ordeal.campaigns.reproduce.ReproductionReport;
 import org.ordeal.campaigns.reproduce.Signature;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Role;
@@ -36,11 +38,12 @@ class ReproduceCommandTest {
                   8_000,
                   4_000,
                   "kill",
-                  "leader",
+                  FaultTarget.LEADER,
                   List.of("n1"),
                   Map.of(),
                   new Trigger(Event.LEADER_ELECTED, 1, "g0", 1, 120),
-                  List.of(Role.LEADER))));
+                  List.of(Role.LEADER),
+                  OlderFaults.traits("kill", Map.of()))));
 
   private final ReproductionReport report =
       new ReproductionReport(

@@ -73,16 +73,19 @@ public record ClusterSpec(
   public List<PlannedNode> members() {
     List<PlannedNode> members = new ArrayList<>();
     for (int broker = 0; broker < groups * nodes; broker++) {
-      members.add(new PlannedNode("n" + broker, NodeKind.BROKER, "g" + broker / nodes));
+      members.add(
+          new PlannedNode(NodeKind.BROKER.node(broker), NodeKind.BROKER, "g" + broker / nodes));
     }
     for (int server = 0; server < nameServers; server++) {
-      members.add(new PlannedNode("ns" + server, NodeKind.NAMESERVER, "nameserver"));
+      members.add(
+          new PlannedNode(NodeKind.NAMESERVER.node(server), NodeKind.NAMESERVER, "nameserver"));
     }
     for (int controller = 0; standaloneControllers() && controller < nameServers; controller++) {
-      members.add(new PlannedNode("ctl" + controller, NodeKind.CONTROLLER, "controller"));
+      members.add(
+          new PlannedNode(NodeKind.CONTROLLER.node(controller), NodeKind.CONTROLLER, "controller"));
     }
     for (int client = 0; client < clients; client++) {
-      members.add(new PlannedNode("c" + client, NodeKind.CLIENT, "client"));
+      members.add(new PlannedNode(NodeKind.CLIENT.node(client), NodeKind.CLIENT, "client"));
     }
     return List.copyOf(members);
   }

@@ -121,23 +121,14 @@ public final class Readiness {
     sentence.append(
         gone
             ? "The %s %s ended while the cluster was starting (%s)."
-                .formatted(kind(member), member.name(), node.stateEvidence())
+                .formatted(member.kind().words(), member.name(), node.stateEvidence())
             : "The %s %s %s within %d s."
-                .formatted(kind(member), member.name(), what, READY_BOUND.toSeconds()));
+                .formatted(member.kind().words(), member.name(), what, READY_BOUND.toSeconds()));
     List<String> lines = node.lastLogLines(LOG_LINES);
     sentence.append(lines.isEmpty() ? " It logged nothing." : " Its last log lines:");
     lines.forEach(line -> sentence.append("\n  ").append(line));
     sentence.append("\nAll its files are in ").append(node.directory()).append('.');
     return new ClusterException(sentence.toString());
-  }
-
-  private static String kind(PlannedNode member) {
-    return switch (member.kind()) {
-      case BROKER -> "broker";
-      case NAMESERVER -> "NameServer";
-      case CONTROLLER -> "controller";
-      case CLIENT -> "client node";
-    };
   }
 
   private static Duration remaining(long begun) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.runner.plan.FaultRequest;
@@ -118,14 +119,13 @@ public record Subject(
     Schedule.Entry entry() {
       FaultRequest request = FaultRequest.parse(List.of(fault)).getFirst();
       return new Schedule.Entry(
-          at,
-          lasts,
-          request.fault(),
-          Objects.requireNonNullElse(request.target(), "one"),
-          List.of(),
-          request.attributes(),
-          when,
-          List.of());
+              at,
+              lasts,
+              request.fault(),
+              Objects.requireNonNullElse(request.target(), FaultTarget.ONE),
+              List.of(),
+              request.attributes())
+          .when(when);
     }
   }
 }

@@ -18,6 +18,7 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.failure.UsageException;
 
 class SubjectsTest {
@@ -84,6 +85,6 @@ class SubjectsTest {
   void shouldTakeTheAttributesOfAFault() {
     Subject.Step step = new Subject.Step("power-loss:one@keep=0.5", 10, 20, null);
     assertThat(step.entry().attributes()).isEqualTo(Map.of("keep", "0.5"));
-    assertThat(step.entry().target()).isEqualTo("one");
+    assertThat(step.entry().target()).isEqualTo(FaultTarget.ONE);
   }
 }

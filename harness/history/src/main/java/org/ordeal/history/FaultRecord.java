@@ -1,5 +1,6 @@
 package org.ordeal.history;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * One fault that was injected, and the evidence that it took.
  *
  * @param fault name, such as {@code partition}
- * @param target what was asked for, such as {@code leader} or {@code one-way}
+ * @param traits what the fault declared that it can do
+ * @param target what was asked for
  * @param nodes the nodes that it hit
  * @param attributes the fault's own settings (latency in ms, rate in KB/s); plain data
  * @param startNanos when injection began, in nanoseconds since the start of the run
@@ -19,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record FaultRecord(
     String fault,
-    String target,
+    FaultTraits traits,
+    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
+        FaultTarget target,
     List<String> nodes,
     Map<String, Object> attributes,
     long startNanos,
@@ -31,6 +35,7 @@ public record FaultRecord(
     nodes = List.copyOf(nodes);
     attributes = Map.copyOf(attributes);
     evidence = List.copyOf(evidence);
+    traits = traits == null ? OlderFaults.traits(fault, attributes) : traits;
   }
 
   /**
@@ -51,7 +56,10 @@ public record FaultRecord(
 
   /** Facts on which a verdict rests. */
   public enum Fact {
-    /** Syncs failed once and dropped what they should have written; later ones succeeded. */
+    /**
+     * Syncs failed, reported it once and dropped what they should have written. Later syncs succeed
+     * without it: whoever acknowledges the data then has done so after a failed sync.
+     */
     @JsonProperty("dropped-by-failed-sync")
     DROPPED_BY_FAILED_SYNC,
     /**

@@ -29,6 +29,11 @@ public enum NodeKind {
     return node.matches(prefix + "\\d+");
   }
 
+  /** Returns whether a name is known not to be a broker's; a live broker may have any name. */
+  public static boolean isNoBroker(String node) {
+    return NAMESERVER.names(node) || CONTROLLER.names(node) || CLIENT.names(node);
+  }
+
   /** Returns the number in a name that {@link #node} gave. */
   public int number(String node) {
     return Integer.parseInt(node.substring(prefix.length()));

@@ -66,7 +66,7 @@ public record Schedule(long seed, long durationMillis, List<Entry> faults) {
    *     there is a trigger
    * @param durationMillis how long it is in force; 0 for a fault that heals itself (restart)
    * @param fault name of the fault
-   * @param target selector or shape, such as {@code leader}, {@code one}, {@code one-way}
+   * @param target selector or shape
    * @param nodes the nodes it hits, where that is decided beforehand; empty where it depends on the
    *     moment (the leader of then)
    * @param attributes the fault's own settings; plain data
@@ -74,53 +74,75 @@ public record Schedule(long seed, long durationMillis, List<Entry> faults) {
    * @param roles the role of each of {@code nodes} when it is hit, in the same order. The names
    *     then stand for roles: what is called n0 is whoever has that role in the run at hand. Empty
    *     where the names are meant literally
+   * @param traits what the fault can do. A plan asks the fault for them, whatever a file says
    */
   public record Entry(
       long atMillis,
       long durationMillis,
       String fault,
-      String target,
+      FaultTarget target,
       List<String> nodes,
       Map<String, Object> attributes,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Trigger when,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Role> roles) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Role> roles,
+      FaultTraits traits) {
 
     public Entry {
       nodes = List.copyOf(nodes);
       attributes = Map.copyOf(attributes);
       // Absent in a schedule that means names literally.
       roles = List.copyOf(Objects.requireNonNullElse(roles, List.of()));
+      traits = traits == null ? OlderFaults.traits(String.valueOf(fault), attributes) : traits;
     }
 
-    /** An entry that the clock starts, on nodes of exactly these names. */
+    /** An entry that the clock starts, on nodes of exactly these names; its traits are unknown. */
     public Entry(
         long atMillis,
         long durationMillis,
         String fault,
-        String target,
+        FaultTarget target,
         List<String> nodes,
         Map<String, Object> attributes) {
-      this(atMillis, durationMillis, fault, target, nodes, attributes, null, List.of());
+      this(
+          atMillis,
+          durationMillis,
+          fault,
+          target,
+          nodes,
+          attributes,
+          null,
+          List.of(),
+          FaultTraits.UNKNOWN);
     }
 
     /** The same fault at another clock time. */
     public Entry at(long otherMillis) {
-      return new Entry(otherMillis, durationMillis, fault, target, nodes, attributes, when, roles);
+      return new Entry(
+          otherMillis, durationMillis, fault, target, nodes, attributes, when, roles, traits);
     }
 
     /** The same fault, started by another event, or by the clock. */
     public Entry when(@Nullable Trigger other) {
-      return new Entry(atMillis, durationMillis, fault, target, nodes, attributes, other, roles);
+      return new Entry(
+          atMillis, durationMillis, fault, target, nodes, attributes, other, roles, traits);
     }
 
     /** The same fault for another length of time. */
     public Entry lasting(long otherMillis) {
-      return new Entry(atMillis, otherMillis, fault, target, nodes, attributes, when, roles);
+      return new Entry(
+          atMillis, otherMillis, fault, target, nodes, attributes, when, roles, traits);
     }
 
     /** The same fault on nodes of exactly these names. */
     public Entry byName() {
-      return new Entry(atMillis, durationMillis, fault, target, nodes, attributes, when, List.of());
+      return new Entry(
+          atMillis, durationMillis, fault, target, nodes, attributes, when, List.of(), traits);
+    }
+
+    /** The same fault with the traits that it declares. */
+    public Entry declaring(FaultTraits other) {
+      return new Entry(
+          atMillis, durationMillis, fault, target, nodes, attributes, when, roles, other);
     }
   }
 

@@ -97,8 +97,12 @@ public record Judgement(
               Set<AnomalyKind> found = Causes.anomalies(result);
               if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
                 Optional<String> excuse = evidence.excuses().of(result, found, evidence.faults());
+                Optional<FaultRecord> undeclared =
+                    evidence.excuses().undeclared(result, found, evidence.faults());
                 if (!read && FOLLOW_FROM_NOT_READING.containsAll(found)) {
                   judged = unread(result);
+                } else if (undeclared.isPresent()) {
+                  judged = underUnknownFault(result, undeclared.get());
                 } else if (excuse.isPresent()) {
                   judged = permitted(result, excuse.get());
                   excused.add(result);
@@ -168,6 +172,13 @@ public record Judgement(
         Verdict.UNKNOWN,
         "Not every queue was read to its end, so that what is missing may be there. (%s)"
             .formatted(result.reason()));
+  }
+
+  private static CheckResult underUnknownFault(CheckResult result, FaultRecord fault) {
+    return result.with(
+        Verdict.UNKNOWN,
+        "The run does not say what the fault %s can do to data, so it is not known whether this is permitted. Declare the fault's traits and run again. (%s)"
+            .formatted(fault.fault(), result.reason()));
   }
 
   /** Permits what was found; where not all was judged, there may be more. */

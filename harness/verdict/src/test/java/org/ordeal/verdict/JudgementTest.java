@@ -18,7 +18,9 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.promise.Excuses;
@@ -28,7 +30,16 @@ import org.ordeal.verdict.promise.Promise;
 class JudgementTest {
 
   private static final FaultRecord CUT =
-      new FaultRecord("power-loss", "one", List.of("n0"), Map.of(), 0, 1L, true, List.of());
+      new FaultRecord(
+          "power-loss",
+          OlderFaults.traits("power-loss", Map.of()),
+          FaultTarget.ONE,
+          List.of("n0"),
+          Map.of(),
+          0,
+          1L,
+          true,
+          List.of());
 
   private static final Promise MAY = new Promise(false, "It may lose.");
   private static final Promise KEEPS = new Promise(true, "It keeps.");

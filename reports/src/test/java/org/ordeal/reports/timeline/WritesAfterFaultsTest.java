@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.reports.html.Html;
@@ -20,7 +22,8 @@ class WritesAfterFaultsTest {
           List.of(
               new FaultRecord(
                   "kill",
-                  "leader",
+                  OlderFaults.traits("kill", Map.of()),
+                  FaultTarget.LEADER,
                   List.of("n0"),
                   Map.of(),
                   100 * MILLI,

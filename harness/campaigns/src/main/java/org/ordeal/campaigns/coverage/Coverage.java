@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.faults.Fault;
-import org.ordeal.faults.Target;
 import org.ordeal.history.Schedule.Role;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.workloads.Workload;
@@ -36,7 +35,7 @@ public record Coverage(int tested, int possible) {
     Set<Pair> possible = new HashSet<>();
     for (Fault fault : faults) {
       fault.targets().stream()
-          .flatMap(target -> roles(target).stream())
+          .flatMap(target -> target.roles().stream())
           .distinct()
           .flatMap(role -> all(workloads, fault.name(), role))
           .forEach(situation -> possible.addAll(pairs(situation)));
@@ -68,18 +67,6 @@ public record Coverage(int tested, int possible) {
       }
     }
     return pairs;
-  }
-
-  private static Set<Role> roles(Target target) {
-    return switch (target.name()) {
-      case "leader", "new-leader", "to-controllers", "from-controllers" -> Set.of(Role.LEADER);
-      case "leaders" -> Set.of(Role.LEADER, Role.CONTROLLER_LEADER);
-      case "follower" -> Set.of(Role.FOLLOWER);
-      case "controller-leader" -> Set.of(Role.CONTROLLER_LEADER);
-      case "nameserver", "nameservers" -> Set.of(Role.NAMESERVER);
-      case "client", "clients" -> Set.of(Role.CLIENT);
-      default -> Set.of(Role.LEADER, Role.FOLLOWER);
-    };
   }
 
   /** Returns the numbers in a sentence. */

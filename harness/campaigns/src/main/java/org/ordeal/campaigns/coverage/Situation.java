@@ -59,7 +59,7 @@ public record Situation(
     for (int i = 0; i < records.size(); i++) {
       FaultRecord record = records.get(i);
       if (record.fault().equals(entry.fault())
-          && record.target().equals(entry.target())
+          && record.target() == entry.target()
           && record.nodes().equals(entry.nodes())) {
         records.remove(i);
         return true;

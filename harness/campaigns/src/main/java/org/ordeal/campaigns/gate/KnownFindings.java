@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.ordeal.campaigns.gate.Policy.KnownFinding;
-import org.ordeal.checks.explanation.FaultEffect;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.LossCause;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.verdict.evidence.Causes;
@@ -184,9 +184,9 @@ record KnownFindings(List<KnownFinding> findings, LocalDate today) {
    */
   private static boolean follows(Failure failure, Set<String> faults, StoredRun run) {
     boolean alone =
-        faultsOf(run).stream()
-            .allMatch(
-                fault -> faults.contains(fault) || FaultEffect.of(fault) == FaultEffect.HARMLESS);
+        run.results().faults().stream()
+            .filter(fault -> fault.traits().takes(LossCause.UNREPLICATED))
+            .allMatch(fault -> faults.contains(fault.fault()));
     return failure.anomalies().keySet().stream()
         .allMatch(
             kind ->

@@ -10,8 +10,8 @@ import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
-import org.ordeal.faults.Target;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.Suggestions;
@@ -65,7 +65,7 @@ final class PolicyNames {
     return among(
         "target of " + name,
         word.substring(colon + 1),
-        fault.get().targets().stream().map(Target::name).toList());
+        fault.get().targets().stream().map(FaultTarget::toString).toList());
   }
 
   /** Checks the name of an anomaly, or of the failure to come back. */

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.runner.plan.LaggingReplicas;
@@ -17,7 +20,6 @@ import org.ordeal.runner.plan.LaggingReplicas;
  */
 public record Variants(List<String> brokers) implements Function<Candidate, List<Candidate>> {
 
-  private static final String POWER_LOSS = "power-loss";
   private static final String SLOW_SYNCS = "slow-fsync";
   private static final String THROTTLE = "throttle";
 
@@ -52,7 +54,7 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
     if (last.durationMillis() > 0) {
       schedules.add(withLast(schedule, last.lasting(last.durationMillis() * 2)));
     }
-    if (last.fault().equals(POWER_LOSS)
+    if (last.traits().has(Trait.DROPS_UNSYNCED)
         && schedule.faults().stream().noneMatch(f -> f.fault().equals(SLOW_SYNCS))) {
       schedules.add(slowSyncs(schedule, last));
     }
@@ -93,7 +95,8 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
             cut.nodes(),
             Map.of(),
             null,
-            cut.roles()));
+            cut.roles(),
+            FaultTraits.UNKNOWN));
     return with(schedule, faults);
   }
 
@@ -102,7 +105,12 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
     List<Schedule.Entry> faults = new ArrayList<>(schedule.faults());
     faults.add(
         new Schedule.Entry(
-            0, schedule.durationMillis(), THROTTLE, "all", List.of(), Map.of("share", 0.5)));
+            0,
+            schedule.durationMillis(),
+            THROTTLE,
+            FaultTarget.ALL,
+            List.of(),
+            Map.of("share", 0.5)));
     return with(schedule, faults);
   }
 

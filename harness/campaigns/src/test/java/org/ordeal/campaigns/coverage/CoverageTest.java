@@ -7,6 +7,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.faults.Fault;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Role;
@@ -77,11 +79,12 @@ class CoverageTest {
         at,
         lasts,
         fault,
-        "one",
+        FaultTarget.ONE,
         List.of("n0"),
         Map.of(),
         new Trigger(event, event == Event.LEADER_ELECTED ? 1 : 0, null, 0, delay),
-        List.of(role));
+        List.of(role),
+        OlderFaults.traits(fault, Map.of()));
   }
 
   private static List<FaultRecord> records(boolean took) {
@@ -90,6 +93,7 @@ class CoverageTest {
             fault ->
                 new FaultRecord(
                     fault.fault(),
+                    OlderFaults.traits(fault.fault(), Map.of()),
                     fault.target(),
                     fault.nodes(),
                     Map.of(),

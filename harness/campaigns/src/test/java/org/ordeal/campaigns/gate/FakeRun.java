@@ -18,7 +18,9 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
@@ -189,11 +191,12 @@ final class FakeRun {
                         9_000,
                         1_000,
                         fault,
-                        "one",
+                        FaultTarget.ONE,
                         List.of(hit),
                         Map.of(),
                         null,
-                        List.of(Schedule.Role.LEADER)))
+                        List.of(Schedule.Role.LEADER),
+                        OlderFaults.traits(fault, Map.of())))
             .toList());
   }
 
@@ -218,7 +221,17 @@ final class FakeRun {
   private Results results() {
     List<FaultRecord> records = new ArrayList<>();
     for (String fault : faults) {
-      records.add(new FaultRecord(fault, "one", List.of(hit), Map.of(), 1, 2L, took, List.of()));
+      records.add(
+          new FaultRecord(
+              fault,
+              OlderFaults.traits(fault, Map.of()),
+              FaultTarget.ONE,
+              List.of(hit),
+              Map.of(),
+              1,
+              2L,
+              took,
+              List.of()));
     }
     return new Results(
         verdict,

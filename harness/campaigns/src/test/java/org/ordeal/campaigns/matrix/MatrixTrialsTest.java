@@ -28,8 +28,10 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Note;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
@@ -240,7 +242,17 @@ class MatrixTrialsTest {
             List.of(),
             List.of(),
             Map.of(),
-            List.of(new FaultRecord("kill", "all", List.of(), Map.of(), 1, 2L, true, List.of())),
+            List.of(
+                new FaultRecord(
+                    "kill",
+                    OlderFaults.traits("kill", Map.of()),
+                    FaultTarget.ALL,
+                    List.of(),
+                    Map.of(),
+                    1,
+                    2L,
+                    true,
+                    List.of())),
             List.of(),
             brokeOff ? List.of(new Doubt(Doubt.Kind.HARNESS, "It broke off.")) : List.of(),
             leaderStayed ? List.of(new Note(Note.Kind.NO_FAIL_OVER, "It stayed.")) : List.of());

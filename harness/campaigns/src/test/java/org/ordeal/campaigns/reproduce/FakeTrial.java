@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.runner.plan.SeededRandom;
 
@@ -53,12 +55,14 @@ final class FakeTrial implements Reproducer.Trial {
             .mapToObj(
                 i ->
                     new Schedule.Entry(
-                        10_000 + i * 15_000L,
-                        8_000,
-                        "fault" + i,
-                        "one",
-                        List.of("n0"),
-                        Map.of("size", 1, "share", 0.5)))
+                            10_000 + i * 15_000L,
+                            8_000,
+                            "fault" + i,
+                            FaultTarget.ONE,
+                            List.of("n0"),
+                            Map.of("size", 1, "share", 0.5))
+                        .declaring(
+                            OlderFaults.traits("fault" + i, Map.of("size", 1, "share", 0.5))))
             .toList();
     return new Candidate(new Schedule(7, faults * 15_000L + 10_000, entries), 3, 2, 500);
   }

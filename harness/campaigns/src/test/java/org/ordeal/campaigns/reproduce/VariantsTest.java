@@ -8,7 +8,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Event;
@@ -28,22 +30,24 @@ class VariantsTest {
           9_000,
           4_000,
           "partition",
-          "leader",
+          FaultTarget.LEADER,
           List.of("n1"),
           Map.of(),
           LOAD_STARTED,
-          List.of(Role.LEADER));
+          List.of(Role.LEADER),
+          OlderFaults.traits("partition", Map.of()));
 
   private final Entry last =
       new Entry(
           15_000,
           3_000,
           "power-loss",
-          "leader",
+          FaultTarget.LEADER,
           List.of("n0"),
           Map.of(),
           new Trigger(Event.LEADER_ELECTED, 1, "g0", 0, 900),
-          List.of(Role.LEADER));
+          List.of(Role.LEADER),
+          OlderFaults.traits("power-loss", Map.of()));
 
   private final Candidate original = candidate(first, last);
 
@@ -58,12 +62,14 @@ class VariantsTest {
     List<Candidate> variants = new Variants(BROKERS).apply(original);
 
     assertThat(variants).hasSize(9).doesNotHaveDuplicates().doesNotContain(original);
-    variants.forEach(variant -> planner.check(variant.schedule()));
+    variants.forEach(variant -> planner.declare(variant.schedule()));
   }
 
   @Test
   void shouldAddNoThrottleToAScheduleThatHasOne() {
-    Entry throttle = new Entry(1_000, 4_000, "throttle", "one", List.of("n1"), Map.of());
+    Entry throttle =
+        new Entry(1_000, 4_000, "throttle", FaultTarget.ONE, List.of("n1"), Map.of())
+            .declaring(OlderFaults.traits("throttle", Map.of()));
     assertThat(new Variants(BROKERS).apply(candidate(throttle, last)))
         .allSatisfy(
             variant ->

@@ -42,13 +42,13 @@ final class SlotAddresses implements Addresses {
       return port.number();
     }
     int first = UNIQUE_BASE + slot * UNIQUE_PER_SLOT;
-    int block = first + number(node) * UNIQUE_PER_BROKER;
+    int block = first + node.number() * UNIQUE_PER_BROKER;
     return switch (port.name()) {
       case "vip" -> block;
       case "raft" -> block + 1;
       case "listen" -> block + 2;
       case "ha" -> block + 3;
-      case "controller" -> first + ClusterSpec.MAX_BROKERS * UNIQUE_PER_BROKER + number(node);
+      case "controller" -> first + ClusterSpec.MAX_BROKERS * UNIQUE_PER_BROKER + node.number();
       default ->
           throw new IllegalArgumentException(
               "No unique numbers are set aside for ports called '" + port.name() + "'.");
@@ -88,10 +88,6 @@ final class SlotAddresses implements Addresses {
           case CONTROLLER -> 55;
           case CLIENT -> 70;
         };
-    return first + number(node);
-  }
-
-  private static int number(PlannedNode node) {
-    return Integer.parseInt(node.name().replaceAll("\\D", ""));
+    return first + node.number();
   }
 }

@@ -210,7 +210,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseRe
   }
 
   private static String dledgerId(PlannedNode node) {
-    return "n" + node.name().replaceAll("\\D", "");
+    return "n" + node.number();
   }
 
   private String address(PlannedNode from, PlannedNode to, Port port, Addresses addresses) {

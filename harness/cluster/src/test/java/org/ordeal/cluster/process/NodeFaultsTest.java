@@ -28,6 +28,7 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 
@@ -69,7 +70,7 @@ class NodeFaultsTest {
       throws FaultException, InterruptedException {
     return FaultRegistry.named(fault)
         .orElseThrow()
-        .inject(cluster, new Order(fault, "one", List.of(node), attributes, 42));
+        .inject(cluster, new Order(fault, FaultTarget.ONE, List.of(node), attributes, 42));
   }
 
   @Test

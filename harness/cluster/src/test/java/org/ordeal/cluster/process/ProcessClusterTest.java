@@ -21,7 +21,6 @@ import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRegistry;
@@ -29,6 +28,8 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Order;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 
@@ -80,7 +81,13 @@ class ProcessClusterTest {
       throws FaultException, InterruptedException {
     Fault named = FaultRegistry.named(fault).orElseThrow();
     return named.inject(
-        cluster, new Order("order" + orders++, target, List.of(nodes), attributes, 42));
+        cluster,
+        new Order(
+            "order" + orders++,
+            FaultTarget.named(target).orElseThrow(),
+            List.of(nodes),
+            attributes,
+            42));
   }
 
   private Link link(String from, String to) {

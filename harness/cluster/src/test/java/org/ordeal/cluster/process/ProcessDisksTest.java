@@ -13,7 +13,6 @@ import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.StoreDisks;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
@@ -25,6 +24,8 @@ import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.faults.disk.daemon.StaleMounts;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 
@@ -84,7 +85,7 @@ class ProcessDisksTest {
       Injection cut =
           FaultRegistry.named("power-loss")
               .orElseThrow()
-              .inject(cluster, new Order("cut", "one", List.of("n1"), Map.of(), 42));
+              .inject(cluster, new Order("cut", FaultTarget.ONE, List.of("n1"), Map.of(), 42));
       assertThat(cluster.node("n1").state()).isEqualTo(NodeState.GONE);
       assertThat(cut.took()).isTrue();
       assertThat(cut.evidence().stream().map(Evidence::observation).toList())

@@ -341,7 +341,7 @@ public final class Audit {
         continue;
       }
       try {
-        entries.addAll(FaultLog.read(log, startMillis, context.faultNames(), unusable).entries());
+        entries.addAll(FaultLog.read(log, startMillis, context.faultTraits(), unusable).entries());
       } catch (IOException unreadable) {
         unusable.accept("%s cannot be read: %s".formatted(log, unreadable.getMessage()));
       }

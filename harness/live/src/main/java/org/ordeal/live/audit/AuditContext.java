@@ -1,6 +1,7 @@
 package org.ordeal.live.audit;
 
-import java.util.List;
+import java.util.Map;
+import org.ordeal.history.FaultTraits;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 
@@ -9,7 +10,7 @@ import org.ordeal.runner.run.Progress;
  *
  * @param cluster is audited
  * @param clients opens clients of it
- * @param faultNames faults that a log of faults may name
+ * @param faultTraits of the faults that a log of faults may name, by name
  * @param progress hears how far the audit is
  * @param interruption ends it early
  * @param tickMillis pause between two looks at the cluster
@@ -17,7 +18,7 @@ import org.ordeal.runner.run.Progress;
 record AuditContext(
     LiveCluster cluster,
     AuditClient.Opener clients,
-    List<String> faultNames,
+    Map<String, FaultTraits> faultTraits,
     Progress progress,
     Interruption interruption,
     long tickMillis) {
@@ -26,6 +27,6 @@ record AuditContext(
   static final long TICK_MILLIS = 500;
 
   AuditContext {
-    faultNames = List.copyOf(faultNames);
+    faultTraits = Map.copyOf(faultTraits);
   }
 }

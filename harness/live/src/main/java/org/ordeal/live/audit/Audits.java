@@ -1,7 +1,6 @@
 package org.ordeal.live.audit;
 
 import java.io.IOException;
-import org.ordeal.faults.Fault;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -72,7 +71,7 @@ public final class Audits {
     return new AuditContext(
         cluster,
         NodeClient.of(request.target().nameServers()),
-        FaultCatalogue.ofClassPath().faults().stream().map(Fault::name).toList(),
+        FaultCatalogue.ofClassPath().traits(),
         progress,
         interruption,
         AuditContext.TICK_MILLIS);

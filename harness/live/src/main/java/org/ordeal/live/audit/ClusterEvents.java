@@ -41,7 +41,7 @@ final class ClusterEvents {
       }
       long start = fault.startNanos();
       Map<String, Object> value = new TreeMap<>();
-      value.put("target", fault.target());
+      value.put("target", fault.target().toString());
       value.put("nodes", fault.nodes());
       value.put("number", (long) number);
       flushInterval

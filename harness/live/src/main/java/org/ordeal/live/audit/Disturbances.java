@@ -12,6 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.live.audit.ClusterLook.Broker;
@@ -37,16 +40,20 @@ final class Disturbances {
   /** Events that can be seen from outside, mildest first. */
   private enum Kind {
     /** Another broker leads, and all of them answered all the time. */
-    FAIL_OVER("fail-over"),
+    FAIL_OVER("fail-over", Trait.DEPOSES_LEADER, "{nodes} ceased to lead {at}."),
     /** A member did not answer for a while; it is the same process as before. */
-    OUTAGE("outage"),
+    OUTAGE("outage", Trait.DEPOSES_LEADER, "{nodes} did not answer {during}."),
     /** The process of a broker began anew, or another took its place. */
-    RESTART("restart");
+    RESTART("restart", Trait.ENDS_PROCESS, "{nodes} {was} restarted {at}.");
 
     private final String fault;
+    private final Trait effect;
+    private final String wording;
 
-    Kind(String fault) {
+    Kind(String fault, Trait effect, String wording) {
       this.fault = fault;
+      this.effect = effect;
+      this.wording = wording;
     }
   }
 
@@ -90,9 +97,18 @@ final class Disturbances {
     }
 
     FaultRecord record() {
-      String target = group.equals(NAMESERVERS) ? NAMESERVERS : "observed";
+      FaultTarget target =
+          group.equals(NAMESERVERS) ? FaultTarget.NAMESERVER : FaultTarget.OBSERVED;
       return new FaultRecord(
-          kind.fault, target, List.copyOf(nodes), Map.of(), startNanos, endNanos, true, evidence);
+          kind.fault,
+          FaultTraits.of(kind.effect).worded(kind.wording),
+          target,
+          List.copyOf(nodes),
+          Map.of(),
+          startNanos,
+          endNanos,
+          true,
+          evidence);
     }
   }
 

@@ -19,6 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * The faults that whoever breaks a cluster tells of, a line each:
@@ -42,21 +45,6 @@ record FaultLog(List<Entry> entries) {
    */
   private static final long NEAR_NANOS = 30_000_000_000L;
 
-  /** Faults that no broker survives as the same process: without a restart they did not happen. */
-  private static final Set<String> ENDING =
-      Set.of("kill", "restart", "rolling-restart", "upgrade", "power-loss", "disk-loss");
-
-  /** Faults that excuse losses which a mere restart does not. */
-  private static final Set<String> LOSING =
-      Set.of(
-          "power-loss",
-          "disk-loss",
-          "disk-error",
-          "disk-link",
-          "bit-flip",
-          "truncate",
-          "stale-restore");
-
   private static final Pattern LENGTH = Pattern.compile("for=(\\d{1,6})s");
 
   FaultLog {
@@ -68,20 +56,32 @@ record FaultLog(List<Entry> entries) {
    *
    * @param nanos when, in nanoseconds since the start of the audit
    * @param fault a fault that {@code ordeal list faults} names
+   * @param traits of that fault with its default attributes
    * @param lastsNanos its length, where nothing of it is seen
    * @param nodes brokers or groups, as they were written
    */
-  record Entry(long nanos, String fault, long lastsNanos, List<String> nodes) {}
+  record Entry(long nanos, String fault, FaultTraits traits, long lastsNanos, List<String> nodes) {
+
+    /**
+     * Returns whether the fault did not happen unless a broker was seen to restart. Disks and files
+     * can fail under a broker that runs on.
+     */
+    boolean needsRestart() {
+      return traits.has(Trait.ENDS_PROCESS)
+          && !traits.has(Trait.FAILS_SYNCS, Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES);
+    }
+  }
 
   /**
    * Reads a log; lines from before the audit, and empty ones, do not count.
    *
    * @param startMillis start of the audit, in milliseconds since 1970
-   * @param known names of faults
+   * @param known traits of the faults, by name
    * @param unusable gets a sentence for each line that is no entry
    * @throws IOException where the file cannot be read
    */
-  static FaultLog read(Path file, long startMillis, List<String> known, Consumer<String> unusable)
+  static FaultLog read(
+      Path file, long startMillis, Map<String, FaultTraits> known, Consumer<String> unusable)
       throws IOException {
     List<Entry> entries = new ArrayList<>();
     int number = 0;
@@ -100,23 +100,25 @@ record FaultLog(List<Entry> entries) {
                 .formatted(file, number, line));
         continue;
       }
-      if (words.size() < 2 || !known.contains(words.get(1))) {
+      FaultTraits traits = words.size() < 2 ? null : known.get(words.get(1));
+      if (traits == null) {
         unusable.accept(
             "%s:%d names no fault of 'ordeal list faults' behind the time: %s"
                 .formatted(file, number, line));
       } else if (millis >= startMillis) {
-        entries.add(entry((millis - startMillis) * 1_000_000, words));
+        entries.add(entry((millis - startMillis) * 1_000_000, traits, words));
       }
     }
     return new FaultLog(entries);
   }
 
-  private static Entry entry(long nanos, List<String> words) {
+  private static Entry entry(long nanos, FaultTraits traits, List<String> words) {
     Matcher length = LENGTH.matcher(words.size() > 2 ? words.get(2) : "");
     boolean given = length.matches();
     return new Entry(
         nanos,
         words.get(1),
+        traits,
         given ? Long.parseLong(length.group(1)) * 1_000_000_000L : Disturbances.LEAST_OUTAGE_NANOS,
         words.subList(given ? 3 : 2, words.size()));
   }
@@ -136,11 +138,11 @@ record FaultLog(List<Entry> entries) {
     List<String> brokers = groups.values().stream().flatMap(List::stream).toList();
     for (Entry written : entries) {
       Entry entry = withBrokers(written, groups);
-      boolean restarts = ENDING.contains(entry.fault()) || LOSING.contains(entry.fault());
+      boolean restarts = entry.needsRestart() || entry.traits().destroys();
       List<FaultRecord> near =
           seen.stream()
               .filter(fault -> isNear(entry, fault))
-              .filter(fault -> restarts || !fault.fault().equals("restart"))
+              .filter(fault -> restarts || !fault.traits().has(Trait.ENDS_PROCESS))
               .toList();
       List<FaultRecord> same =
           near.stream()
@@ -148,7 +150,7 @@ record FaultLog(List<Entry> entries) {
               .toList();
       boolean named = !same.isEmpty() || brokers.stream().anyMatch(entry.nodes()::contains);
       List<FaultRecord> effect = named ? same : near;
-      if (!named && LOSING.contains(entry.fault()) && groupsOf(effect, groups) > 1) {
+      if (!named && entry.traits().destroys() && groupsOf(effect, groups) > 1) {
         unusable.accept(
             "several groups were disturbed at the time of a %s, and its line names none of them: write the brokerName of each that it hit (%s)."
                 .formatted(entry.fault(), String.join(", ", new TreeSet<>(groups.keySet()))));
@@ -188,6 +190,7 @@ record FaultLog(List<Entry> entries) {
             nodes ->
                 new FaultRecord(
                     fault.fault(),
+                    fault.traits(),
                     fault.target(),
                     nodes,
                     fault.attributes(),
@@ -202,6 +205,7 @@ record FaultLog(List<Entry> entries) {
     return new Entry(
         entry.nanos(),
         entry.fault(),
+        entry.traits(),
         entry.lastsNanos(),
         entry.nodes().stream()
             .flatMap(name -> groups.getOrDefault(name, List.of(name)).stream())
@@ -235,19 +239,20 @@ record FaultLog(List<Entry> entries) {
       Long other = fault.endNanos();
       end = end == null || other == null ? null : Long.valueOf(Math.max(end, other));
     }
-    if (!ENDING.contains(entry.fault())) {
+    if (!entry.needsRestart()) {
       // A broker shows nothing of a failing disk for a while: that it was not seen spares none.
       entry.nodes().stream().filter(brokers::contains).forEach(nodes::add);
     }
-    boolean restarted = effect.stream().anyMatch(fault -> fault.fault().equals("restart"));
+    boolean restarted = effect.stream().anyMatch(fault -> fault.traits().has(Trait.ENDS_PROCESS));
     return new FaultRecord(
         entry.fault(),
-        "told",
+        entry.traits(),
+        FaultTarget.TOLD,
         nodes.isEmpty() ? entry.nodes() : List.copyOf(nodes),
         Map.of(),
         Math.max(1, start),
         end,
-        restarted || !ENDING.contains(entry.fault()),
+        restarted || !entry.needsRestart(),
         evidence);
   }
 }

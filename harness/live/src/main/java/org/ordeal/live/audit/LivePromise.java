@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Topology;
@@ -210,7 +211,7 @@ record LivePromise(
     Map<String, String> plain = new LinkedHashMap<>();
     groups
         .getOrDefault(master.group(), List.of())
-        .forEach(broker -> plain.put(broker, "n" + plain.size()));
+        .forEach(broker -> plain.put(broker, NodeKind.BROKER.node(plain.size())));
     List<Schedule.Entry> entries = new ArrayList<>();
     for (FaultRecord fault : faults) {
       Long end = fault.endNanos();
@@ -222,15 +223,16 @@ record LivePromise(
                       node -> names.values().stream().anyMatch(group -> group.contains(node)));
       entries.add(
           new Schedule.Entry(
-              fault.startNanos() / 1_000_000,
-              end == null ? 0 : (end - fault.startNanos()) / 1_000_000,
-              fault.fault(),
-              fault.target(),
-              // Whom nobody knows by name may be any of them.
-              known
-                  ? fault.nodes().stream().filter(plain::containsKey).map(plain::get).toList()
-                  : List.of(),
-              fault.attributes()));
+                  fault.startNanos() / 1_000_000,
+                  end == null ? 0 : (end - fault.startNanos()) / 1_000_000,
+                  fault.fault(),
+                  fault.target(),
+                  // Whom nobody knows by name may be any of them.
+                  known
+                      ? fault.nodes().stream().filter(plain::containsKey).map(plain::get).toList()
+                      : List.of(),
+                  fault.attributes())
+              .declaring(fault.traits()));
     }
     return Promises.documented(
         master.configuration(), new Schedule(0, 0, entries), List.of(List.copyOf(plain.values())));

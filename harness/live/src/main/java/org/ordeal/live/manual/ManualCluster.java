@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Fault;
-import org.ordeal.faults.Target;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.plan.FaultCatalogue;
 
@@ -66,7 +66,7 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
     return new FaultChoice(
         fault.name(),
         fault.description(),
-        fault.targets().stream().map(Target::name).toList(),
+        fault.targets().stream().map(FaultTarget::toString).toList(),
         fault.attributes().stream()
             .map(
                 attribute ->

@@ -18,7 +18,7 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.Target;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
@@ -103,12 +103,12 @@ final class ManualFaults {
     Fault fault = catalogue.named(name);
     List<String> nodes = new ArrayList<>();
     Map<String, Object> settings = new TreeMap<>();
-    String target = target(fault, words, nodes, settings);
-    check(fault, nodes.isEmpty() ? target : "", settings);
+    FaultTarget target = target(fault, words, nodes, settings);
+    check(fault, nodes.isEmpty() ? target : null, settings);
     int number = next.getAndIncrement();
     Entry entry = new Entry(number, name, String.join(" ", nodes), nodes, cluster.nanos());
     if (nodes.isEmpty()) {
-      entry = new Entry(number, name, target, nodes, cluster.nanos());
+      entry = new Entry(number, name, target.toString(), nodes, cluster.nanos());
     }
     List<String> others = hitByOthers();
     remember(entry);
@@ -137,13 +137,13 @@ final class ManualFaults {
     }
   }
 
-  private String target(
+  private FaultTarget target(
       Fault fault, List<String> words, List<String> nodes, Map<String, Object> settings) {
-    String target = fault.targets().getFirst().name();
+    FaultTarget target = fault.targets().getFirst();
     Set<String> names =
         new java.util.TreeSet<>(
             Selection.members(cluster).stream().map(PlannedNode::name).toList());
-    List<String> targets = fault.targets().stream().map(Target::name).toList();
+    List<String> targets = fault.targets().stream().map(FaultTarget::toString).toList();
     boolean aimed = false;
     for (String word : words) {
       int equals = word.indexOf('=');
@@ -152,7 +152,7 @@ final class ManualFaults {
       } else if (names.contains(word)) {
         nodes.add(word);
       } else if (targets.contains(word) && !aimed) {
-        target = word;
+        target = fault.targets().get(targets.indexOf(word));
         aimed = true;
       } else {
         List<String> known = new ArrayList<>(targets);
@@ -163,14 +163,14 @@ final class ManualFaults {
     return target;
   }
 
-  private void check(Fault fault, String target, Map<String, Object> settings) {
+  private void check(Fault fault, @Nullable FaultTarget target, Map<String, Object> settings) {
     refusal(fault)
         .ifPresent(
             sentence -> {
               throw new ImpossibleException(sentence);
             });
     Optional<String> refused =
-        target.isEmpty() ? Optional.empty() : fault.refusal(Selection.members(cluster), target);
+        target == null ? Optional.empty() : fault.refusal(Selection.members(cluster), target);
     if (refused.isPresent()) {
       throw new ImpossibleException(refused.get());
     }

@@ -15,6 +15,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Results;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
@@ -105,7 +106,7 @@ abstract class AuditFixture {
         cluster,
         (directory, access, processes, origin) ->
             new FakeAuditClient(cluster, directory, processes, origin),
-        List.of("power-loss", "latency"),
+        FaultCatalogue.ofClassPath().traits(),
         Progress.silent(),
         new Interruption(),
         1);

@@ -14,12 +14,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.OlderFaults;
+import org.ordeal.runner.plan.FaultCatalogue;
 
 class FaultLogTest {
 
   private static final long SECOND = 1_000_000_000L;
-  private static final List<String> KNOWN =
-      List.of("kill", "power-loss", "disk-loss", "bit-flip", "latency");
+  private static final Map<String, FaultTraits> KNOWN = FaultCatalogue.ofClassPath().traits();
 
   @TempDir private Path directory;
 
@@ -131,7 +134,16 @@ class FaultLogTest {
   @Test
   void shouldNotSplitAFaultAtAnAddressThatAnotherGroupGotLater() {
     FaultRecord moved =
-        new FaultRecord("restart", "observed", List.of("x", "z"), Map.of(), 1, 2L, true, List.of());
+        new FaultRecord(
+            "restart",
+            OlderFaults.traits("restart", Map.of()),
+            FaultTarget.OBSERVED,
+            List.of("x", "z"),
+            Map.of(),
+            1,
+            2L,
+            true,
+            List.of());
     assertThat(
             new FaultLog(List.of())
                 .explain(
@@ -144,7 +156,15 @@ class FaultLogTest {
   /** Returns a restart that was seen from 10 s to 15 s after 18:40. */
   private static FaultRecord restart(String node) {
     return new FaultRecord(
-        "restart", "observed", List.of(node), Map.of(), 10 * SECOND, 15 * SECOND, true, List.of());
+        "restart",
+        OlderFaults.traits("restart", Map.of()),
+        FaultTarget.OBSERVED,
+        List.of(node),
+        Map.of(),
+        10 * SECOND,
+        15 * SECOND,
+        true,
+        List.of());
   }
 
   private List<FaultRecord> read(String lines) throws IOException {

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.verdict.promise.Promise;
 import org.ordeal.verdict.promise.Promises;
 
@@ -129,7 +131,8 @@ class LivePromiseTest {
     FaultRecord fault =
         new FaultRecord(
             "power-loss",
-            "told",
+            OlderFaults.traits("power-loss", Map.of()),
+            FaultTarget.TOLD,
             List.of(hit.split(" ")),
             Map.of(),
             1_000,
@@ -150,7 +153,15 @@ class LivePromiseTest {
 
   private static FaultRecord fault(String name, String node) {
     return new FaultRecord(
-        name, "observed", List.of(node), Map.of(), 1_000, 2_000L, true, List.of());
+        name,
+        OlderFaults.traits(name, Map.of()),
+        FaultTarget.OBSERVED,
+        List.of(node),
+        Map.of(),
+        1_000,
+        2_000L,
+        true,
+        List.of());
   }
 
   private static LivePromise promise(int brokers, String role, String setting) {

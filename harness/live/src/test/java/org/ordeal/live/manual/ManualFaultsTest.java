@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Attribute;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -22,7 +21,11 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
-import org.ordeal.faults.Target;
+import org.ordeal.faults.TargetOption;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
@@ -95,8 +98,15 @@ class ManualFaultsTest {
     }
 
     @Override
-    public List<Target> targets() {
-      return List.of(new Target("one", "any"), new Target("leader", "who leads"));
+    public FaultTraits traits(Map<String, Object> attributes) {
+      return FaultTraits.of(Trait.ENDS_PROCESS);
+    }
+
+    @Override
+    public List<TargetOption> options() {
+      return List.of(
+          new TargetOption(FaultTarget.ONE, "any"),
+          new TargetOption(FaultTarget.LEADER, "who leads"));
     }
 
     @Override
@@ -110,12 +120,13 @@ class ManualFaultsTest {
     }
 
     @Override
-    public Optional<String> refusal(List<PlannedNode> members, String target) {
+    public Optional<String> refusal(List<PlannedNode> members, FaultTarget target) {
       return Optional.empty();
     }
 
     @Override
-    public List<String> choose(List<PlannedNode> members, String target, RandomGenerator random) {
+    public List<String> choose(
+        List<PlannedNode> members, FaultTarget target, RandomGenerator random) {
       return List.of();
     }
 
@@ -180,7 +191,9 @@ class ManualFaultsTest {
     assertThat(faults.inject("slow", List.of("leader", "latency_ms=500"))).contains("slow of n0");
     faults.inject("slow", List.of("n1"));
     faults.inject("slow", List.of());
-    assertThat(orders).extracting(Order::target).containsExactly("leader", "one", "one");
+    assertThat(orders)
+        .extracting(Order::target)
+        .containsExactly(FaultTarget.LEADER, FaultTarget.ONE, FaultTarget.ONE);
     assertThat(orders.getFirst().attributes()).containsEntry("latency_ms", "500");
     assertThat(orders.get(1).nodes()).containsExactly("n1");
     assertThat(orders.get(1).hitByOthers()).containsExactly("n0");

@@ -54,7 +54,7 @@ public record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long origin
     Path directory = addresses.directory(client);
     ClientConfig config =
         ClientConfig.ofNode(
-            Integer.parseInt(client.name().substring(1)),
+            NodeKind.CLIENT.number(client.name()),
             client.name(),
             nameServers,
             directory,

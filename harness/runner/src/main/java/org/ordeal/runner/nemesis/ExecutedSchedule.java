@@ -65,6 +65,7 @@ record ExecutedSchedule(RunEvents events, long loadStartNanos, long nowNanos) {
         injection.nodes(),
         injection.attributes(),
         when,
-        action.roles);
+        action.roles,
+        action.entry.traits());
   }
 }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.Injection;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.Schedule;
 
 /** One entry of a schedule and what became of it. Written by its own thread, read by any. */
@@ -106,7 +106,7 @@ final class FaultAction {
         new FaultStatus(
             number,
             entry.fault(),
-            entry.target(),
+            entry.target().toString(),
             nodes(),
             stage,
             begin,
@@ -117,14 +117,12 @@ final class FaultAction {
   FaultRecord record() {
     Injection present = injection;
     String what = trouble;
-    List<FaultRecord.Evidence> evidence = new ArrayList<>();
+    List<Evidence> evidence = new ArrayList<>();
     if (present != null) {
-      for (Evidence seen : present.evidence()) {
-        evidence.add(observed(seen));
-      }
+      evidence.addAll(present.evidence());
     } else {
       evidence.add(
-          new FaultRecord.Evidence(
+          new Evidence(
               begunNanos,
               String.join(" ", entry.nodes()),
               begun || what != null
@@ -132,11 +130,11 @@ final class FaultAction {
                   : "Never begun: the run ended before its time."));
     }
     if (present != null && what != null && !present.healed()) {
-      evidence.add(
-          new FaultRecord.Evidence(healBegunNanos, String.join(" ", present.nodes()), what));
+      evidence.add(new Evidence(healBegunNanos, String.join(" ", present.nodes()), what));
     }
     return new FaultRecord(
         entry.fault(),
+        entry.traits(),
         entry.target(),
         nodes(),
         present == null ? entry.attributes() : present.attributes(),
@@ -144,14 +142,5 @@ final class FaultAction {
         endNanos,
         present != null && present.took(),
         evidence);
-  }
-
-  private static FaultRecord.Evidence observed(Evidence seen) {
-    Evidence.Fact fact = seen.fact();
-    return new FaultRecord.Evidence(
-        seen.nanos(),
-        seen.subject(),
-        seen.observation(),
-        fact == null ? null : FaultRecord.Fact.valueOf(fact.name()));
   }
 }

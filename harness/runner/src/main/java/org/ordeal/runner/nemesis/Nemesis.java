@@ -19,8 +19,9 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.Selection;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
@@ -43,9 +44,6 @@ public final class Nemesis {
    * Time by which an election of a recorded run may be late before its fault goes on without it.
    */
   private static final long ELECTION_GRACE_MILLIS = 3_000;
-
-  /** Faults that a search adds to a recorded schedule. */
-  private static final Set<String> AMPLIFIERS = Set.of("throttle", "slow-fsync");
 
   private final FaultEnvironment environment;
   private final FaultCatalogue catalogue;
@@ -323,7 +321,7 @@ public final class Nemesis {
    * target rests on them, an earlier entry that is being injected is waited for.
    */
   private List<String> hitByOthers(FaultAction action) throws InterruptedException {
-    if (Selection.isRelative(action.entry.target())) {
+    if (action.entry.target().isRelative()) {
       awaitTried(other -> other.number < action.number && other.begun);
     }
     boolean recorded = !action.entry.roles().isEmpty();
@@ -342,8 +340,8 @@ public final class Nemesis {
 
   /** Returns whether a search may have added a fault: to all brokers, or to an entry's own. */
   private static boolean amplifies(Schedule.Entry fault, Schedule.Entry entry) {
-    return AMPLIFIERS.contains(fault.fault())
-        && (fault.target().equals("all") || fault.target().equals(entry.target()));
+    return fault.traits().has(Trait.SLOWS_PROCESS, Trait.SLOWS_SYNCS)
+        && (fault.target() == FaultTarget.ALL || fault.target() == entry.target());
   }
 
   private void heal(FaultAction action) throws InterruptedException {
@@ -378,7 +376,7 @@ public final class Nemesis {
   private Map<String, Object> value(FaultAction action, String stage) {
     Map<String, Object> value = new TreeMap<>();
     value.put("stage", stage);
-    value.put("target", action.entry.target());
+    value.put("target", action.entry.target().toString());
     value.put("nodes", action.nodes());
     value.put("number", (long) action.number);
     Duration interval = flushInterval;

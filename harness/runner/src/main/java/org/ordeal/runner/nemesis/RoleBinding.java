@@ -13,6 +13,7 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Role;
 
@@ -53,7 +54,7 @@ final class RoleBinding {
     if (entry.roles().isEmpty()) {
       return entry.nodes();
     }
-    if (Selection.isRelative(entry.target()) && !hitByOthers.isEmpty()) {
+    if (entry.target().isRelative() && !hitByOthers.isEmpty()) {
       return relative(entry, hitByOthers);
     }
     for (int i = 0; i < entry.nodes().size(); i++) {
@@ -88,14 +89,9 @@ final class RoleBinding {
   /** Whoever leads; where nobody does, whoever led last, unless the entry was aimed at a leader. */
   private Optional<String> leader(Schedule.Entry entry, String group)
       throws FaultException, InterruptedException {
-    return aimsAtLeader(entry)
+    return entry.target().aimsAtLeader()
         ? Optional.of(Selection.leaderOf(environment, group))
         : environment.leader(group).or(() -> events.leader(group));
-  }
-
-  private static boolean aimsAtLeader(Schedule.Entry entry) {
-    return Set.of("leader", "new-leader", "leaders", "to-controllers", "from-controllers")
-        .contains(entry.target());
   }
 
   /** Makes a name stand for a node, and gives the node's former name what the name stood for. */
@@ -136,7 +132,7 @@ final class RoleBinding {
         .map(
             name ->
                 // That leader is the first of its site, and may have been elected a moment ago.
-                (entry.target().equals("leader-site") && name.equals(hit.getFirst()))
+                (entry.target() == FaultTarget.LEADER_SITE && name.equals(hit.getFirst()))
                     ? Role.LEADER
                     : role(entry, environment.target(name).member(), leaders))
         .toList();
@@ -145,12 +141,12 @@ final class RoleBinding {
   private static Role role(Schedule.Entry entry, PlannedNode member, Set<String> leaders) {
     return switch (member.kind()) {
       case BROKER ->
-          aimsAtLeader(entry)
-                  || (leaders.contains(member.name()) && !entry.target().equals("follower"))
+          entry.target().aimsAtLeader()
+                  || (leaders.contains(member.name()) && entry.target() != FaultTarget.FOLLOWER)
               ? Role.LEADER
               : Role.FOLLOWER;
       case NAMESERVER, CONTROLLER ->
-          Set.of("controller-leader", "leaders").contains(entry.target())
+          entry.target().roles().contains(Role.CONTROLLER_LEADER)
               ? Role.CONTROLLER_LEADER
               : Role.NAMESERVER;
       case CLIENT -> Role.CLIENT;

@@ -3,7 +3,7 @@ package org.ordeal.runner.plan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.verdict.promise.Promises;
 
@@ -19,8 +19,6 @@ import org.ordeal.verdict.promise.Promises;
  */
 public final class DiskFaultSpacing {
 
-  private static final Set<String> FORGETTING = Set.of("power-loss", "disk-error", "disk-loss");
-
   private DiskFaultSpacing() {}
 
   /** The schedule without them; the first entry of each fault always stays. */
@@ -28,7 +26,7 @@ public final class DiskFaultSpacing {
     List<Schedule.Entry> kept = new ArrayList<>();
     List<Schedule.Entry> leftOut = new ArrayList<>();
     schedule.faults().stream()
-        .filter(entry -> FORGETTING.contains(entry.fault()))
+        .filter(entry -> entry.traits().dropsUnsynced() || entry.traits().has(Trait.LOSES_DISK))
         .sorted(Comparator.comparingLong(Schedule.Entry::atMillis))
         .forEach(
             entry -> {
@@ -46,12 +44,12 @@ public final class DiskFaultSpacing {
   private static boolean addsTo(Schedule.Entry before, Schedule.Entry entry) {
     boolean same = !entry.nodes().isEmpty() && entry.nodes().equals(before.nodes());
     return before.fault().equals(entry.fault())
-        && (!before.target().equals(entry.target()) || (!same && Promises.together(before, entry)));
+        && (before.target() != entry.target() || (!same && Promises.together(before, entry)));
   }
 
   /** Slow syncs around a fault are of no use without it. */
   private static boolean opens(Schedule.Entry entry, Schedule.Entry fault) {
-    return entry.fault().equals("slow-fsync")
+    return entry.traits().has(Trait.SLOWS_SYNCS)
         && entry.atMillis() <= fault.atMillis()
         && fault.atMillis() <= entry.atMillis() + entry.durationMillis();
   }

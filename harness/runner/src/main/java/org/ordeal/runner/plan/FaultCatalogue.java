@@ -1,8 +1,12 @@
 package org.ordeal.runner.plan;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -34,5 +38,18 @@ public record FaultCatalogue(List<Fault> faults) {
             () ->
                 UsageException.unknownName(
                     "fault", name, faults.stream().map(Fault::name).toList()));
+  }
+
+  /** Returns the traits of each fault with its default attributes, by name. */
+  public Map<String, FaultTraits> traits() {
+    return faults.stream().collect(Collectors.toMap(Fault::name, fault -> fault.traits(Map.of())));
+  }
+
+  /** Returns the error for a target that a fault does not offer. */
+  static UsageException unknownTarget(Fault fault, String label) {
+    return UsageException.unknownName(
+        "target of " + fault.name(),
+        label,
+        fault.targets().stream().map(FaultTarget::toString).toList());
   }
 }

@@ -5,16 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.failure.UsageException;
 
 /**
  * One fault as the user asked for it.
  *
  * @param fault name, such as {@code kill}
- * @param target what to hit, such as {@code leader}, or null where that is left to the plan
+ * @param target what to hit, or null where that is left to the plan
  * @param attributes settings, such as {@code keep} to {@code 0.5}; the fault reads and checks them
  */
-public record FaultRequest(String fault, @Nullable String target, Map<String, Object> attributes) {
+public record FaultRequest(
+    String fault, @Nullable FaultTarget target, Map<String, Object> attributes) {
 
   /** Stands for patterns of faults that the planner chooses. */
   public static final FaultRequest MIXED = new FaultRequest("mixed", null);
@@ -24,7 +26,7 @@ public record FaultRequest(String fault, @Nullable String target, Map<String, Ob
   }
 
   /** With every setting as the fault has it by default. */
-  public FaultRequest(String fault, @Nullable String target) {
+  public FaultRequest(String fault, @Nullable FaultTarget target) {
     this(fault, target, Map.of());
   }
 
@@ -39,7 +41,7 @@ public record FaultRequest(String fault, @Nullable String target, Map<String, Ob
    * Reads {@code name[:target][@attribute=value]...} words, such as {@code
    * power-loss:all@keep=0.5@torn=0.2}; {@code none} stands for no fault.
    *
-   * @throws UsageException for an empty word, or {@code none} beside a fault
+   * @throws UsageException for an empty word, an unknown target, or {@code none} beside a fault
    */
   public static List<FaultRequest> parse(List<String> words) {
     List<FaultRequest> requests = new ArrayList<>();
@@ -60,7 +62,10 @@ public record FaultRequest(String fault, @Nullable String target, Map<String, Ob
             "'%s' is not a fault: write name or name:target, such as kill:leader.".formatted(word));
       }
       requests.add(
-          new FaultRequest(name, target, attributes(word, parts.subList(1, parts.size()))));
+          new FaultRequest(
+              name,
+              target == null ? null : target(name, target),
+              attributes(word, parts.subList(1, parts.size()))));
     }
     if (none && !requests.isEmpty()) {
       throw new UsageException(
@@ -69,6 +74,12 @@ public record FaultRequest(String fault, @Nullable String target, Map<String, Ob
               + ".");
     }
     return List.copyOf(requests);
+  }
+
+  private static FaultTarget target(String fault, String label) {
+    return FaultTarget.named(label)
+        .orElseThrow(
+            () -> FaultCatalogue.unknownTarget(FaultCatalogue.ofClassPath().named(fault), label));
   }
 
   private static Map<String, Object> attributes(String word, List<String> settings) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 
 /**
@@ -30,7 +30,6 @@ import org.ordeal.history.Schedule;
  */
 public final class LaggingReplicas {
 
-  private static final Set<String> OF_DISKS = Set.of("power-loss", "disk-error");
   private static final long LAG = 4_000;
 
   /** Before the first fault: something must succeed, then another leader may have to be found. */
@@ -75,7 +74,7 @@ public final class LaggingReplicas {
   }
 
   private static boolean holds(Schedule.Entry entry, List<String> brokers) {
-    return OF_DISKS.contains(entry.fault())
+    return entry.traits().dropsUnsynced()
         && brokers.size() > 1
         && entry.nodes().size() < brokers.size();
   }
@@ -91,12 +90,13 @@ public final class LaggingReplicas {
     if (entry.nodes().isEmpty()) {
       fault =
           new Schedule.Entry(
-              entry.atMillis(),
-              entry.durationMillis(),
-              entry.fault(),
-              "one",
-              drawn.subList(0, 1),
-              entry.attributes());
+                  entry.atMillis(),
+                  entry.durationMillis(),
+                  entry.fault(),
+                  FaultTarget.ONE,
+                  drawn.subList(0, 1),
+                  entry.attributes())
+              .declaring(entry.traits());
     }
     entries.add(fault);
     List<String> others = new ArrayList<>(drawn);
@@ -118,6 +118,6 @@ public final class LaggingReplicas {
   }
 
   private static Schedule.Entry entry(long from, long until, String fault, String node) {
-    return new Schedule.Entry(from, until - from, fault, "one", List.of(node), Map.of());
+    return new Schedule.Entry(from, until - from, fault, FaultTarget.ONE, List.of(node), Map.of());
   }
 }

@@ -12,7 +12,10 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.Target;
+import org.ordeal.faults.TargetOption;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.EnvironmentException;
@@ -33,11 +36,11 @@ public final class Planner {
   static final long WRITE_BACK = 7_000;
 
   /**
-   * Faults that only weaken: another fault may begin and end while one of these is in force, and
-   * the evidence of both stands.
+   * Effects that only weaken: another fault may begin and end while a fault of only these is in
+   * force, and the evidence of both stands.
    */
-  private static final Set<String> WEAKENING =
-      Set.of("latency", "bandwidth", "slow-fsync", "disk-slow", "clock");
+  private static final Set<Trait> WEAKENING =
+      Set.of(Trait.SLOWS_NETWORK, Trait.SLOWS_SYNCS, Trait.SLOWS_DISK, Trait.SHIFTS_CLOCK);
 
   private final FaultCatalogue catalogue;
   private final List<PlannedNode> members;
@@ -95,10 +98,8 @@ public final class Planner {
             "--faults mixed aims at the members of one group: give --groups 1, or name the faults.");
       }
       int brokers = Selection.of(members, NodeKind.BROKER).size();
-      Schedule schedule =
-          new MixedSchedule(seed, before(durationMillis, chosen), durationMillis).draw(brokers);
-      check(schedule);
-      return schedule;
+      return declare(
+          new MixedSchedule(seed, before(durationMillis, chosen), durationMillis).draw(brokers));
     }
     SeededRandom random = new SeededRandom(seed);
     List<Act> acts = acts(random.split("order"), chosen, durationMillis);
@@ -109,13 +110,17 @@ public final class Planner {
   }
 
   /**
-   * Refuses a schedule that was written by hand, or for another cluster, where it cannot be carried
-   * out on this one.
+   * Returns a schedule that was written by hand, or for another cluster, with the traits that its
+   * faults declare.
+   *
+   * @throws UsageException where it cannot be carried out on this cluster
    */
-  public void check(Schedule schedule) {
+  public Schedule declare(Schedule schedule) {
     ScheduleRules.check(schedule);
+    List<Schedule.Entry> declared = new ArrayList<>();
     for (Schedule.Entry entry : schedule.faults()) {
-      choose(new FaultRequest(entry.fault(), entry.target(), entry.attributes()));
+      FaultRequest request = new FaultRequest(entry.fault(), entry.target(), entry.attributes());
+      declared.add(entry.declaring(choose(request).traits()));
       for (String node : entry.nodes()) {
         if (members.stream().noneMatch(m -> m.name().equals(node))) {
           throw new UsageException(
@@ -127,6 +132,7 @@ public final class Planner {
         }
       }
     }
+    return new Schedule(schedule.seed(), schedule.durationMillis(), declared);
   }
 
   // ---- which faults, at whom ------------------------------------------------------------------
@@ -139,17 +145,34 @@ public final class Planner {
    */
   private record Chosen(
       Fault fault,
-      @Nullable String target,
-      List<String> candidates,
+      @Nullable FaultTarget target,
+      List<FaultTarget> candidates,
       Map<String, Object> attributes) {
 
     boolean isRelative() {
-      return target != null && Selection.isRelative(target);
+      return target != null && target.isRelative();
     }
 
-    Chosen at(String wanted) {
-      boolean known = fault.targets().stream().anyMatch(t -> t.name().equals(wanted));
-      return known ? new Chosen(fault, wanted, List.of(wanted), attributes) : this;
+    FaultTraits traits() {
+      return fault.traits(attributes);
+    }
+
+    boolean slowsSyncs() {
+      return traits().has(Trait.SLOWS_SYNCS) && weakens();
+    }
+
+    boolean dropsUnsynced() {
+      return traits().has(Trait.DROPS_UNSYNCED);
+    }
+
+    boolean weakens() {
+      return WEAKENING.containsAll(traits().effects());
+    }
+
+    Chosen at(FaultTarget wanted) {
+      return fault.targets().contains(wanted)
+          ? new Chosen(fault, wanted, List.of(wanted), attributes)
+          : this;
     }
   }
 
@@ -168,10 +191,10 @@ public final class Planner {
         };
       }
     }
-    List<String> names = fault.targets().stream().map(Target::name).toList();
+    List<FaultTarget> targets = fault.targets();
     if (request.target() != null) {
-      if (!names.contains(request.target())) {
-        throw UsageException.unknownName("target of " + fault.name(), request.target(), names);
+      if (!targets.contains(request.target())) {
+        throw FaultCatalogue.unknownTarget(fault, request.target().toString());
       }
       Optional<String> refusal = fault.refusal(members, request.target());
       if (refusal.isPresent()) {
@@ -180,19 +203,19 @@ public final class Planner {
       }
       return new Chosen(fault, request.target(), List.of(request.target()), attributes);
     }
-    List<String> candidates =
-        fault.targets().stream()
-            .filter(target -> !target.onRequest())
-            .map(Target::name)
+    List<FaultTarget> candidates =
+        fault.options().stream()
+            .filter(option -> !option.onRequest())
+            .map(TargetOption::target)
             .filter(n -> fault.refusal(members, n).isEmpty())
             .toList();
     if (candidates.isEmpty()) {
-      candidates = names.stream().filter(n -> fault.refusal(members, n).isEmpty()).toList();
+      candidates = targets.stream().filter(n -> fault.refusal(members, n).isEmpty()).toList();
     }
     if (candidates.isEmpty()) {
       throw new ImpossibleException(
           "The fault %s cannot be: %s"
-              .formatted(request, fault.refusal(members, names.getFirst()).orElse("no target.")));
+              .formatted(request, fault.refusal(members, targets.getFirst()).orElse("no target.")));
     }
     return new Chosen(fault, null, candidates, attributes);
   }
@@ -225,16 +248,14 @@ public final class Planner {
   private record Act(Chosen inner, @Nullable Chosen outer) {}
 
   private List<Act> acts(SeededRandom random, List<Chosen> chosen, long durationMillis) {
-    List<Chosen> openers =
-        chosen.stream().filter(c -> c.fault().name().equals("slow-fsync")).toList();
-    boolean opens =
-        !openers.isEmpty() && chosen.stream().anyMatch(c -> c.fault().name().equals("power-loss"));
+    List<Chosen> openers = chosen.stream().filter(Chosen::slowsSyncs).toList();
+    boolean opens = !openers.isEmpty() && chosen.stream().anyMatch(Chosen::dropsUnsynced);
     List<Chosen> alone =
         opens ? chosen.stream().filter(c -> !openers.contains(c)).toList() : chosen;
     // A target that means the nodes of the fault before needs that very fault before it.
     boolean ordered = alone.stream().anyMatch(Chosen::isRelative);
     checkRelativeTargets(chosen, opens ? openers.getFirst() : null);
-    List<Chosen> weak = ordered ? List.of() : alone.stream().filter(Planner::weakening).toList();
+    List<Chosen> weak = ordered ? List.of() : alone.stream().filter(Chosen::weakens).toList();
 
     long slots = Math.max(1, middle(durationMillis, chosen) / SLOT);
     long most = Math.max(1, middle(durationMillis, chosen) / LEAST_SLOT);
@@ -252,9 +273,9 @@ public final class Planner {
       }
       Chosen inner = round.removeFirst();
       Chosen outer = null;
-      if (opens && inner.fault().name().equals("power-loss")) {
+      if (opens && inner.dropsUnsynced()) {
         outer = openers.getFirst();
-      } else if (!weakening(inner)
+      } else if (!inner.weakens()
           && !inner.fault().momentary()
           && !weak.isEmpty()
           && random.nextLong(3) == 0) {
@@ -285,16 +306,13 @@ public final class Planner {
           "The target %1$s needs another fault before it, as in kill:leader,%2$s:%1$s."
               .formatted(first.target(), first.fault().name()));
     }
-    if (opener != null
-        && opener.target() == null
-        && chosen.stream().anyMatch(c -> c.isRelative() && c.fault().name().equals("power-loss"))) {
-      throw new UsageException(
-          "The target of this power-loss means the nodes of slow-fsync: give slow-fsync a target.");
+    for (Chosen cut : chosen) {
+      if (opener != null && opener.target() == null && cut.isRelative() && cut.dropsUnsynced()) {
+        throw new UsageException(
+            "The target of this %1$s means the nodes of %2$s: give %2$s a target."
+                .formatted(cut.fault().name(), opener.fault().name()));
+      }
     }
-  }
-
-  private static boolean weakening(Chosen chosen) {
-    return WEAKENING.contains(chosen.fault().name());
   }
 
   // ---- at which time --------------------------------------------------------------------------
@@ -303,7 +321,7 @@ public final class Planner {
     long before = Math.clamp(durationMillis / 8, 1_000, 10_000);
     before =
         durationMillis >= 2 * wantedBeforeMillis ? Math.max(before, wantedBeforeMillis) : before;
-    boolean cut = chosen.stream().anyMatch(c -> c.fault().name().equals("power-loss"));
+    boolean cut = chosen.stream().anyMatch(Chosen::dropsUnsynced);
     return cut && durationMillis >= 3 * WRITE_BACK ? Math.max(before, WRITE_BACK) : before;
   }
 
@@ -359,29 +377,28 @@ public final class Planner {
    * acknowledge what the slow one has not synced.
    */
   private static boolean opens(Act act) {
-    return act.outer() != null
-        && act.outer().fault().name().equals("slow-fsync")
-        && act.inner().fault().name().equals("power-loss");
+    return act.outer() != null && act.outer().slowsSyncs() && act.inner().dropsUnsynced();
   }
 
   private Schedule.Entry entry(
       SeededRandom random, Chosen chosen, long at, long length, Map<String, Integer> seen) {
     int before = seen.merge(chosen.fault().name(), 1, Integer::sum) - 1;
-    String target = chosen.target();
+    FaultTarget target = chosen.target();
     if (target == null) {
       // The first time a fault is free to choose it goes for the leader: that is what hurts.
       target =
-          before == 0 && chosen.candidates().contains("leader")
-              ? "leader"
+          before == 0 && chosen.candidates().contains(FaultTarget.LEADER)
+              ? FaultTarget.LEADER
               : random.pick(chosen.candidates());
     }
     return new Schedule.Entry(
-        at,
-        chosen.fault().momentary() ? 0 : length,
-        chosen.fault().name(),
-        target,
-        chosen.fault().choose(members, target, random.split("nodes")),
-        chosen.attributes());
+            at,
+            chosen.fault().momentary() ? 0 : length,
+            chosen.fault().name(),
+            target,
+            chosen.fault().choose(members, target, random.split("nodes")),
+            chosen.attributes())
+        .declaring(chosen.traits());
   }
 
   private static Map<String, Object> complete(Fault fault, Map<String, Object> given) {

@@ -16,7 +16,6 @@ import org.ordeal.cluster.StoreDisks;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
-import org.ordeal.faults.Selection;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.faults.storage.PowerLossFault;
@@ -123,8 +122,7 @@ public record RunPlan(
     if (request.schedule() == null) {
       schedule = draw(planner, request, configuration, groups(spec));
     } else {
-      schedule = request.schedule();
-      planner.check(schedule);
+      schedule = planner.declare(request.schedule());
     }
     checkControllers(spec, schedule);
     checkDisks(schedule);
@@ -286,7 +284,7 @@ public record RunPlan(
 
   private static void checkControllers(ClusterSpec spec, Schedule schedule) {
     for (Schedule.Entry entry : schedule.faults()) {
-      if (Selection.needsControllers(entry.target()) && spec.controllers().isEmpty()) {
+      if (entry.target().needsControllers() && spec.controllers().isEmpty()) {
         throw new ImpossibleException(
             "The fault %s:%s needs controllers, and the topology %s has none."
                 .formatted(entry.fault(), entry.target(), spec.topology().label()));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.UsageException;
 
@@ -71,6 +73,13 @@ public final class ScheduleFile {
               .formatted(file, line(incomplete)),
           incomplete);
     } catch (JsonProcessingException corrupt) {
+      if (corrupt instanceof InvalidFormatException word
+          && word.getTargetType() == FaultTarget.class) {
+        throw new UsageException(
+            "%s:%d has the unknown target '%s'. See 'ordeal list faults' for the targets."
+                .formatted(file, line(corrupt), word.getValue()),
+            corrupt);
+      }
       throw new UsageException(
           "%s:%d is no schedule as executed.json has it: %s"
               .formatted(file, line(corrupt), corrupt.getOriginalMessage()),

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 
 /**
@@ -14,8 +16,6 @@ import org.ordeal.history.Schedule;
  * partition that ends sooner tests no fail-over, which is where messages are lost.
  */
 public final class SilentFaults {
-
-  private static final Set<String> SILENT = Set.of("partition", "pause", "blackhole");
 
   private SilentFaults() {}
 
@@ -28,11 +28,12 @@ public final class SilentFaults {
    */
   public static Schedule outlasting(Schedule schedule, Duration least) {
     Schedule result = schedule;
-    Set<List<String>> seen = new HashSet<>();
+    Set<List<Object>> seen = new HashSet<>();
     for (int i = 0; i < schedule.faults().size(); i++) {
       Schedule.Entry entry = result.faults().get(i);
       long lacking = least.toMillis() - entry.durationMillis();
-      boolean silent = SILENT.contains(entry.fault()) && !entry.target().startsWith("client");
+      boolean silent =
+          entry.traits().has(Trait.SILENCES) && entry.target().kind() != NodeKind.CLIENT;
       if (silent && seen.add(List.of(entry.fault(), entry.target())) && lacking > 0) {
         result = insert(result, entry.atMillis() + entry.durationMillis() / 2, lacking);
       }

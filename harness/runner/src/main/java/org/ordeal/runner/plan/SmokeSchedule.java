@@ -3,6 +3,7 @@ package org.ordeal.runner.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 
 /**
@@ -23,7 +24,7 @@ public final class SmokeSchedule {
 
   private static final long PAUSE_MILLIS = 1_000;
 
-  private record Step(String fault, String target, long millis) {}
+  private record Step(String fault, FaultTarget target, long millis) {}
 
   private SmokeSchedule() {}
 
@@ -38,12 +39,12 @@ public final class SmokeSchedule {
     if (disks) {
       // First, since it restarts every broker: that would mend one that an earlier fault left
       // stuck.
-      steps.add(new Step("power-loss", "all", 1_500));
+      steps.add(new Step("power-loss", FaultTarget.ALL, 1_500));
     }
-    steps.add(new Step("kill", "leader", 2_000));
-    steps.add(new Step(replicated ? "partition" : "blackhole", "leader", 5_000));
+    steps.add(new Step("kill", FaultTarget.LEADER, 2_000));
+    steps.add(new Step(replicated ? "partition" : "blackhole", FaultTarget.LEADER, 5_000));
     if (disks) {
-      steps.add(new Step("disk-stall", "leader", 3_000));
+      steps.add(new Step("disk-stall", FaultTarget.LEADER, 3_000));
     }
     List<Schedule.Entry> entries = new ArrayList<>();
     long at = disks ? Planner.WRITE_BACK : QUIET_MILLIS;

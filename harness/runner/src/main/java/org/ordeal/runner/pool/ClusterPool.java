@@ -12,6 +12,10 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.StoreDisks;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.LossCause;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
@@ -28,25 +32,9 @@ public final class ClusterPool implements AutoCloseable {
   /** Workloads whose whole state is in their topics, which are new for each run. */
   private static final Set<String> WORKLOADS = Set.of("durability", "log");
 
-  /**
-   * Faults that threaten only recent messages and leave no hidden damage. A flipped bit, for
-   * example, would mostly hit a message of an earlier run, which nobody reads again.
-   */
-  private static final Set<String> FAULTS =
-      Set.of(
-          "kill",
-          "pause",
-          "restart",
-          "rolling-restart",
-          "partition",
-          "latency",
-          "bandwidth",
-          "reset",
-          "blackhole",
-          "power-loss",
-          "slow-fsync",
-          "disk-stall",
-          "disk-slow");
+  /** Requirements of faults that change no setting of a node, and not its group's members. */
+  private static final Set<FaultRequirement> PLAIN =
+      Set.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK, FaultRequirement.DISK);
 
   private final @Nullable Path directory;
   private final Queue<PooledCluster> idle = new ConcurrentLinkedQueue<>();
@@ -70,8 +58,19 @@ public final class ClusterPool implements AutoCloseable {
   static boolean mayShare(RunPlan plan) {
     return plan.request().runtime().equals("process")
         && WORKLOADS.contains(plan.workload().name())
-        && plan.schedule().faults().stream().allMatch(entry -> FAULTS.contains(entry.fault()))
+        && PLAIN.containsAll(plan.needs())
+        && plan.schedule().faults().stream().noneMatch(entry -> leavesDamage(entry.traits()))
         && (plan.disks() == null || StoreDisks.PLAIN.equals(plan.disks()));
+  }
+
+  /**
+   * Returns whether a fault may leave hidden damage, or threaten more than recent messages. A
+   * flipped bit, for example, would mostly hit a message of an earlier run, which nobody reads
+   * again.
+   */
+  private static boolean leavesDamage(FaultTraits traits) {
+    return traits.takes(LossCause.DAMAGED)
+        || traits.has(Trait.FAILS_SYNCS, Trait.REBOOTS_WHEN_HEALED, Trait.FILLS_DISK);
   }
 
   /** Returns whether a run has shown nothing wrong with its cluster, not even a permitted loss. */

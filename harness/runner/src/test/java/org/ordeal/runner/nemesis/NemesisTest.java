@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.faults.Attribute;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -26,7 +25,11 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
-import org.ordeal.faults.Target;
+import org.ordeal.faults.TargetOption;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.plan.FakeFault;
@@ -91,11 +94,12 @@ class NemesisTest {
             0,
             2,
             "kill",
-            "one",
+            FaultTarget.ONE,
             List.of("n0"),
             Map.of(),
             new Schedule.Trigger(Schedule.Event.LEADER_ELECTED, 1, null, 0, 0, inferred),
-            List.of(Schedule.Role.FOLLOWER));
+            List.of(Schedule.Role.FOLLOWER),
+            OlderFaults.traits("kill", Map.of()));
     Fault fault = FakeFault.of("kill", FaultRequirement.PROCESS, "one");
 
     assertThat(executed(fault, entry, Long.MAX_VALUE).faults()).hasSize(entries);
@@ -112,7 +116,10 @@ class NemesisTest {
   })
   void shouldLeaveWhatASearchAddedOutOfTheOthers(
       String first, String target, boolean recorded, int hit) throws Exception {
-    Schedule.Entry before = new Schedule.Entry(0, 2, first, target, List.of("n0"), Map.of());
+    Schedule.Entry before =
+        new Schedule.Entry(
+                0, 2, first, FaultTarget.named(target).orElseThrow(), List.of("n0"), Map.of())
+            .declaring(OlderFaults.traits(first, Map.of()));
     List<String> hitByOthers = new ArrayList<>();
     Fault then =
         new Wrapped(FakeFault.of("kill", FaultRequirement.PROCESS, "others")) {
@@ -126,7 +133,16 @@ class NemesisTest {
         };
     List<Schedule.Role> roles = recorded ? List.of(Schedule.Role.FOLLOWER) : List.of();
     Schedule.Entry others =
-        new Schedule.Entry(1, 2, "kill", "others", List.of("n1"), Map.of(), null, roles);
+        new Schedule.Entry(
+            1,
+            2,
+            "kill",
+            FaultTarget.OTHERS,
+            List.of("n1"),
+            Map.of(),
+            null,
+            roles,
+            OlderFaults.traits("kill", Map.of()));
     Brokers brokers = new Brokers(TimeUnit.MINUTES.toNanos(1), "n0", "n1");
     brokers.leader = "n0";
     try (NemesisJournal journal =
@@ -207,7 +223,8 @@ class NemesisTest {
   }
 
   private static Schedule.Entry entry(long at, String fault) {
-    return new Schedule.Entry(at, 2, fault, "one", List.of("n0"), Map.of());
+    return new Schedule.Entry(at, 2, fault, FaultTarget.ONE, List.of("n0"), Map.of())
+        .declaring(OlderFaults.traits(fault, Map.of()));
   }
 
   private Fault lingering(FakeFault fault) {
@@ -255,8 +272,13 @@ class NemesisTest {
     }
 
     @Override
-    public List<Target> targets() {
-      return fault.targets();
+    public FaultTraits traits(Map<String, Object> attributes) {
+      return fault.traits(attributes);
+    }
+
+    @Override
+    public List<TargetOption> options() {
+      return fault.options();
     }
 
     @Override
@@ -270,12 +292,13 @@ class NemesisTest {
     }
 
     @Override
-    public Optional<String> refusal(List<PlannedNode> members, String target) {
+    public Optional<String> refusal(List<PlannedNode> members, FaultTarget target) {
       return fault.refusal(members, target);
     }
 
     @Override
-    public List<String> choose(List<PlannedNode> members, String target, RandomGenerator random) {
+    public List<String> choose(
+        List<PlannedNode> members, FaultTarget target, RandomGenerator random) {
       return fault.choose(members, target, random);
     }
 

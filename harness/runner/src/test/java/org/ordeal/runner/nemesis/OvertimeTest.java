@@ -6,11 +6,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 
 class OvertimeTest {
 
-  private final Schedule.Entry kill = new Schedule.Entry(0, 1, "kill", "one", List.of(), Map.of());
+  private final Schedule.Entry kill =
+      new Schedule.Entry(0, 1, "kill", FaultTarget.ONE, List.of(), Map.of())
+          .declaring(OlderFaults.traits("kill", Map.of()));
 
   @Test
   void shouldGiveNoneToFaultsThatTheClockStarts() {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Role;
 import org.ordeal.runner.run.Brokers;
@@ -94,6 +96,15 @@ class RoleBindingTest {
 
   private static Schedule.Entry entry(
       String fault, String target, List<String> nodes, Role... roles) {
-    return new Schedule.Entry(0, 1, fault, target, nodes, Map.of(), null, Arrays.asList(roles));
+    return new Schedule.Entry(
+        0,
+        1,
+        fault,
+        FaultTarget.named(target).orElseThrow(),
+        nodes,
+        Map.of(),
+        null,
+        Arrays.asList(roles),
+        OlderFaults.traits(fault, Map.of()));
   }
 }

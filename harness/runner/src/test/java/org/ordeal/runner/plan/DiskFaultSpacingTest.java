@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 
 class DiskFaultSpacingTest {
 
   private static Entry entry(long at, long duration, String fault, String... nodes) {
-    return new Entry(at, duration, fault, "one", List.of(nodes), Map.of());
+    return new Entry(at, duration, fault, FaultTarget.ONE, List.of(nodes), Map.of())
+        .declaring(OlderFaults.traits(fault, Map.of()));
   }
 
   private static List<Entry> apart(Entry... entries) {
@@ -56,7 +59,9 @@ class DiskFaultSpacingTest {
   @Test
   void shouldLeaveOutFaultsThatAreAimedOtherwiseThanTheFirst() {
     Entry first = entry(10_000, 1_000, "disk-error", "n0");
-    Entry many = new Entry(50_000, 1_000, "disk-error", "majority", List.of("n0", "n1"), Map.of());
+    Entry many =
+        new Entry(50_000, 1_000, "disk-error", FaultTarget.MAJORITY, List.of("n0", "n1"), Map.of())
+            .declaring(OlderFaults.traits("disk-error", Map.of()));
     Entry again = entry(90_000, 1_000, "disk-error", "n2");
     assertThat(apart(first, many, again)).containsExactly(first, again);
   }

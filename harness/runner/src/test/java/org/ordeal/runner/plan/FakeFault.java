@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.ordeal.faults.Attribute;
-import org.ordeal.faults.Evidence;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -18,8 +17,12 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
-import org.ordeal.faults.Target;
+import org.ordeal.faults.TargetOption;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
 import org.ordeal.history.NodeKind;
+import org.ordeal.history.OlderFaults;
 
 /**
  * A fault that touches nothing, for tests of what stands around faults.
@@ -105,9 +108,17 @@ public record FakeFault(
   }
 
   @Override
-  public List<Target> targets() {
+  public FaultTraits traits(Map<String, Object> attributes) {
+    return OlderFaults.traits(name, attributes);
+  }
+
+  @Override
+  public List<TargetOption> options() {
     return targetNames.stream()
-        .map(n -> new Target(n, n, Set.of("all", "nameserver").contains(n)))
+        .map(
+            n ->
+                new TargetOption(
+                    FaultTarget.named(n).orElseThrow(), n, Set.of("all", "nameserver").contains(n)))
         .toList();
   }
 
@@ -120,22 +131,23 @@ public record FakeFault(
   }
 
   @Override
-  public Optional<String> refusal(List<PlannedNode> members, String target) {
+  public Optional<String> refusal(List<PlannedNode> members, FaultTarget target) {
     long brokers = members.stream().filter(m -> m.kind() == NodeKind.BROKER).count();
-    return target.equals("halves") && brokers < 2
+    return target == FaultTarget.HALVES && brokers < 2
         ? Optional.of("One broker cannot be parted into halves.")
         : Optional.empty();
   }
 
   @Override
-  public List<String> choose(List<PlannedNode> members, String target, RandomGenerator random) {
+  public List<String> choose(
+      List<PlannedNode> members, FaultTarget target, RandomGenerator random) {
     List<String> brokers =
         members.stream().filter(m -> m.kind() == NodeKind.BROKER).map(PlannedNode::name).toList();
     return switch (target) {
-      case "leader" -> List.of();
-      case "all" -> brokers;
-      case "majority" -> brokers.subList(0, brokers.size() / 2 + 1);
-      case "nameserver" -> List.of("ns0");
+      case LEADER -> List.of();
+      case ALL -> brokers;
+      case MAJORITY -> brokers.subList(0, brokers.size() / 2 + 1);
+      case NAMESERVER -> List.of("ns0");
       default -> List.of(brokers.get(random.nextInt(brokers.size())));
     };
   }

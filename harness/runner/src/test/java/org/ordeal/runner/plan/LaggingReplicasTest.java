@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 
@@ -20,7 +22,14 @@ class LaggingReplicasTest {
   }
 
   private static Entry diskFault(String fault, String target, List<String> nodes) {
-    return new Entry(9_000, 2_000, fault, target, nodes, Map.of("keep", 0.5));
+    return new Entry(
+            9_000,
+            2_000,
+            fault,
+            FaultTarget.named(target).orElseThrow(),
+            nodes,
+            Map.of("keep", 0.5))
+        .declaring(OlderFaults.traits(fault, Map.of("keep", 0.5)));
   }
 
   private static List<String> hit(Schedule schedule, String fault) {
@@ -36,7 +45,7 @@ class LaggingReplicasTest {
   void shouldLeaveAMajorityThatKnowsOnlyWhatTheStruckDisksHaveKept(
       int members, int struck, int lagging, int frozen) {
     List<String> brokers = IntStream.range(0, members).mapToObj(i -> "n" + i).toList();
-    Entry cut = diskFault("power-loss", "some", brokers.subList(0, struck));
+    Entry cut = diskFault("power-loss", "majority", brokers.subList(0, struck));
     Schedule held = LaggingReplicas.around(schedule(7, cut), brokers);
     assertThat(held.faults()).contains(cut);
     assertThat(hit(held, "partition")).hasSize(lagging);
@@ -67,8 +76,12 @@ class LaggingReplicasTest {
 
   @Test
   void shouldPutEverythingOffWhereAFaultLeavesNoTimeToLagBefore() {
-    Entry early = new Entry(1_500, 2_000, "power-loss", "one", List.of("n1"), Map.of());
-    Entry next = new Entry(5_000, 1_000, "kill", "one", List.of("n0"), Map.of());
+    Entry early =
+        new Entry(1_500, 2_000, "power-loss", FaultTarget.ONE, List.of("n1"), Map.of())
+            .declaring(OlderFaults.traits("power-loss", Map.of()));
+    Entry next =
+        new Entry(5_000, 1_000, "kill", FaultTarget.ONE, List.of("n0"), Map.of())
+            .declaring(OlderFaults.traits("kill", Map.of()));
     Schedule held = LaggingReplicas.around(schedule(1, early, next), THREE);
     assertThat(held.durationMillis()).isEqualTo(29_000);
     assertThat(held.faults())
@@ -88,7 +101,7 @@ class LaggingReplicasTest {
         .filteredOn(entry -> entry.fault().equals("disk-error"))
         .allSatisfy(
             entry -> {
-              assertThat(entry.target()).isEqualTo("one");
+              assertThat(entry.target()).isEqualTo(FaultTarget.ONE);
               assertThat(entry.attributes()).isEqualTo(Map.of("keep", 0.5));
             });
   }

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.process.UpgradeFault;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Role;
@@ -59,7 +61,7 @@ class PlannerTest {
         .hasMessageContaining("as in kill:leader,pause:others");
     assertThat(real.plan(1, 12_000, requests("slow-fsync:leader", "power-loss:others")).faults())
         .extracting(Schedule.Entry::target)
-        .containsExactly("leader", "others");
+        .containsExactly(FaultTarget.LEADER, FaultTarget.OTHERS);
     assertThatThrownBy(() -> real.plan(1, 12_000, requests("slow-fsync", "power-loss:others")))
         .hasMessageContaining("give slow-fsync a target");
   }
@@ -127,7 +129,7 @@ class PlannerTest {
   @Test
   void shouldGoForTheLeaderFirstWhereTheTargetIsLeftOpen() {
     Schedule schedule = planner.plan(7, 60_000, requests("kill"));
-    assertThat(schedule.faults().getFirst().target()).isEqualTo("leader");
+    assertThat(schedule.faults().getFirst().target()).isEqualTo(FaultTarget.LEADER);
     assertThat(schedule.faults().getFirst().nodes()).isEmpty();
   }
 
@@ -172,7 +174,7 @@ class PlannerTest {
   void shouldReadAttributesBehindAFault() {
     assertThat(FaultRequest.parse(List.of("power-loss:all@keep=0.5@path=a=b", "kill")))
         .containsExactly(
-            new FaultRequest("power-loss", "all", Map.of("keep", "0.5", "path", "a=b")),
+            new FaultRequest("power-loss", FaultTarget.ALL, Map.of("keep", "0.5", "path", "a=b")),
             new FaultRequest("kill", null));
     assertThat(FaultRequest.parse(List.of("power-loss@torn=1")).getFirst().target()).isNull();
     for (String wrong : List.of("kill@", "kill@x", "kill@=1", "kill@a=1@a=2", "kill:leader@a=1@")) {
@@ -238,16 +240,21 @@ class PlannerTest {
 
   @Test
   void shouldRefuseAScheduleForAnotherCluster() {
-    Schedule.Entry entry = new Schedule.Entry(1_000, 1_000, "kill", "one", List.of("n7"), Map.of());
-    assertThatThrownBy(() -> planner.check(new Schedule(1, 10_000, List.of(entry))))
+    Schedule.Entry entry =
+        new Schedule.Entry(1_000, 1_000, "kill", FaultTarget.ONE, List.of("n7"), Map.of())
+            .declaring(OlderFaults.traits("kill", Map.of()));
+    assertThatThrownBy(() -> planner.declare(new Schedule(1, 10_000, List.of(entry))))
         .hasMessageContaining("'n7'")
         .hasMessageContaining("n0, n1, n2");
-    Schedule.Entry late = new Schedule.Entry(11_000, 1, "kill", "one", List.of("n1"), Map.of());
-    assertThatThrownBy(() -> planner.check(new Schedule(1, 10_000, List.of(late))))
+    Schedule.Entry late =
+        new Schedule.Entry(11_000, 1, "kill", FaultTarget.ONE, List.of("n1"), Map.of())
+            .declaring(OlderFaults.traits("kill", Map.of()));
+    assertThatThrownBy(() -> planner.declare(new Schedule(1, 10_000, List.of(late))))
         .hasMessageContaining("outside");
     Schedule.Entry odd =
-        new Schedule.Entry(1_000, 1, "kill", "one", List.of("n1"), Map.of("latency", 3L));
-    assertThatThrownBy(() -> planner.check(new Schedule(1, 10_000, List.of(odd))))
+        new Schedule.Entry(1_000, 1, "kill", FaultTarget.ONE, List.of("n1"), Map.of("latency", 3L))
+            .declaring(OlderFaults.traits("kill", Map.of("latency", 3L)));
+    assertThatThrownBy(() -> planner.declare(new Schedule(1, 10_000, List.of(odd))))
         .hasMessageContaining("has no attribute 'latency'");
   }
 
@@ -269,7 +276,7 @@ class PlannerTest {
     assertThat(schedule.faults().getLast().when())
         .isEqualTo(new Trigger(Event.LEADER_ELECTED, 1, null, 1, 120));
     assertThat(schedule.faults().getLast().roles()).containsExactly(Role.LEADER);
-    planner.check(schedule);
+    planner.declare(schedule);
     String text = ScheduleFile.text(schedule);
     assertThat(text).containsOnlyOnce("\"when\"").containsOnlyOnce("\"roles\"");
     Files.writeString(file, text);
@@ -278,7 +285,9 @@ class PlannerTest {
 
   @Test
   void shouldRefuseEventsThatCannotCome() {
-    Schedule.Entry entry = new Schedule.Entry(1_000, 1, "kill", "one", List.of("n1"), Map.of());
+    Schedule.Entry entry =
+        new Schedule.Entry(1_000, 1, "kill", FaultTarget.ONE, List.of("n1"), Map.of())
+            .declaring(OlderFaults.traits("kill", Map.of()));
     assertRefused("only faults 0 to 0", entry.when(new Trigger(Event.HEALED, 1, null, 0, 0)));
     assertRefused("waits for itself", entry.when(new Trigger(Event.IN_FORCE, 0, null, 0, 0)));
     assertRefused("count from 1", entry.when(new Trigger(Event.LEADER_ELECTED, 0, null, 0, 0)));
@@ -296,7 +305,7 @@ class PlannerTest {
   }
 
   private void assertRefused(String because, Schedule.Entry entry) {
-    assertThatThrownBy(() -> planner.check(new Schedule(1, 10_000, List.of(entry))))
+    assertThatThrownBy(() -> planner.declare(new Schedule(1, 10_000, List.of(entry))))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining(because);
   }
@@ -322,6 +331,10 @@ class PlannerTest {
           "nodes" : [ ],
           "attributes" : {
             "latency_ms" : 100
+          },
+          "traits" : {
+            "effects" : [ "ends-process" ],
+            "wording" : "{nodes} {was} killed {at}."
           }
         }, {
           "atMillis" : 22130,
@@ -331,6 +344,9 @@ class PlannerTest {
           "nodes" : [ ],
           "attributes" : {
             "latency_ms" : 100
+          },
+          "traits" : {
+            "effects" : [ "silences", "cuts-network" ]
           }
         }, {
           "atMillis" : 36902,
@@ -340,6 +356,9 @@ class PlannerTest {
           "nodes" : [ "n0" ],
           "attributes" : {
             "latency_ms" : 100
+          },
+          "traits" : {
+            "effects" : [ "silences", "cuts-network" ]
           }
         } ]
       }

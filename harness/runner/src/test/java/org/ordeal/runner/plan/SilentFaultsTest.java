@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 
 class SilentFaultsTest {
@@ -61,6 +63,12 @@ class SilentFaultsTest {
   private static Schedule.Entry entry(String word, long atSeconds, long seconds) {
     String[] parts = word.split(":", 2);
     return new Schedule.Entry(
-        atSeconds * 1_000, seconds * 1_000, parts[0], parts[1], List.of(), Map.of());
+            atSeconds * 1_000,
+            seconds * 1_000,
+            parts[0],
+            FaultTarget.named(parts[1]).orElseThrow(),
+            List.of(),
+            Map.of())
+        .declaring(OlderFaults.traits(parts[0], Map.of()));
   }
 }

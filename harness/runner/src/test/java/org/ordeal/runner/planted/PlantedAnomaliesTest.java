@@ -19,6 +19,8 @@ import org.ordeal.checks.HistoryChecks;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.runner.planted.Plants.Plant;
 import org.ordeal.verdict.Judgement;
@@ -110,7 +112,16 @@ class PlantedAnomaliesTest {
 
   private static Judgement judge(CheckResult result) {
     FaultRecord powerLoss =
-        new FaultRecord("power-loss", "one", List.of("n0"), Map.of(), 0, 1L, true, List.of());
+        new FaultRecord(
+            "power-loss",
+            OlderFaults.traits("power-loss", Map.of()),
+            FaultTarget.ONE,
+            List.of("n0"),
+            Map.of(),
+            0,
+            1L,
+            true,
+            List.of());
     return Judgement.of(
         new Judgement.Evidence(
             new Excuses("reference", new Promise(false, "It may lose messages."), false, false),

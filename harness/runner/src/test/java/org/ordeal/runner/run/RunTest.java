@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.FaultRequirement;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Note;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
@@ -38,15 +40,25 @@ import org.ordeal.runner.run.FakeWorld.Flaw;
 class RunTest {
 
   private static final Schedule KILL =
-      schedule(new Schedule.Entry(600, 500, "kill", "leader", List.of(), Map.of()));
+      schedule(
+          new Schedule.Entry(600, 500, "kill", FaultTarget.LEADER, List.of(), Map.of())
+              .declaring(OlderFaults.traits("kill", Map.of())));
 
   private static final Schedule CUT =
-      schedule(new Schedule.Entry(600, 500, "power-loss", "all", List.of("n0"), Map.of()));
+      schedule(
+          new Schedule.Entry(600, 500, "power-loss", FaultTarget.ALL, List.of("n0"), Map.of())
+              .declaring(OlderFaults.traits("power-loss", Map.of())));
 
   private static final Schedule LATE_CUT =
       schedule(
           new Schedule.Entry(
-              600, 500, "power-loss", "all", List.of("n0"), Map.of("setup", "durable")));
+                  600,
+                  500,
+                  "power-loss",
+                  FaultTarget.ALL,
+                  List.of("n0"),
+                  Map.of("setup", "durable"))
+              .declaring(OlderFaults.traits("power-loss", Map.of("setup", "durable"))));
 
   @TempDir private Path store;
   private Duration recovery = Duration.ofSeconds(1);

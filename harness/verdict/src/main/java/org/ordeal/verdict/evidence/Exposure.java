@@ -76,7 +76,7 @@ public final class Exposure {
     this.faults = faults.stream().filter(FaultRecord::took).toList();
     this.phases = Phases.of(this.faults, Long.MAX_VALUE);
     for (FaultRecord fault : this.faults) {
-      if (SyncLoss.causedBy(fault)) {
+      if (fault.traits().dropsUnsynced()) {
         syncLosses.add(SyncLoss.of(fault, this.faults));
       }
     }

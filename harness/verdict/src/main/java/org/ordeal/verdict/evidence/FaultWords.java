@@ -2,77 +2,59 @@ package org.ordeal.verdict.evidence;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** Sentences about faults, for people who read a verdict. Times are seconds since the start. */
 final class FaultWords {
+
+  private static final String GENERAL = "The fault {fault} hit {nodes} {during}.";
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
   private FaultWords() {}
 
   /** Returns a sentence that says what a fault did to which nodes, and when. */
   static String sentence(FaultRecord fault) {
-    String nodes = names(fault.nodes());
+    return fill(Objects.requireNonNullElse(fault.traits().wording(), GENERAL), fault);
+  }
+
+  private static String fill(String template, FaultRecord fault) {
+    return PLACEHOLDER
+        .matcher(template)
+        .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), fault)));
+  }
+
+  private static String value(String placeholder, FaultRecord fault) {
     boolean one = fault.nodes().size() == 1;
-    return switch (fault.fault()) {
-      case "power-loss" ->
-          "The power of %s was cut at %s.".formatted(nodes, seconds(cutNanos(fault)));
-      case "kill" -> "%s %s killed at %s.".formatted(nodes, one ? "was" : "were", at(fault));
-      case "restart" -> "%s %s restarted at %s.".formatted(nodes, one ? "was" : "were", at(fault));
-      case "rolling-restart" ->
-          "%s %s restarted one after another %s."
-              .formatted(nodes, one ? "was" : "were", during(fault));
-      case "upgrade" ->
-          "%s ran %s instead of %s own version %s."
-              .formatted(nodes, fault.attributes().get("to"), one ? "its" : "their", during(fault));
-      case "pause" -> "%s %s frozen %s.".formatted(nodes, one ? "was" : "were", during(fault));
-      case "partition" ->
-          "A partition (%s) separated %s from other nodes %s."
-              .formatted(fault.target(), nodes, during(fault));
-      case "blackhole", "reset" ->
-          "The connections of %s were cut %s.".formatted(nodes, during(fault));
-      case "latency", "bandwidth" ->
-          "The network of %s was slow %s.".formatted(nodes, during(fault));
-      case "disk-error" ->
-          "%s of the disk of %s failed %s.".formatted(operations(fault), nodes, during(fault));
-      case "disk-full" -> "The disk of %s was full %s.".formatted(nodes, during(fault));
-      case "disk-stall" -> "The disk of %s did not answer %s.".formatted(nodes, during(fault));
-      case "disk-slow", "slow-fsync", "disk-link" ->
-          "The disk of %s was disturbed (%s) %s.".formatted(nodes, fault.fault(), during(fault));
-      case "bit-flip", "truncate" ->
-          "Files of %s were damaged (%s) at %s.".formatted(nodes, fault.fault(), at(fault));
-      case "stale-restore" ->
-          "The files of %s were rolled back to an older state at %s.".formatted(nodes, at(fault));
-      case "clock" ->
-          "The clock of %s was set apart from the others' %s.".formatted(nodes, during(fault));
-      case "throttle" -> "%s got little processor time %s.".formatted(nodes, during(fault));
-      case "transfer" -> "The leadership was handed to %s at %s.".formatted(nodes, at(fault));
-      case "membership" -> "%s was taken out of its group %s.".formatted(nodes, during(fault));
-      case "disk-loss" -> "The disk of %s was lost at %s.".formatted(nodes, at(fault));
-      case "outage" -> "%s did not answer %s.".formatted(nodes, during(fault));
-      case "fail-over" -> "%s ceased to lead at %s.".formatted(nodes, at(fault));
-      default -> "The fault %s hit %s %s.".formatted(fault.fault(), nodes, during(fault));
+    return switch (placeholder) {
+      case "nodes" -> names(fault.nodes());
+      case "was" -> one ? "was" : "were";
+      case "its" -> one ? "its" : "their";
+      case "at" ->
+          "at " + (fault.traits().has(Trait.DROPS_UNSYNCED) ? seconds(cutNanos(fault)) : at(fault));
+      case "during" -> during(fault);
+      case "fault" -> fault.fault();
+      case "target" -> fault.target().toString();
+      default -> String.valueOf(fault.attributes().get(placeholder));
     };
   }
 
   /** Returns a clause that says in which state a fault kept its nodes: "n2 was frozen". */
   static String state(FaultRecord fault) {
-    String be = fault.nodes().size() == 1 ? "was" : "were";
-    String state =
-        switch (fault.fault()) {
-          case "pause" -> be + " frozen";
-          case "kill", "restart", "rolling-restart" -> be + " down";
-          case "partition", "blackhole", "reset" -> be + " cut off";
-          default -> be + " under " + fault.fault();
-        };
-    return names(fault.nodes()) + " " + state;
-  }
-
-  private static String operations(FaultRecord fault) {
-    return switch (String.valueOf(fault.attributes().get("operation"))) {
-      case "write" -> "Writes";
-      case "read" -> "Reads";
-      default -> "Syncs";
-    };
+    if (fault.traits().has(Trait.CUTS_NETWORK)) {
+      return fill("{nodes} {was} cut off", fault);
+    }
+    if (fault.traits().has(Trait.SILENCES)) {
+      return fill("{nodes} {was} frozen", fault);
+    }
+    return fill(
+        fault.traits().has(Trait.ENDS_PROCESS)
+            ? "{nodes} {was} down"
+            : "{nodes} {was} under {fault}",
+        fault);
   }
 
   /**

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.ordeal.checks.explanation.FaultEffect;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 import org.ordeal.verdict.evidence.MissingMessages.Acknowledgement;
 
@@ -99,7 +99,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
           .filter(fault -> fault.took() && end(fault) >= message.nanos())
           .min(
               Comparator.comparing((FaultRecord fault) -> !destroys(fault))
-                  .thenComparing(fault -> FaultEffect.of(fault.fault()) == FaultEffect.HARMLESS)
+                  .thenComparing(fault -> !fault.traits().takes(LossCause.UNREPLICATED))
                   .thenComparingLong(FaultRecord::startNanos));
     }
     List<FaultRecord> possible =
@@ -117,7 +117,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
   }
 
   private static boolean destroys(FaultRecord fault) {
-    return FaultEffect.of(fault.fault()).destroys();
+    return fault.traits().destroys();
   }
 
   /** Returns what kept other replicas from helping meanwhile: "while n2 was frozen", or nothing. */
@@ -126,7 +126,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
         faults.stream()
             .filter(FaultRecord::took)
             .filter(fault -> !destroys(fault) && destroys(cause))
-            .filter(fault -> FaultEffect.of(fault.fault()).takes(LossCause.UNREPLICATED))
+            .filter(fault -> fault.traits().takes(LossCause.UNREPLICATED))
             .filter(fault -> Collections.disjoint(fault.nodes(), cause.nodes()))
             .filter(fault -> fault.startNanos() <= end(cause) && cause.startNanos() <= end(fault))
             .toList();
@@ -191,8 +191,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
 
   /** Returns whether a broker acknowledged messages while its disk refused to keep them. */
   private static boolean acknowledgedInSpite(FaultRecord cause, List<Acknowledgement> messages) {
-    return cause.fault().equals("disk-error")
-        && !"read".equals(cause.attributes().get("operation"))
+    return cause.traits().has(Trait.FAILS_SYNCS)
         && messages.stream()
             .anyMatch(
                 message ->

@@ -6,18 +6,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * A fault that drops data which was not synced, and whether there was any. For use by one thread.
  */
 final class SyncLoss {
-
-  /** Faults that drop unsynced data, or fail the sync of it. */
-  private static final Set<String> DROP = Set.of("power-loss", "disk-error", "disk-link");
-
-  /** Faults under which syncs wait. */
-  private static final Set<String> HOLD_UP =
-      Set.of("slow-fsync", "disk-stall", "disk-slow", "disk-link");
 
   /** Attribute of {@code power-loss}: how long syncs hang before the cut. */
   private static final String LAST_SYNC_MILLIS = "last_sync_ms";
@@ -35,10 +29,6 @@ final class SyncLoss {
     this.toNanos = toNanos;
   }
 
-  static boolean causedBy(FaultRecord fault) {
-    return DROP.contains(fault.fault());
-  }
-
   /**
    * Makes one.
    *
@@ -48,14 +38,14 @@ final class SyncLoss {
     long from = fault.startNanos() - Exposure.RECENT_NANOS;
     for (FaultRecord other : all) {
       Long end = other.endNanos();
-      if (HOLD_UP.contains(other.fault())
+      if (other.traits().has(Trait.SLOWS_SYNCS, Trait.STALLS_SYNCS, Trait.SLOWS_DISK)
           && other.startNanos() < fault.startNanos()
           && (end == null || end >= fault.startNanos() - Exposure.RECENT_NANOS)) {
         from = Math.min(from, other.startNanos());
       }
     }
     long to;
-    if (fault.fault().equals("power-loss")) {
+    if (fault.traits().has(Trait.DROPS_UNSYNCED)) {
       long hang = fault.attributes().get(LAST_SYNC_MILLIS) instanceof Number n ? n.longValue() : 0;
       to = fault.startNanos() + hang * 1_000_000;
     } else {

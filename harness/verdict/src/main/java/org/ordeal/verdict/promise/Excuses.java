@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Occurrences;
 import org.ordeal.model.configuration.Configuration;
@@ -201,14 +203,40 @@ public record Excuses(
     return promise.mayLoseTo(fault.number()) && fault.among(faults).isPresent();
   }
 
+  /**
+   * Finds a fault of unknown traits on which it depends whether a check's findings break a promise.
+   * Such a fault may have taken the messages itself, or kept them from a replica.
+   */
+  public Optional<FaultRecord> undeclared(
+      CheckResult result, Set<AnomalyKind> found, List<FaultRecord> faults) {
+    List<FaultRecord> unknown =
+        faults.stream().filter(fault -> fault.traits().has(Trait.UNKNOWN)).toList();
+    List<AnomalyKind> open =
+        found.stream()
+            .filter(anomaly -> !waived(anomaly) && unpromised(result, anomaly, faults).isEmpty())
+            .toList();
+    Predicate<Explanation.Candidate> possible =
+        fault ->
+            mayLoseTo(fault, faults) || fault.among(faults).filter(unknown::contains).isPresent();
+    return !everything
+            && !open.isEmpty()
+            && open.stream().allMatch(anomaly -> explained(result, anomaly, possible))
+        ? unknown.stream().findFirst()
+        : Optional.empty();
+  }
+
   /** Returns whether the configuration may lose what explains every occurrence of an anomaly. */
   private boolean permitted(CheckResult result, AnomalyKind anomaly, List<FaultRecord> faults) {
-    if (promise.keeps()) {
-      return false;
-    }
-    if (promise.waived() && MISSING.contains(anomaly)) {
-      return true;
-    }
+    return !promise.keeps()
+        && (waived(anomaly) || explained(result, anomaly, fault -> mayLoseTo(fault, faults)));
+  }
+
+  private boolean waived(AnomalyKind anomaly) {
+    return promise.waived() && MISSING.contains(anomaly);
+  }
+
+  private boolean explained(
+      CheckResult result, AnomalyKind anomaly, Predicate<Explanation.Candidate> accepted) {
     if (anomaly.causes().isEmpty()) {
       return false;
     }
@@ -216,7 +244,7 @@ public record Excuses(
     long explained =
         result.explanations().stream()
             .filter(explanation -> explanation.anomaly() == anomaly)
-            .filter(e -> e.holdsWith(fault -> mayLoseTo(fault, faults)))
+            .filter(explanation -> explanation.holdsWith(accepted))
             .mapToLong(Explanation::count)
             .sum();
     long waived = promise.waived() ? result.counts().getOrDefault(anomaly.inLog(), 0L) : 0;

@@ -6,13 +6,14 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.ordeal.faults.storage.DiskErrorFault;
-import org.ordeal.faults.storage.DiskLinkFault;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.failure.UsageException;
@@ -30,9 +31,6 @@ public final class Promises {
   /** Of several replicas that forget at about the same time, none can help the others. */
   private static final Set<FaultImpact> FORGETTING =
       Set.of(FaultImpact.POWER_ONE, FaultImpact.DISK_ERROR, FaultImpact.DISK_LOST);
-
-  /** Faults that hit one replica after the other. */
-  private static final Set<String> IN_TURN = Set.of("rolling-restart", "upgrade");
 
   private Promises() {}
 
@@ -251,7 +249,9 @@ public final class Promises {
       Configuration configuration, int number, Schedule schedule, List<List<String>> groups) {
     Schedule.Entry entry = schedule.faults().get(number);
     FaultImpact alone = impactOf(entry);
-    int most = IN_TURN.contains(entry.fault()) ? 1 : hits(entry, groups);
+    // Replicas that forget in turn cannot help each other any more than those that do at once.
+    boolean inTurn = entry.traits().has(Trait.IN_TURN) && !entry.traits().destroys();
+    int most = inTurn ? 1 : hits(entry, groups);
     if (forgets(configuration, alone)) {
       for (int i = 0; i < schedule.faults().size(); i++) {
         Schedule.Entry other = schedule.faults().get(i);
@@ -292,33 +292,25 @@ public final class Promises {
 
   /** Returns the impact of an entry on a replica, where it hits only one. */
   private static FaultImpact impactOf(Schedule.Entry entry) {
-    return switch (entry.fault()) {
-      case "kill", "restart", "rolling-restart", "upgrade" -> FaultImpact.KILL_ONE;
-      case "power-loss" -> FaultImpact.POWER_ONE;
-      case "disk-error" -> diskError(entry.attributes());
-      case "disk-link" ->
-          new DiskLinkFault().failsRequests(entry.attributes())
-              ? FaultImpact.DISK_ERROR
-              : FaultImpact.FAIL_OVER;
-      case "bit-flip", "truncate", "stale-restore" -> FaultImpact.DISK_CORRUPT;
-      case "disk-loss" -> FaultImpact.DISK_LOST;
-      default -> FaultImpact.FAIL_OVER;
-    };
-  }
-
-  /** Of reads that fail nothing is forgotten, unless the disk is then replaced. */
-  private static FaultImpact diskError(Map<String, Object> attributes) {
-    DiskErrorFault fault = new DiskErrorFault();
-    if (fault.mayForget(attributes)) {
-      return FaultImpact.DISK_ERROR;
+    FaultTraits traits = entry.traits();
+    if (traits.has(Trait.LOSES_DISK)) {
+      return FaultImpact.DISK_LOST;
     }
-    return fault.kills(attributes) ? FaultImpact.KILL_ONE : FaultImpact.FAIL_OVER;
+    if (traits.has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES)) {
+      return FaultImpact.DISK_CORRUPT;
+    }
+    if (traits.dropsUnsynced()) {
+      return traits.has(Trait.DROPS_UNSYNCED) ? FaultImpact.POWER_ONE : FaultImpact.DISK_ERROR;
+    }
+    // Every fault can cause a fail-over. Excuses leaves open what one of unknown traits did beyond
+    // it.
+    return traits.has(Trait.ENDS_PROCESS) ? FaultImpact.KILL_ONE : FaultImpact.FAIL_OVER;
   }
 
   /** Returns whether a fault hits clients alone. */
-  static boolean missesServers(String target, Collection<String> nodes) {
-    return target.startsWith("client")
-        || (!nodes.isEmpty() && nodes.stream().allMatch(node -> node.matches("c\\d+")));
+  static boolean missesServers(FaultTarget target, Collection<String> nodes) {
+    return target.kind() == NodeKind.CLIENT
+        || (!nodes.isEmpty() && nodes.stream().allMatch(NodeKind.CLIENT::names));
   }
 
   private static boolean missesBrokers(Schedule.Entry entry) {
@@ -326,25 +318,23 @@ public final class Promises {
   }
 
   /** Returns whether a fault hits clients, name servers and controllers alone. */
-  static boolean missesBrokers(String target, Collection<String> nodes) {
-    return missesServers(target, nodes)
-        || target.startsWith("nameserver")
-        || target.equals("controller-leader")
-        || (!nodes.isEmpty() && nodes.stream().allMatch(n -> n.matches("(ns|ctl|c)\\d+")));
+  static boolean missesBrokers(FaultTarget target, Collection<String> nodes) {
+    return !target.hitsBrokers()
+        || (!nodes.isEmpty() && nodes.stream().allMatch(NodeKind::isNoBroker));
   }
 
   /** Returns whether an entry hits controllers, or the name servers that they run in. */
   private static boolean hitsControllers(Configuration configuration, Schedule.Entry entry) {
     boolean embedded = !Configuration.standaloneControllers(configuration.properties());
-    return entry.target().equals("controller-leader")
-        || (embedded && entry.target().startsWith("nameserver"))
-        || (embedded && entry.nodes().stream().anyMatch(node -> node.startsWith("ns")))
+    return entry.target() == FaultTarget.CONTROLLER_LEADER
+        || (embedded && entry.target().roles().contains(Schedule.Role.NAMESERVER))
+        || (embedded && entry.nodes().stream().anyMatch(NodeKind.NAMESERVER::names))
         || anyController(entry.nodes());
   }
 
   /** Returns whether any of the nodes is a standalone controller. */
   static boolean anyController(Collection<String> nodes) {
-    return nodes.stream().anyMatch(node -> node.startsWith("ctl"));
+    return nodes.stream().anyMatch(NodeKind.CONTROLLER::names);
   }
 
   /** Returns whether two faults are so near each other that they count as one. */
@@ -383,10 +373,12 @@ public final class Promises {
             masters.stream()
                 .filter(
                     master ->
-                        named ? entry.nodes().contains(master) : !entry.target().equals("follower"))
+                        named
+                            ? entry.nodes().contains(master)
+                            : entry.target() != FaultTarget.FOLLOWER)
                 .toList());
       }
-      if (!named && entry.target().equals("leader")) {
+      if (!named && entry.target() == FaultTarget.LEADER) {
         return Optional.of(masters);
       }
     }
@@ -400,10 +392,10 @@ public final class Promises {
     }
     int size = groups.stream().mapToInt(List::size).max().orElse(1);
     return switch (entry.target()) {
-      case "all" -> size;
-      case "majority" -> size / 2 + 1;
-      case "others" -> Math.max(1, size - 1);
-      case "minority" -> Math.max(1, (size - 1) / 2);
+      case ALL -> size;
+      case MAJORITY -> size / 2 + 1;
+      case OTHERS -> Math.max(1, size - 1);
+      case MINORITY -> Math.max(1, (size - 1) / 2);
       default -> 1;
     };
   }

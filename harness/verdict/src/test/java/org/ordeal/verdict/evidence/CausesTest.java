@@ -16,7 +16,11 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -29,7 +33,8 @@ class CausesTest {
   private static final FaultRecord CUT =
       new FaultRecord(
           "power-loss",
-          "one",
+          OlderFaults.traits("power-loss", Map.of()),
+          FaultTarget.ONE,
           List.of("n0"),
           Map.of(),
           31 * SECOND,
@@ -93,7 +98,8 @@ class CausesTest {
   private static FaultRecord failing(FaultRecord.Evidence... evidence) {
     return new FaultRecord(
         "disk-error",
-        "one",
+        FaultTraits.of(Trait.FAILS_SYNCS).worded("Syncs of the disk of {nodes} failed {during}."),
+        FaultTarget.ONE,
         List.of("n0"),
         Map.of("operation", "fsync"),
         29 * SECOND,
@@ -215,7 +221,8 @@ class CausesTest {
     FaultRecord cut =
         new FaultRecord(
             "power-loss",
-            "majority",
+            OlderFaults.traits("power-loss", Map.of()),
+            FaultTarget.MAJORITY,
             List.of("n0", "n1"),
             Map.of(),
             31 * SECOND,
@@ -225,7 +232,8 @@ class CausesTest {
     FaultRecord pause =
         new FaultRecord(
             "pause",
-            "one",
+            OlderFaults.traits("pause", Map.of()),
+            FaultTarget.ONE,
             List.of("n2"),
             Map.of(),
             pausedAt * SECOND,
@@ -270,7 +278,8 @@ class CausesTest {
         List.of(
             new FaultRecord(
                 "partition",
-                "one",
+                OlderFaults.traits("partition", Map.of()),
+                FaultTarget.ONE,
                 List.of("n0"),
                 Map.of(),
                 20 * SECOND,
@@ -279,7 +288,8 @@ class CausesTest {
                 List.of()),
             new FaultRecord(
                 "partition",
-                "one",
+                OlderFaults.traits("partition", Map.of()),
+                FaultTarget.ONE,
                 List.of("n1"),
                 Map.of(),
                 36 * SECOND,
@@ -322,9 +332,25 @@ class CausesTest {
     List<FaultRecord> faults =
         List.of(
             new FaultRecord(
-                "latency", "one", List.of("n0"), Map.of(), 4 * SECOND, 9 * SECOND, true, List.of()),
+                "latency",
+                OlderFaults.traits("latency", Map.of()),
+                FaultTarget.ONE,
+                List.of("n0"),
+                Map.of(),
+                4 * SECOND,
+                9 * SECOND,
+                true,
+                List.of()),
             new FaultRecord(
-                "pause", "one", List.of("n0"), Map.of(), 6 * SECOND, 9 * SECOND, true, List.of()));
+                "pause",
+                OlderFaults.traits("pause", Map.of()),
+                FaultTarget.ONE,
+                List.of("n0"),
+                Map.of(),
+                6 * SECOND,
+                9 * SECOND,
+                true,
+                List.of()));
     Histories history =
         new Histories().sent(5, 0).add(50, "found-in-files", null, OperationType.OK, List.of("m0"));
     assertThat(sentences(history, 1, faults, AnomalyKind.UNREADABLE).getFirst())

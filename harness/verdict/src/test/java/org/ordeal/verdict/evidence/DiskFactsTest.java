@@ -12,6 +12,8 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Fact;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.promise.Excuses;
@@ -24,7 +26,8 @@ class DiskFactsTest {
     FaultRecord fault =
         new FaultRecord(
             "disk-full",
-            "one",
+            OlderFaults.traits("disk-full", Map.of()),
+            FaultTarget.ONE,
             List.of("n0"),
             Map.of(),
             1,

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.OperationType;
 
 /** Tests each floor below which a run proves nothing: one history below it, one above. */
@@ -68,7 +70,8 @@ class ExposureTest {
       FaultRecord cut =
           new FaultRecord(
               "power-loss",
-              "one",
+              OlderFaults.traits("power-loss", Map.of()),
+              FaultTarget.ONE,
               List.of("n1"),
               Map.of(),
               10 * SECOND,
@@ -86,7 +89,8 @@ class ExposureTest {
       FaultRecord gentle =
           new FaultRecord(
               "power-loss",
-              "one",
+              OlderFaults.traits("power-loss", Map.of("keep", 1.0, "torn", torn)),
+              FaultTarget.ONE,
               List.of("n0"),
               Map.of("keep", 1.0, "torn", torn),
               10 * SECOND,
@@ -239,6 +243,14 @@ class ExposureTest {
 
   private static FaultRecord fault(String name, long from, long to) {
     return new FaultRecord(
-        name, "one", List.of("n0"), Map.of(), from * SECOND, to * SECOND, true, List.of());
+        name,
+        OlderFaults.traits(name, Map.of()),
+        FaultTarget.ONE,
+        List.of("n0"),
+        Map.of(),
+        from * SECOND,
+        to * SECOND,
+        true,
+        List.of());
   }
 }

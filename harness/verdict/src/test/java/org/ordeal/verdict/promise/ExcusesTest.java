@@ -18,7 +18,9 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Occurrences;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -31,7 +33,15 @@ class ExcusesTest {
 
   private static final FaultRecord KILL =
       new FaultRecord(
-          "kill", "one", List.of("n0"), Map.of(), 10 * SECOND, 12 * SECOND, true, List.of());
+          "kill",
+          OlderFaults.traits("kill", Map.of()),
+          FaultTarget.ONE,
+          List.of("n0"),
+          Map.of(),
+          10 * SECOND,
+          12 * SECOND,
+          true,
+          List.of());
 
   private boolean controllers;
   private Map<String, String> groups = Map.of();
@@ -71,7 +81,15 @@ class ExcusesTest {
   void shouldNotExcuseAStaleReadOfApacheByAFaultOfAClient() {
     FaultRecord client =
         new FaultRecord(
-            "partition", "client", List.of("c0"), Map.of(), 10 * SECOND, null, true, List.of());
+            "partition",
+            OlderFaults.traits("partition", Map.of()),
+            FaultTarget.CLIENT,
+            List.of("c0"),
+            Map.of(),
+            10 * SECOND,
+            null,
+            true,
+            List.of());
     List<Anomaly> read = List.of(anomaly(STALE_READ, 11));
     assertThat(excused("rocketmq:5.5.0", false, "log", read, client)).isFalse();
     assertThat(excused("rocketmq:5.5.0", false, "log", read)).isTrue();
@@ -97,7 +115,15 @@ class ExcusesTest {
   void shouldExcuseAStaleReadByAFaultOfANameServerOnlyWhereThatElects(String target, String node) {
     FaultRecord down =
         new FaultRecord(
-            "kill", target, List.of(node), Map.of(), 10 * SECOND, null, true, List.of());
+            "kill",
+            OlderFaults.traits("kill", Map.of()),
+            FaultTarget.named(target).orElseThrow(),
+            List.of(node),
+            Map.of(),
+            10 * SECOND,
+            null,
+            true,
+            List.of());
     List<Anomaly> read = List.of(anomaly(STALE_READ, 11));
     assertThat(excused("rocketmq:5.5.0", false, "log", read, down)).isFalse();
     controllers = true;
@@ -184,7 +210,15 @@ class ExcusesTest {
     for (String node : List.of("ctl0", "ns0")) {
       FaultRecord down =
           new FaultRecord(
-              "kill", "one", List.of(node), Map.of(), 10 * SECOND, null, true, List.of());
+              "kill",
+              OlderFaults.traits("kill", Map.of()),
+              FaultTarget.ONE,
+              List.of(node),
+              Map.of(),
+              10 * SECOND,
+              null,
+              true,
+              List.of());
       assertThat(excused("rocketmq:5.5.0", false, "log", List.of(anomaly(STALE_READ, 11)), down))
           .isEqualTo(node.equals("ctl0"));
     }

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Topology;
@@ -117,12 +119,14 @@ class PromisesTest {
       String operation, String after, boolean keeps) {
     Schedule.Entry entry =
         new Schedule.Entry(
-            1,
-            1_000,
-            "disk-error",
-            "one",
-            List.of("n0"),
-            Map.of("operation", operation, "after", after));
+                1,
+                1_000,
+                "disk-error",
+                FaultTarget.ONE,
+                List.of("n0"),
+                Map.of("operation", operation, "after", after))
+            .declaring(
+                OlderFaults.traits("disk-error", Map.of("operation", operation, "after", after)));
     assertThat(documented(new Configuration("single", "async", Map.of()), entry).keeps())
         .isEqualTo(keeps);
   }
@@ -324,8 +328,10 @@ class PromisesTest {
             1,
             30_000,
             List.of(
-                new Schedule.Entry(5_000, 1_000, "kill", "one", List.of("n0"), Map.of()),
-                new Schedule.Entry(5_000, 1_000, "kill", "one", List.of("n1"), Map.of())));
+                new Schedule.Entry(5_000, 1_000, "kill", FaultTarget.ONE, List.of("n0"), Map.of())
+                    .declaring(OlderFaults.traits("kill", Map.of())),
+                new Schedule.Entry(5_000, 1_000, "kill", FaultTarget.ONE, List.of("n1"), Map.of())
+                    .declaring(OlderFaults.traits("kill", Map.of()))));
     for (String topology : List.of("controller", "sync-master")) {
       for (boolean pool : new boolean[] {true, false}) {
         Configuration configuration =
@@ -368,8 +374,17 @@ class PromisesTest {
     assertThat(
             documented(
                     new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2")),
-                    new Schedule.Entry(1, 1_000, "power-loss", "leader", List.of(), Map.of()),
-                    new Schedule.Entry(5_000, 1_000, "power-loss", second, List.of(), Map.of()))
+                    new Schedule.Entry(
+                            1, 1_000, "power-loss", FaultTarget.LEADER, List.of(), Map.of())
+                        .declaring(OlderFaults.traits("power-loss", Map.of())),
+                    new Schedule.Entry(
+                            5_000,
+                            1_000,
+                            "power-loss",
+                            FaultTarget.named(second).orElseThrow(),
+                            List.of(),
+                            Map.of())
+                        .declaring(OlderFaults.traits("power-loss", Map.of())))
                 .keeps())
         .isEqualTo(keeps);
   }
@@ -412,14 +427,17 @@ class PromisesTest {
     assertThat(
             documented(
                     pooled,
-                    new Schedule.Entry(1, 1_000, ofMaster, "one", List.of("n0"), Map.of()),
-                    new Schedule.Entry(2, 1_000, ofSlave, "one", List.of("n1"), Map.of()))
+                    new Schedule.Entry(1, 1_000, ofMaster, FaultTarget.ONE, List.of("n0"), Map.of())
+                        .declaring(OlderFaults.traits(ofMaster, Map.of())),
+                    new Schedule.Entry(2, 1_000, ofSlave, FaultTarget.ONE, List.of("n1"), Map.of())
+                        .declaring(OlderFaults.traits(ofSlave, Map.of())))
                 .keeps())
         .isEqualTo(keeps);
   }
 
   private static Schedule.Entry link(Map<String, Object> attributes) {
-    return new Schedule.Entry(1, 1_000, "disk-link", "one", List.of("n0"), attributes);
+    return new Schedule.Entry(1, 1_000, "disk-link", FaultTarget.ONE, List.of("n0"), attributes)
+        .declaring(OlderFaults.traits("disk-link", attributes));
   }
 
   private static Promise documented(Configuration configuration, Schedule.Entry... entries) {
@@ -430,6 +448,8 @@ class PromisesTest {
   }
 
   private static Schedule.Entry entry(long at, String fault, String target, String... nodes) {
-    return new Schedule.Entry(at, 1_000, fault, target, List.of(nodes), Map.of());
+    return new Schedule.Entry(
+            at, 1_000, fault, FaultTarget.named(target).orElseThrow(), List.of(nodes), Map.of())
+        .declaring(OlderFaults.traits(fault, Map.of()));
   }
 }

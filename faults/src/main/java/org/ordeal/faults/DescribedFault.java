@@ -1,0 +1,34 @@
+package org.ordeal.faults;
+
+import java.util.Map;
+import org.ordeal.history.FaultTraits;
+
+/** A fault that gives its name, its description and its traits to the constructor. */
+public abstract class DescribedFault implements Fault {
+
+  private final String name;
+  private final String description;
+  private final FaultTraits traits;
+
+  /** Makes one; override {@link #traits} where attributes add to them. */
+  protected DescribedFault(String name, String description, FaultTraits traits) {
+    this.name = name;
+    this.description = description;
+    this.traits = traits;
+  }
+
+  @Override
+  public final String name() {
+    return name;
+  }
+
+  @Override
+  public final String description() {
+    return description;
+  }
+
+  @Override
+  public FaultTraits traits(Map<String, Object> attributes) {
+    return traits;
+  }
+}

@@ -1,0 +1,17 @@
+package org.ordeal.faults;
+
+import org.ordeal.history.FaultTarget;
+
+/**
+ * A target that a fault offers.
+ *
+ * @param description one clause
+ * @param onRequest whether only somebody who names it gets it: a plan never draws it by itself
+ */
+public record TargetOption(FaultTarget target, String description, boolean onRequest) {
+
+  /** Makes one that a plan may draw where nobody names a target. */
+  public TargetOption(FaultTarget target, String description) {
+    this(target, description, false);
+  }
+}
