@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cli.console.Version;
 import org.ordeal.cluster.container.ImageShelf;
 import org.ordeal.cluster.container.ImageShelf.Shelved;
 import org.ordeal.model.failure.ExitCode;

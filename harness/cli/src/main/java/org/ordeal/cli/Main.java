@@ -5,6 +5,8 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntSupplier;
+import org.ordeal.cli.live.ClusterCommand;
+import org.ordeal.cli.live.ClusterFaultCommand;
 import org.ordeal.model.failure.ExitCode;
 import picocli.CommandLine;
 
@@ -15,14 +17,11 @@ public final class Main {
       "ordeal: The heap of the harness is exhausted. Give it more, as in"
           + " ORDEAL_JAVA_OPTIONS=-Xmx2g.";
 
-  /** Names the configuration of the log of Apache's client: a file, or a resource. */
-  static final String CLIENT_LOG = "rmq.logback.configurationFile";
-
   private Main() {}
 
   public static void main(String[] arguments) {
-    if (System.getProperty(CLIENT_LOG) == null) {
-      System.setProperty(CLIENT_LOG, "org/ordeal/cli/no-client-log.xml");
+    if (System.getProperty(ClusterCommand.CLIENT_LOG) == null) {
+      System.setProperty(ClusterCommand.CLIENT_LOG, "org/ordeal/cli/no-client-log.xml");
     }
     System.exit(
         guarded(

@@ -1,5 +1,20 @@
 package org.ordeal.cli;
 
+import org.ordeal.cli.console.Version;
+import org.ordeal.cli.files.CheckCommand;
+import org.ordeal.cli.files.GateCommand;
+import org.ordeal.cli.files.LintCommand;
+import org.ordeal.cli.files.ReportCommand;
+import org.ordeal.cli.files.ServeCommand;
+import org.ordeal.cli.live.AuditCommand;
+import org.ordeal.cli.live.ClusterCommand;
+import org.ordeal.cli.run.CompareCommand;
+import org.ordeal.cli.run.ConformanceCommand;
+import org.ordeal.cli.run.MatrixCommand;
+import org.ordeal.cli.run.ReplayCommand;
+import org.ordeal.cli.run.ReproduceCommand;
+import org.ordeal.cli.run.RunCommand;
+import org.ordeal.cli.run.SmokeCommand;
 import org.ordeal.detection.DetectCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;

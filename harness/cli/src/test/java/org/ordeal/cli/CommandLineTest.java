@@ -11,6 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.cli.console.VerdictColour;
+import org.ordeal.cli.run.MatrixCommand;
 import org.ordeal.history.Verdict;
 
 class CommandLineTest {

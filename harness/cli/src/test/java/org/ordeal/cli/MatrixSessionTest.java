@@ -23,6 +23,7 @@ import org.ordeal.campaigns.matrix.MatrixEntry;
 import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
 import org.ordeal.campaigns.matrix.MatrixSession;
+import org.ordeal.cli.console.Console;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;

@@ -11,7 +11,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.ordeal.campaigns.TimeLeft;
 import org.ordeal.history.Verdict;
 
 /** Runs the cells of a matrix and keeps an entry of each run. For one use. */

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.ordeal.campaigns.coverage.Coverage;
 import org.ordeal.campaigns.coverage.Situation;
-import org.ordeal.cli.Console;
+import org.ordeal.cli.console.Console;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;

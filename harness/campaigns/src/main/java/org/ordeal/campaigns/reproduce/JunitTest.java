@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.Frequency;
 import org.ordeal.runner.plan.RunRequest;
 
 /** Source of a JUnit test that repeats a run, for the annotations of {@code harness/junit}. */

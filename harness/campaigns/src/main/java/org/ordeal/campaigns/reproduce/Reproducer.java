@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.ordeal.campaigns.ConclusiveTrials;
-import org.ordeal.campaigns.Frequency;
 import org.ordeal.history.Schedule;
 
 /**
@@ -83,7 +81,7 @@ public final class Reproducer {
     Attempt run(Candidate candidate) throws InterruptedException;
   }
 
-  private final ConclusiveTrials trials;
+  private final CountedRuns trials;
   private final Function<Candidate, List<Candidate>> variants;
   private final double budgetSeconds;
   private final Consumer<String> say;
@@ -99,7 +97,7 @@ public final class Reproducer {
       Function<Candidate, List<Candidate>> variants,
       Duration budget,
       Consumer<String> say) {
-    this.trials = new ConclusiveTrials(trial);
+    this.trials = new CountedRuns(trial);
     this.variants = variants;
     this.budgetSeconds = budget.toMillis() / 1e3;
     this.say = say;

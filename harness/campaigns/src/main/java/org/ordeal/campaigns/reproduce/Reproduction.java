@@ -1,7 +1,5 @@
 package org.ordeal.campaigns.reproduce;
 
-import org.ordeal.campaigns.Frequency;
-
 /**
  * Result of a search.
  *

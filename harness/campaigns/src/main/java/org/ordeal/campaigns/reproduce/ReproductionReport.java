@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.Frequency;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.plan.RunRequest;
 

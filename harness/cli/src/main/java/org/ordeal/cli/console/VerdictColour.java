@@ -1,0 +1,45 @@
+package org.ordeal.cli.console;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Verdict;
+
+/** Colours the name of a verdict where people read it on a terminal. */
+public final class VerdictColour {
+
+  private static final String RESET = "\u001b[0m";
+
+  private final boolean coloured;
+
+  private VerdictColour(boolean coloured) {
+    this.coloured = coloured;
+  }
+
+  /**
+   * Returns colours for a terminal whose user has not declined them.
+   *
+   * @param terminal whether the output goes to a terminal
+   * @param noColour the variable {@code NO_COLOR}: any text declines
+   * @param term the variable {@code TERM}
+   */
+  public static VerdictColour of(
+      boolean terminal, @Nullable String noColour, @Nullable String term) {
+    return new VerdictColour(
+        terminal && (noColour == null || noColour.isEmpty()) && !"dumb".equals(term));
+  }
+
+  /** Returns the verdict in lower case. */
+  public String name(Verdict verdict) {
+    String name = verdict.name().toLowerCase(Locale.ROOT);
+    if (!coloured) {
+      return name;
+    }
+    return switch (verdict) {
+          case PASS -> "\u001b[1;32m";
+          case FAIL -> "\u001b[1;31m";
+          case UNKNOWN -> "\u001b[1;33m";
+        }
+        + name
+        + RESET;
+  }
+}

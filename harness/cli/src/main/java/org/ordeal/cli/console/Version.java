@@ -1,0 +1,24 @@
+package org.ordeal.cli.console;
+
+import picocli.CommandLine.IVersionProvider;
+
+/** Output of {@code ordeal --version}. */
+public final class Version implements IVersionProvider {
+
+  /** Version of Ordeal, from the jar's manifest, or {@code development}. */
+  public static String ordeal() {
+    String version = Version.class.getPackage().getImplementationVersion();
+    return version == null ? "development" : version;
+  }
+
+  /** Returns the version, and the commit where the launcher has built a checkout. */
+  public static String build() {
+    String commit = System.getProperty("ordeal.commit", "");
+    return commit.isEmpty() ? ordeal() : "%s at commit %s".formatted(ordeal(), commit);
+  }
+
+  @Override
+  public String[] getVersion() {
+    return new String[] {"ordeal " + ordeal(), "JVM " + Runtime.version()};
+  }
+}

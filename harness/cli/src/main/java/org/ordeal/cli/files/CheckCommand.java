@@ -1,0 +1,290 @@
+package org.ordeal.cli.files;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.file.CheckRequest;
+import org.ordeal.checks.file.CheckRequest.Engine;
+import org.ordeal.checks.file.Convention;
+import org.ordeal.checks.file.FileCheck;
+import org.ordeal.checks.knossos.KnossosMissingException;
+import org.ordeal.checks.linearizability.Models;
+import org.ordeal.cli.options.Durations;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.Judgement;
+import org.ordeal.verdict.Recheck;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal check}. */
+@Command(
+    name = "check",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Checks stored runs again, or any history for linearizability.",
+      "A history is a file in JSON lines, in Jepsen's EDN or its history.txt, plain or gzip, or a"
+          + " directory with one, such as a run or a store of Jepsen's. Without --model, a run is checked again by the checks of its workload, and its"
+          + " verdict is derived again."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  ordeal check history.jsonl --model register",
+      "  ordeal check store/latest",
+      "  ordeal check store/latest --model log --json",
+      "  ordeal check *.edn --model cas-register --engine both --knossos-classpath knossos/"
+    })
+public final class CheckCommand implements Callable<Integer> {
+
+  @Parameters(arity = "1..*", paramLabel = "FILE|RUN", description = "Histories or runs.")
+  private List<Path> inputs = List.of();
+
+  @Option(
+      names = "--model",
+      paramLabel = "M",
+      description =
+          "register, cas-register, cas-register-strict (a failed cas says that the value differed),"
+              + " mutex, kv-append, fifo-queue, unordered-queue, log, or one of your own. Not"
+              + " needed for a run.")
+  private @Nullable String model;
+
+  @Option(
+      names = "--initial",
+      paramLabel = "VALUE",
+      description = "Initial value of a register, or first offset of a log.")
+  private @Nullable String initial;
+
+  @Option(
+      names = "--independent",
+      description = "Values are [key value] tuples, as written by jepsen.independent.")
+  private boolean independent;
+
+  @Option(
+      names = "--unrecorded-reads",
+      description = "A read that returned nil says nothing, as in Knossos' models.")
+  private boolean unrecordedReads;
+
+  @Option(
+      names = "--engine",
+      defaultValue = "native",
+      paramLabel = "E",
+      description = "native, knossos or both. Default: ${DEFAULT-VALUE}.")
+  private String engine = "native";
+
+  @Option(
+      names = "--knossos-classpath",
+      paramLabel = "PATH",
+      description = "Folders and jars with Knossos and Clojure.")
+  private @Nullable String knossosClasspath;
+
+  @Option(
+      names = "--budget",
+      defaultValue = "30s",
+      converter = Durations.class,
+      paramLabel = "TIME",
+      description =
+          "Time limit for each history; after it the verdict is unknown. Default: ${DEFAULT-VALUE}.")
+  private Duration budget = CheckBudget.DEFAULT_TIME;
+
+  @Option(
+      names = "--json",
+      description =
+          "Print one JSON object for each history, or for each check of a run and its verdict.")
+  private boolean json;
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Override
+  public Integer call() throws IOException {
+    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+    String named = model;
+    if (named != null && !Models.names().contains(named)) {
+      throw UsageException.unknownName("model", named, Models.names());
+    }
+    if (budget.isZero()) {
+      throw new UsageException("--budget must be more than 0.");
+    }
+    try {
+      if (named == null) {
+        return recheck(out).exitCode();
+      }
+      CheckRequest request =
+          new CheckRequest(
+              files(),
+              named,
+              value(initial),
+              engine(),
+              conventions(),
+              CheckBudget.ofTime(budget),
+              knossosClasspath);
+      return request
+          .run(
+              answer -> {
+                out.print(json ? answer.json() + System.lineSeparator() : answer.text());
+                out.flush();
+              })
+          .exitCode();
+    } catch (IOException | HistoryFormatException | IllegalArgumentException e) {
+      throw new UsageException(sentences(e));
+    } catch (UncheckedIOException e) {
+      throw new UsageException(sentences(e));
+    } catch (KnossosMissingException e) {
+      throw new EnvironmentException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Joins the errors of a file and of each other file that could not be judged. */
+  private static String sentences(Exception failure) {
+    String all = sentence(failure);
+    for (Throwable other : failure.getSuppressed()) {
+      all += System.lineSeparator() + "ordeal: " + sentence(other);
+    }
+    return all;
+  }
+
+  private static String sentence(Throwable failure) {
+    String text = String.valueOf(failure.getMessage());
+    String sentence =
+        switch (failure) {
+          case NoSuchFileException missing -> "There is no file " + text;
+          case AccessDeniedException denied -> "The file " + text + " may not be read";
+          case IOException unreadable -> "Cannot read " + text;
+          case UncheckedIOException unreadable -> "A history cannot be read: " + text;
+          default -> text;
+        };
+    return sentence.endsWith(".") ? sentence : sentence + ".";
+  }
+
+  /** Runs by their workloads' own checks. */
+  private Verdict recheck(PrintWriter out) throws IOException {
+    if (initial != null
+        || knossosClasspath != null
+        || !conventions().isEmpty()
+        || engine() != Engine.NATIVE) {
+      throw new UsageException(
+          "--initial, --independent, --unrecorded-reads and --engine need --model.");
+    }
+    List<RunDirectory> runs = new ArrayList<>();
+    for (Path input : inputs) {
+      if (Files.isRegularFile(input)) {
+        throw new UsageException(
+            "%s is a history: give --model. (Only a run directory needs none.)".formatted(input));
+      }
+      runs.add(RunDirectory.existing(input));
+    }
+    Verdict worst = Verdict.PASS;
+    for (RunDirectory run : runs) {
+      Judgement judgement = Recheck.of(run, CheckBudget.ofTime(budget));
+      List<CheckResult> results = new ArrayList<>(new TreeMap<>(judgement.checks()).values());
+      if (json) {
+        results.add(verdict(judgement));
+      }
+      for (CheckResult result : results) {
+        FileCheck answer = new FileCheck(run.history().toString(), result.check(), List.of(result));
+        out.print(json ? answer.json() + System.lineSeparator() : answer.text());
+      }
+      if (!json) {
+        out.println(
+            "%s: %s: %s"
+                .formatted(
+                    run.path(),
+                    judgement.verdict().name().toLowerCase(Locale.ROOT),
+                    judgement.reason()));
+      }
+      out.flush();
+      worst = worst.and(judgement.verdict());
+    }
+    return worst;
+  }
+
+  /** Returns the verdict of a run beside its checks: these may all pass, and prove nothing. */
+  private static CheckResult verdict(Judgement judgement) {
+    return new CheckResult(
+        "verdict",
+        judgement.verdict(),
+        judgement.reason(),
+        judgement.checks().values().stream().mapToLong(CheckResult::operations).max().orElse(0),
+        judgement.checks().values().stream().mapToDouble(CheckResult::seconds).sum(),
+        Map.of(),
+        List.of(),
+        Map.of());
+  }
+
+  private Set<Convention> conventions() {
+    Set<Convention> conventions = EnumSet.noneOf(Convention.class);
+    if (independent) {
+      conventions.add(Convention.INDEPENDENT);
+    }
+    if (unrecordedReads) {
+      conventions.add(Convention.UNRECORDED_READS);
+    }
+    return conventions;
+  }
+
+  private Engine engine() {
+    for (Engine candidate : Engine.values()) {
+      if (candidate.label().equals(engine.toLowerCase(Locale.ROOT))) {
+        return candidate;
+      }
+    }
+    throw UsageException.unknownName("engine", engine, List.of("native", "knossos", "both"));
+  }
+
+  /** A whole number is one, everything else is text. */
+  private static @Nullable Object value(@Nullable String text) {
+    if (text == null) {
+      return null;
+    }
+    try {
+      return Long.valueOf(text);
+    } catch (NumberFormatException e) {
+      return text;
+    }
+  }
+
+  private List<Path> files() {
+    List<Path> files = new ArrayList<>();
+    for (Path input : inputs) {
+      files.add(Files.isDirectory(input) ? historyOf(input) : input);
+    }
+    return files;
+  }
+
+  private static Path historyOf(Path run) {
+    for (String name : List.of("history.jsonl", "history.edn", "history.txt")) {
+      for (String file : List.of(name, name + ".gz")) {
+        if (Files.exists(run.resolve(file))) {
+          return run.resolve(file);
+        }
+      }
+    }
+    throw new UsageException(
+        "The directory "
+            + run
+            + " has no history.jsonl, as a run has, and no history.edn or history.txt, as a store of"
+            + " Jepsen's has.");
+  }
+}

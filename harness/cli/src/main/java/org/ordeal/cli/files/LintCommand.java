@@ -1,0 +1,122 @@
+package org.ordeal.cli.files;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.ordeal.campaigns.reproduce.ShellWords;
+import org.ordeal.lint.Lint;
+import org.ordeal.lint.deployment.Finding;
+import org.ordeal.lint.deployment.Finding.Severity;
+import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal lint}. */
+@Command(
+    name = "lint",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Finds mistakes in the property files of a RocketMQ cluster.",
+      "Reads property files, the proxy's JSON, Kubernetes manifests, Compose files, and folders of"
+          + " these. Files of one cluster are also compared with each other, so name them all.",
+      "Exit code: 0 no errors or warnings, 1 an error or a warning, 64 a file cannot be read."
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  ordeal lint broker-n0.conf broker-n1.conf broker-n2.conf namesrv-n0.conf"})
+public final class LintCommand implements Callable<Integer> {
+
+  private static final String ROCKETMQ = "rocketmq:";
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "Files or folders of one cluster; - is the standard input.")
+  List<Path> files = List.of();
+
+  @Option(
+      names = "--system",
+      paramLabel = "SYSTEM",
+      description =
+          "The version that reads the files, such as rocketmq:5.1.0. Default: any version.")
+  String system = "";
+
+  @Option(names = "--json", description = "Print one JSON object for each finding, one a line.")
+  boolean json;
+
+  @Spec CommandSpec spec;
+
+  @Override
+  public Integer call() throws JsonProcessingException {
+    PrintWriter out = spec.commandLine().getOut();
+    ObjectMapper mapper = new ObjectMapper();
+    boolean sound = true;
+    List<Lint.Report> reports = new Lint(version()).check(files);
+    for (Lint.Report report : reports) {
+      List<String> named =
+          reports.size() == 1 ? files.stream().map(Path::toString).toList() : report.sources();
+      for (Finding finding : report.findings()) {
+        out.println(json ? mapper.writeValueAsString(finding) : finding.text());
+      }
+      sound &= report.findings().stream().allMatch(f -> f.severity() == Severity.NOTE);
+      boolean broken = report.findings().stream().anyMatch(f -> f.severity() == Severity.ERROR);
+      if (!json) {
+        out.println(
+            "%s, %s, %s in %s."
+                .formatted(
+                    count(report, Severity.ERROR),
+                    count(report, Severity.WARNING),
+                    count(report, Severity.NOTE),
+                    number(report.files().size(), "file")));
+        report
+            .cluster()
+            .ifPresent(
+                cluster ->
+                    out.println(
+                        "%s%s Try: ordeal run durability --faults kill:leader --system %s --like %s"
+                            .formatted(
+                                cluster,
+                                broken ? " That holds only once the errors are mended." : "",
+                                system.isEmpty() ? ROCKETMQ + KnownKeys.load().newest() : system,
+                                named.stream()
+                                    .map(LintCommand::argument)
+                                    .collect(Collectors.joining(" ")))));
+      }
+    }
+    out.flush();
+    return (sound ? ExitCode.PASS : ExitCode.BROKEN).number();
+  }
+
+  /** Returns the name of a file as a word of a command that can be pasted. */
+  private static String argument(String file) {
+    return file.equals("-") || file.startsWith("/dev/") ? "FILE" : ShellWords.quoted(file);
+  }
+
+  private String version() {
+    if (system.isEmpty() || system.startsWith(ROCKETMQ)) {
+      return system.replace(ROCKETMQ, "");
+    }
+    throw new UsageException(
+        "--system names a version of Apache RocketMQ here, such as rocketmq:5.1.0, not '%s'."
+            .formatted(system));
+  }
+
+  private static String count(Lint.Report report, Severity severity) {
+    return number(
+        report.findings().stream().filter(f -> f.severity() == severity).count(),
+        severity.name().toLowerCase(Locale.ROOT));
+  }
+
+  private static String number(long number, String what) {
+    return "%d %s%s".formatted(number, what, number == 1 ? "" : "s");
+  }
+}

@@ -1,0 +1,131 @@
+package org.ordeal.cli.live;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cli.options.Durations;
+import org.ordeal.live.audit.AuditRequest;
+import org.ordeal.live.audit.Audits;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.verdict.promise.Promise;
+import org.ordeal.verdict.promise.Promises;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal audit}: messages through a cluster that others run and others break. */
+@Command(
+    name = "audit",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Sends messages through a running cluster, whoever breaks it, and reports whether all that it"
+          + " acknowledged are there in the end.",
+      "It creates one topic and one consumer group, and touches nothing else. An account comes from"
+          + " the variables ORDEAL_ACCESS_KEY and ORDEAL_SECRET_KEY."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 30m",
+      "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 5m --during 'kubectl delete pod"
+          + " broker-0'",
+      "  ordeal audit resume store/latest"
+    },
+    subcommands = AuditResumeCommand.class)
+public final class AuditCommand implements Callable<Integer> {
+
+  private static final int MOST_RATE = 10_000;
+  private static final Duration LEAST_TIME = Duration.ofSeconds(5);
+
+  @Mixin private AuditTarget where;
+
+  @Option(
+      names = "--time",
+      paramLabel = "TIME",
+      defaultValue = "30m",
+      converter = Durations.class,
+      description =
+          "How long messages are sent, such as 90s, 30m or 2h. Default: ${DEFAULT-VALUE}.")
+  private Duration time;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      defaultValue = "50",
+      description = "Messages per second. Default: ${DEFAULT-VALUE}.")
+  private int rate;
+
+  @Option(
+      names = "--during",
+      paramLabel = "COMMAND",
+      description =
+          "A shell command that breaks the cluster. The load goes on until it has ended, at most for"
+              + " --recovery longer than --time.")
+  private @Nullable String during;
+
+  @Option(
+      names = "--fault-log",
+      paramLabel = "FILE",
+      description =
+          "What was broken, if it cannot be seen from outside: lines such as '2026-12-18T18:40:00Z"
+              + " power-loss BROKER'. A command of --during writes them to $$ORDEAL_FAULT_LOG.")
+  private @Nullable Path faultLog;
+
+  @Option(
+      names = "--require",
+      paramLabel = "PROMISE",
+      defaultValue = "documented",
+      description =
+          "Losses that are failures: documented (by the brokers' configuration), keeps (all) or none."
+              + " Default: ${DEFAULT-VALUE}.")
+  private String require;
+
+  @Option(names = "--json", description = "Print results.json to standard output at the end.")
+  private boolean json;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    AuditRequest.Target target = where.target(System.getenv());
+    if (target.nameServers().isEmpty()) {
+      throw new UsageException(
+          "--namesrv names the cluster to audit, such as --namesrv HOST:9876.");
+    }
+    if (rate < 1 || rate > MOST_RATE) {
+      throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MOST_RATE, rate));
+    }
+    if (time.compareTo(LEAST_TIME) < 0) {
+      throw new UsageException("--time must be at least %d s.".formatted(LEAST_TIME.toSeconds()));
+    }
+    Path log = faultLog;
+    if (log != null && !Files.isWritable(log.toAbsolutePath().getParent())) {
+      throw new UsageException("There is no folder for the log of faults %s.".formatted(log));
+    }
+    Promise _ = Promises.required(require, new Promise(true, "")); // refuses an unknown word now
+    AuditRequest request =
+        new AuditRequest(
+            command(spec),
+            target,
+            new AuditRequest.Load(where.topic, where.group, time, rate, where.recovery),
+            new AuditRequest.Breaker(during, log),
+            require,
+            where.store);
+    return AuditResumeCommand.outcome(
+        Console.of(spec, json),
+        (progress, interruption) -> Audits.audit(request, progress, interruption));
+  }
+
+  /** Returns the whole command line. */
+  static List<String> command(CommandSpec spec) {
+    List<String> command = new ArrayList<>(List.of("ordeal"));
+    command.addAll(spec.root().commandLine().getParseResult().originalArgs());
+    return command;
+  }
+}

@@ -1,0 +1,158 @@
+package org.ordeal.cli.live;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import org.ordeal.cluster.ClientPrograms;
+import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.ClusterFile;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.ClusterRuntime.Launch;
+import org.ordeal.cluster.NodeClock;
+import org.ordeal.cluster.RouteGateway;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.StoreDisks;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
+import org.ordeal.faults.disk.WriteBackPolicy;
+import org.ordeal.history.NodeKind;
+import org.ordeal.live.manual.LiveServer;
+import org.ordeal.live.manual.ManualCluster;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.runner.plan.FaultCatalogue;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal cluster keep}: keeps a cluster until it is told to end; what {@code up} starts. */
+@Command(
+    name = "keep",
+    mixinStandardHelpOptions = true,
+    description = "Starts a cluster and keeps it in the foreground until Ctrl-C.",
+    footerHeading = "%nExample:%n",
+    footer = {"  ordeal cluster keep --system rocketmq:5.1.0"})
+final class ClusterKeepCommand implements Callable<Integer> {
+
+  @Option(
+      names = "--attached",
+      description = "End when standard input does, as when the process that started this one ends.")
+  boolean attached;
+
+  @Mixin ClusterOptions options;
+  @Mixin ClusterDirectory place;
+  @Spec CommandSpec spec;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter err = spec.commandLine().getErr();
+    Path directory = place.path();
+    // The Apache client of the live page must not log into the user's home.
+    System.setProperty(ClusterCommand.CLIENT_LOG, "rmq.client.logback.xml");
+    System.setProperty("rocketmq.log.root", directory.resolve("client").toString());
+    System.setProperty("rocketmq.log.level", "WARN");
+    try (RunningCluster cluster = launch(directory, err);
+        RouteGateway gateway = gateway(cluster);
+        ManualCluster live =
+            new ManualCluster(
+                cluster, FaultCatalogue.ofClassPath(), gateway.address(), options.rate);
+        LiveServer page = LiveServer.start(live, options.port)) {
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> end(page, live, cluster, directory)));
+      ClusterFile file = describe(cluster, gateway.address(), page.address());
+      file.write(directory);
+      ClusterStatusCommand.explain(file, out);
+      if (attached) {
+        System.in.transferTo(OutputStream.nullOutputStream());
+        System.exit(ExitCode.PASS.number());
+      }
+      new CountDownLatch(1).await();
+      return ExitCode.PASS.number();
+    } catch (ClusterException e) {
+      err.println(e.getMessage());
+      return ExitCode.ENVIRONMENT.number();
+    } catch (IOException e) {
+      throw new EnvironmentException(
+          "The cluster's files in %s could not be written: %s.".formatted(directory, e), e);
+    }
+  }
+
+  private RunningCluster launch(Path directory, PrintWriter err)
+      throws ClusterException, IOException, InterruptedException {
+    SystemUnderTest system = Systems.resolve(options.tested.system, err::println);
+    place.claim(system.name(), options.spec().topology());
+    return Runtimes.named("process")
+        .launch(
+            new Launch(
+                system,
+                options.spec(),
+                ClientPrograms.ofTheUser(),
+                directory,
+                System.nanoTime(),
+                options.faultDisks() ? new StoreDisks(WriteBackPolicy.LINUX, true) : null,
+                NodeClock.available(),
+                null,
+                err::println));
+  }
+
+  /** Clients see the cluster as the client node does, so that faults of its links reach them. */
+  private static RouteGateway gateway(RunningCluster cluster) throws IOException {
+    ClusterNode client =
+        cluster.nodes().stream()
+            .filter(node -> node.member().kind() == NodeKind.CLIENT)
+            .findFirst()
+            .orElseThrow();
+    return RouteGateway.open(0, client.directory().resolve("hosts"), cluster.nameServerAddresses());
+  }
+
+  private static void end(
+      LiveServer page, ManualCluster live, RunningCluster cluster, Path directory) {
+    page.close();
+    live.close();
+    cluster.close();
+    try {
+      ClusterFile.remove(directory);
+    } catch (IOException e) {
+      System.err.println("The file that names the cluster could not be removed: " + e.getMessage());
+    }
+  }
+
+  private static ClusterFile describe(RunningCluster cluster, String nameServer, String page) {
+    ProcessHandle self = ProcessHandle.current();
+    return new ClusterFile(
+        cluster.system().name(),
+        cluster.spec().topology().label(),
+        self.pid(),
+        self.info().startInstant().map(Instant::toEpochMilli).orElse(0L),
+        nameServer,
+        page,
+        entries(cluster));
+  }
+
+  private static List<ClusterFile.Entry> entries(RunningCluster cluster) {
+    return cluster.nodes().stream()
+        .map(
+            node ->
+                new ClusterFile.Entry(
+                    node.name(),
+                    node.member().kind().name(),
+                    node.member().group(),
+                    node.address().map(ClusterKeepCommand::text).orElse(""),
+                    node.pid().orElse(0),
+                    node.directory().toString()))
+        .toList();
+  }
+
+  private static String text(InetSocketAddress address) {
+    return address.getAddress().getHostAddress() + ":" + address.getPort();
+  }
+}

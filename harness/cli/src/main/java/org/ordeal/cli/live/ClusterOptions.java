@@ -1,0 +1,110 @@
+package org.ordeal.cli.live;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.ordeal.cli.options.SizeOptions;
+import org.ordeal.cli.options.SystemOptions;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.plan.GivenProperties;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that describe a cluster for manual tests. */
+final class ClusterOptions {
+
+  @Mixin SystemOptions tested;
+
+  @Mixin private SizeOptions size;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      defaultValue = "20",
+      description =
+          "Steady traffic to the topic ordeal-live, in messages a second; 0 for none. Default:"
+              + " ${DEFAULT-VALUE}.")
+  int rate;
+
+  @Option(
+      names = "--port",
+      paramLabel = "N",
+      defaultValue = "0",
+      description = "Port of the live page on loopback. Default: any that is free.")
+  int port;
+
+  @Option(
+      names = "--no-disks",
+      description = "Store on the machine's disk: faster, and without faults of disks.")
+  boolean plain;
+
+  /** Returns whether the brokers get fault disks. */
+  boolean faultDisks() {
+    return !plain && FuseSupport.probe().available();
+  }
+
+  /** The cluster that these options describe. */
+  ClusterSpec spec() {
+    Topology wanted =
+        Topology.named(tested.topology)
+            .orElseThrow(
+                () -> UsageException.unknownName("topology", tested.topology, Topology.labels()));
+    Flush mode =
+        Flush.named(tested.flush)
+            .orElseThrow(
+                () ->
+                    UsageException.unknownName(
+                        "flush mode", tested.flush, List.of("sync", "async")));
+    Map<String, String> properties = tested.properties();
+    GivenProperties.check(properties, wanted, mode, Map.of(), Duration.ZERO);
+    Integer each = size.nodes;
+    try {
+      return new ClusterSpec(
+          wanted,
+          mode,
+          size.groups,
+          each == null ? wanted.defaultNodes() : each,
+          size.nameServers,
+          1,
+          GivenProperties.ofBrokers(properties),
+          GivenProperties.ofNameServers(properties));
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** The same options again, as words of a command line. */
+  List<String> words() {
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "--system=" + tested.system,
+                "--topology=" + tested.topology,
+                "--flush=" + tested.flush,
+                "--groups=" + size.groups,
+                "--nameservers=" + size.nameServers,
+                "--rate=" + rate,
+                "--port=" + port));
+    if (plain) {
+      words.add("--no-disks");
+    }
+    if (size.nodes != null) {
+      words.add("--nodes=" + size.nodes);
+    }
+    if (tested.hardened) {
+      words.add("--hardened");
+    }
+    Path file = tested.conf;
+    if (file != null) {
+      words.add("--conf=" + file.toAbsolutePath());
+    }
+    tested.single.forEach((name, value) -> words.add("--property=" + name + "=" + value));
+    return words;
+  }
+}

@@ -1,0 +1,176 @@
+package org.ordeal.cli.options;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.ordeal.lint.deployment.Deployment;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.runner.plan.GivenProperties;
+
+/**
+ * The properties of an operator's own files, as far as a run on one machine can take them over.
+ *
+ * @param properties what brokers and controllers get
+ * @param changes what is different from the files, a sentence each
+ */
+public record AdoptedProperties(Map<String, String> properties, List<String> changes) {
+
+  /** Sizes that the harness sets, so that several brokers fit on one machine. */
+  private static final Set<String> SIZES =
+      Set.of(
+          "mappedFileSizeCommitLog",
+          "mapedFileSizeCommitLog",
+          "mappedFileSize",
+          "mappedFileSizeConsumeQueue",
+          "mappedFileSizeTimerLog",
+          "diskMaxUsedSpaceRatio",
+          "diskSpaceWarningLevelRatio",
+          "diskSpaceCleanForciblyRatio",
+          "transientStorePoolSize",
+          "warmMapedFileEnable",
+          "warmMappedFileEnable");
+
+  /** Keys that shut out the clients of a run. */
+  private static final Set<String> ACCESS =
+      Set.of(
+          "aclEnable",
+          "authenticationEnabled",
+          "authorizationEnabled",
+          "tlsTestModeEnable",
+          "brokerPermission");
+
+  /** Parts of the names of keys that hold passwords, in Apache's broker and in forks. */
+  private static final Pattern SECRET =
+      Pattern.compile(
+          "(?i)passw|secret|credential|accessKey|token$|header$|initAuthenticationUser");
+
+  /** Keys that name the operator's own services, ports or members, or bypass the proxies. */
+  private static final Pattern FOREIGN =
+      Pattern.compile(
+          "messageStorePlugIn|tiered.*|objectStore.*|metrics.*|preferredLeaderId|useEpollNativeSelector");
+
+  /** Modes that no topology has, and in which a master may acknowledge alone. */
+  private static final Set<String> WEAKENING =
+      Set.of("enableSlaveActingMaster", "duplicationEnable");
+
+  private static final Pattern CONTROLLER_KEY =
+      Pattern.compile("controller.*|jRaft.*|enableElectUncleanMaster|enableControllerInNamesrv");
+
+  /** With the memory pool each broker locks so many files of that size. */
+  private static final Map<String, String> SMALL_POOL =
+      Map.of("transientStorePoolSize", "3", "mappedFileSizeCommitLog", Integer.toString(16 << 20));
+
+  public AdoptedProperties {
+    properties = Map.copyOf(properties);
+    changes = List.copyOf(changes);
+  }
+
+  /**
+   * Takes over the properties of a master, and those of the controllers.
+   *
+   * @param workload the properties that the workload's checks rest on
+   * @param time length of the load
+   */
+  public static AdoptedProperties of(
+      Deployment files, Map<String, String> workload, Duration time) {
+    // A key counts only in the file of the process that reads it.
+    Map<String, String> given = new TreeMap<>(GivenProperties.ofNameServers(files.controllers()));
+    given.putAll(GivenProperties.ofBrokers(files.master()));
+    given.entrySet().removeIf(key -> weakens(key.getKey(), key.getValue())); // see assumptions
+    Map<String, String> kept = new TreeMap<>();
+    Set<String> laidOut = new TreeSet<>();
+    List<String> changes = new ArrayList<>();
+    given.forEach(
+        (name, value) -> {
+          if (SECRET.matcher(name).find()) {
+            changes.add(
+                "%s is left out: it may hold a secret, and a run stores its settings."
+                    .formatted(name));
+          } else if (GivenProperties.decided(name) || name.equals("flushDiskType")) {
+            laidOut.add(name);
+          } else if (SIZES.contains(name)) {
+            changes.add(
+                "%s=%s is left out: sizes are those of a test on one machine."
+                    .formatted(name, value));
+          } else if (FOREIGN.matcher(name).matches()) {
+            changes.add(
+                "%s=%s is left out: it belongs to your machines and services."
+                    .formatted(name, value));
+          } else if (ACCESS.contains(name)) {
+            changes.add(
+                "%s=%s is left out: the clients of a run have no credentials."
+                    .formatted(name, value));
+          } else {
+            GivenProperties.refusal(name, value, files.topology(), files.flush(), workload, time)
+                .ifPresentOrElse(
+                    why -> changes.add("%s=%s is left out: %s".formatted(name, value, why)),
+                    () -> kept.put(name, value));
+          }
+        });
+    Set<String> misplaced = new TreeSet<>(GivenProperties.ofBrokers(files.controllers()).keySet());
+    misplaced.addAll(GivenProperties.ofNameServers(files.master()).keySet());
+    misplaced.removeIf(GivenProperties::decided);
+    if (!misplaced.isEmpty()) {
+      changes.add(
+          "Left out, since keys of brokers are taken from brokers' files only, and others from other files: %s."
+              .formatted(String.join(", ", misplaced)));
+    }
+    if (Boolean.parseBoolean(kept.get("transientStorePoolEnable"))) {
+      kept.putAll(SMALL_POOL);
+      changes.add("The pool of transientStorePoolEnable is made small: 3 buffers of 16 MiB.");
+    }
+    if (!laidOut.isEmpty()) {
+      changes.addFirst(
+          "Laid out anew, with the same roles: %s.".formatted(String.join(", ", laidOut)));
+    }
+    return new AdoptedProperties(kept, changes);
+  }
+
+  private static boolean weakens(String name, String value) {
+    return WEAKENING.contains(name) && Boolean.parseBoolean(value);
+  }
+
+  /** Returns what a run takes for granted although the files do not say it, a sentence each. */
+  public static List<String> assumptions(Deployment files) {
+    List<String> assumed = new ArrayList<>(files.assumptions());
+    if (files.origin().losesStore()) {
+      assumed.add(
+          "Your stores are deleted with their pods; here a killed broker keeps its own. The fault disk-loss is like that.");
+    }
+    new TreeMap<>(files.master())
+        .forEach(
+            (name, value) -> {
+              if (weakens(name, value)) {
+                assumed.add(
+                    "%s=%s is left out, since Ordeal cannot test it: your cluster may lose messages that this one keeps."
+                        .formatted(name, value));
+              }
+            });
+    if (!files.origin().weakest().isEmpty()) {
+      assumed.add(
+          "Your groups differ in topology or promise; here all are like %s, which promises least. Test the files of the others too."
+              .formatted(files.origin().weakest()));
+    }
+    List<String> differing =
+        files.origin().differing().stream()
+            .filter(key -> !GivenProperties.decided(key))
+            .sorted()
+            .toList();
+    if (!differing.isEmpty()) {
+      assumed.add(
+          "All brokers get the settings of %s, the master that promises least; your others differ in %s."
+              .formatted(files.origin().file(), String.join(", ", differing)));
+    }
+    if (files.topology() == Topology.CONTROLLER
+        && files.controllers().keySet().stream().noneMatch(CONTROLLER_KEY.asMatchPredicate())) {
+      assumed.add(
+          "No file is a controller's: they run in the NameServers here, with DLedger and clean elections.");
+    }
+    return assumed;
+  }
+}

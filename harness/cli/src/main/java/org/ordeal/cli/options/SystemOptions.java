@@ -1,0 +1,93 @@
+package org.ordeal.cli.options;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.plan.GivenProperties;
+import picocli.CommandLine.Option;
+
+/** The options that say which system is tested, and in which configuration. */
+public final class SystemOptions {
+
+  @Option(
+      names = "--system",
+      paramLabel = "SYSTEM",
+      defaultValue = "reference",
+      description =
+          "System under test: reference, rocketmq:VERSION, dist:DIR, image:REF, exec:COMMAND. Default:"
+              + " ${DEFAULT-VALUE}.")
+  public String system;
+
+  @Option(
+      names = "--topology",
+      paramLabel = "TOPOLOGY",
+      defaultValue = "dledger",
+      description =
+          "single, dledger, async-master, sync-master or controller. Default: ${DEFAULT-VALUE}.")
+  public String topology;
+
+  @Option(
+      names = "--flush",
+      paramLabel = "MODE",
+      defaultValue = "sync",
+      description = "sync or async. Default: ${DEFAULT-VALUE}.")
+  public String flush;
+
+  @Option(
+      names = "--conf",
+      paramLabel = "FILE",
+      description =
+          "Properties for brokers, NameServers and controllers, such as inSyncReplicas. Names, addresses and"
+              + " paths are set by Ordeal.")
+  public @Nullable Path conf;
+
+  @Option(
+      names = "--property",
+      paramLabel = "NAME=VALUE",
+      description = "One property more, as a line of --conf; may be given several times.")
+  public Map<String, String> single = Map.of();
+
+  @Option(
+      names = "--hardened",
+      description =
+          "Acknowledge a message only when two brokers have it: inSyncReplicas=2 (sync-master),"
+              + " allAckInSyncStateSet=true and minInSyncReplicas=2 (controller). Default: the"
+              + " system's own defaults.")
+  public boolean hardened;
+
+  /**
+   * Returns the properties that the command line gives to brokers.
+   *
+   * @throws UsageException where the file is no property file or contradicts {@code --hardened}
+   */
+  public Map<String, String> properties() {
+    return properties(topology, hardened, conf, single);
+  }
+
+  /** As {@link #properties()}, for a topology that the command line does not name alone. */
+  public static Map<String, String> properties(
+      String topology, boolean hardened, @Nullable Path conf, Map<String, String> single) {
+    Map<String, String> properties =
+        new TreeMap<>(conf == null ? Map.of() : GivenProperties.read(conf));
+    properties.putAll(single);
+    if (hardened) {
+      Topology.named(topology)
+          .map(Topology::hardened)
+          .orElse(Map.of())
+          .forEach(
+              (name, value) -> {
+                String other = properties.putIfAbsent(name, value);
+                if (other != null && !other.equals(value)) {
+                  throw new UsageException(
+                      "--hardened sets %s=%s and %s sets %s; drop one of the two."
+                          .formatted(
+                              name, value, single.containsKey(name) ? "--property" : conf, other));
+                }
+              });
+    }
+    return properties;
+  }
+}

@@ -1,0 +1,271 @@
+package org.ordeal.cli.run;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Systems;
+import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.conformance.Target;
+import org.ordeal.conformance.Targets;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.reports.ConformancePage;
+import org.ordeal.reports.ConformanceReport;
+import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceXml;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal conformance}. */
+@Command(
+    name = "conformance",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Compares a broker's answers with those of Apache RocketMQ.",
+      "Sends raw requests of the remoting protocol to one broker and its NameServer. Each answer must"
+          + " be like the recorded one of 5.1.0 or 5.5.0.",
+      "Exit code: 0 all alike; 1 a difference; 2 a case that differs in some tries, or has no recorded"
+          + " answers; 64 wrong usage; 75 no broker."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  ordeal conformance --system rocketmq:5.5.0",
+      "  ordeal conformance --namesrv 10.0.0.5:9876 --area sending,pulling",
+      "  ordeal conformance --system 'exec:./my-broker --quiet'"
+    })
+public final class ConformanceCommand implements Callable<Integer> {
+
+  private static final int PASSES = 3;
+  private static final List<String> ORACLES = List.of("rocketmq:5.1.0", "rocketmq:5.5.0");
+
+  @Option(
+      names = "--system",
+      paramLabel = "SYSTEM",
+      description =
+          "reference, rocketmq:VERSION, dist:DIR or exec:COMMAND. Default: reference, or the system"
+              + " behind --namesrv.")
+  @Nullable String system;
+
+  @Option(
+      names = "--namesrv",
+      paramLabel = "HOST:PORT",
+      description =
+          "Compare the broker that this NameServer knows. The cases create hundreds of topics there.")
+  @Nullable String nameServer;
+
+  @Option(
+      names = "--broker",
+      paramLabel = "HOST:PORT",
+      description =
+          "Where the broker is, if the address that the NameServer tells is not reachable.")
+  @Nullable String broker;
+
+  @Option(
+      names = "--area",
+      paramLabel = "AREA",
+      split = ",",
+      description = "Only the cases of these areas, such as sending. Default: all.")
+  List<String> areas = List.of();
+
+  @Option(
+      names = "--case",
+      paramLabel = "AREA/NAME",
+      split = ",",
+      description = "Only these cases, such as sending/first.")
+  public List<String> cases = List.of();
+
+  @Option(
+      names = "--property",
+      paramLabel = "NAME=VALUE",
+      description = "A property of the broker that is started; may be given several times.")
+  public Map<String, String> properties = Map.of();
+
+  @Option(names = "--json", description = "Print one JSON object for each case, one a line.")
+  boolean json;
+
+  @Option(
+      names = "--store",
+      paramLabel = "DIR",
+      defaultValue = "store",
+      description = "Where the report goes. Default: ${DEFAULT-VALUE}.")
+  Path store;
+
+  @Option(
+      names = "--record",
+      paramLabel = "DIR",
+      description =
+          "Record the answers of Apache RocketMQ 5.1.0 and 5.5.0, or of --system, into this directory.")
+  @Nullable Path record;
+
+  @Option(
+      names = "--pages",
+      paramLabel = "DIR",
+      description = "Write the pages of the documentation into this directory, and no more.")
+  @Nullable Path pages;
+
+  @Spec CommandSpec spec;
+
+  /** Something that is done with a broker. */
+  private interface Work<T> {
+    T with(Target target) throws InterruptedException;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (pages != null) {
+      return document(pages);
+    }
+    if (record != null) {
+      return record(record);
+    }
+    ConformanceSuite suite = suite();
+    Instant begun = Instant.now();
+    Path directory = directory(begun);
+    String name = system == null ? nameServer == null ? "reference" : "" : system;
+    ConformanceReport report =
+        on(
+            name,
+            directory,
+            target -> {
+              List<Case> cases = suite.run(target, this::print);
+              return new ConformanceReport(
+                  name.isEmpty() ? String.valueOf(nameServer) : name,
+                  begun.toString(),
+                  begun.until(Instant.now(), ChronoUnit.MILLIS) / 1e3,
+                  cases);
+            });
+    write(report, directory);
+    return ExitCode.of(report.verdict()).number();
+  }
+
+  private Path directory(Instant begun) {
+    return store
+        .resolve("conformance")
+        .resolve(begun.truncatedTo(ChronoUnit.MILLIS).toString().replaceAll("[-:Z]", ""));
+  }
+
+  private ConformanceSuite suite() {
+    if (!areas.isEmpty() && !cases.isEmpty()) {
+      throw new UsageException("--area and --case cannot be combined.");
+    }
+    return cases.isEmpty() ? ConformanceSuite.of(areas) : ConformanceSuite.ofCases(cases);
+  }
+
+  private static int document(Path directory) {
+    try {
+      Files.createDirectories(directory);
+      for (Map.Entry<String, String> page : ConformanceSuite.pages().entrySet()) {
+        Files.writeString(directory.resolve(page.getKey()), page.getValue());
+      }
+      return ExitCode.PASS.number();
+    } catch (IOException e) {
+      throw new EnvironmentException(
+          "The pages could not be written to %s: %s.".formatted(directory, e), e);
+    }
+  }
+
+  private int record(Path directory) throws InterruptedException {
+    if (!cases.isEmpty()) {
+      throw new UsageException(
+          "--record and --case cannot be combined: a file has the answers of a whole area.");
+    }
+    ConformanceSuite suite = suite();
+    PrintWriter err = spec.commandLine().getErr();
+    List<String> problems = new ArrayList<>();
+    for (String name : system == null ? ORACLES : List.of(system)) {
+      problems.addAll(
+          on(
+              name,
+              directory(Instant.now()),
+              target -> {
+                try {
+                  return suite.record(
+                      target, name.replace("rocketmq:", ""), PASSES, directory, err::println);
+                } catch (IOException e) {
+                  throw new EnvironmentException(
+                      "The answers could not be written to %s: %s.".formatted(directory, e), e);
+                }
+              }));
+    }
+    problems.forEach(err::println);
+    return (problems.isEmpty() ? ExitCode.PASS : ExitCode.INCONCLUSIVE).number();
+  }
+
+  /**
+   * Does something with the broker behind {@code --namesrv}, or with one that is started for it.
+   */
+  private <T> T on(String name, Path directory, Work<T> work) throws InterruptedException {
+    if (nameServer != null) {
+      if (!properties.isEmpty()) {
+        throw new UsageException("--property is for a broker that is started, not for --namesrv.");
+      }
+      return work.with(
+          Targets.discover(name, address(nameServer), broker == null ? null : address(broker)));
+    }
+    PrintWriter err = spec.commandLine().getErr();
+    try (RunningCluster cluster =
+        Targets.launch(Systems.resolve(name, err::println), properties, directory, err::println)) {
+      return work.with(Targets.of(cluster));
+    } catch (ClusterException e) {
+      throw new EnvironmentException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private void print(Case result) {
+    PrintWriter out = spec.commandLine().getOut();
+    if (json) {
+      try {
+        out.println(new ObjectMapper().writeValueAsString(result));
+      } catch (JsonProcessingException e) {
+        throw new UncheckedIOException(e);
+      }
+      return;
+    }
+    out.println(result.text());
+  }
+
+  private void write(ConformanceReport report, Path directory) {
+    try {
+      Files.createDirectories(directory);
+      new ObjectMapper()
+          .enable(SerializationFeature.INDENT_OUTPUT)
+          .writeValue(directory.resolve("conformance.json").toFile(), report);
+      ConformanceXml.write(report, directory.resolve("junit.xml"));
+      Path page = ConformancePage.write(report, directory.resolve("report.html"));
+      PrintWriter summary = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+      summary.println();
+      summary.println(report.headline() + " " + report.versions());
+      summary.println("report " + page);
+    } catch (IOException e) {
+      throw new EnvironmentException(
+          "The report could not be written to %s: %s.".formatted(directory, e), e);
+    }
+  }
+
+  private static InetSocketAddress address(String text) {
+    int colon = text.lastIndexOf(':');
+    if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
+      throw new UsageException("An address is HOST:PORT, not '%s'.".formatted(text));
+    }
+    return new InetSocketAddress(
+        text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+  }
+}

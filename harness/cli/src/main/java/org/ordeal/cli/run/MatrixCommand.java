@@ -1,0 +1,338 @@
+package org.ordeal.cli.run;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.matrix.ChoosingPage;
+import org.ordeal.campaigns.matrix.MatrixCell;
+import org.ordeal.campaigns.matrix.MatrixDirectory;
+import org.ordeal.campaigns.matrix.MatrixPlan;
+import org.ordeal.campaigns.matrix.MatrixRun;
+import org.ordeal.campaigns.matrix.MatrixSession;
+import org.ordeal.campaigns.matrix.MatrixSettings;
+import org.ordeal.campaigns.matrix.MatrixTrials;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cli.options.Durations;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.ImpossibleException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.pool.ClusterPool;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal matrix}: topology x flush x fault, promised and measured. */
+@Command(
+    name = "matrix",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Runs every topology, flush mode and fault, and compares losses with promises.",
+      "An interrupted matrix continues when the same command is called again.",
+      "Exit code: 0 every promise held and every permitted loss was seen; 1 a promise was broken; 2"
+          + " a cell is inconclusive, saw no loss although one is permitted, or was not run."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  ordeal matrix --system reference --seeds 3",
+      "  ordeal matrix --shard 2/4 --dir shard2",
+      "  ordeal matrix --merge shard1,shard2,shard3,shard4 --dir whole",
+      "  ordeal matrix --dir whole --page choosing.md"
+    })
+public final class MatrixCommand implements Callable<Integer> {
+
+  private static final int PROCESSORS_OF_A_CLUSTER = 4;
+  private static final long MEMORY_OF_A_CLUSTER = 3L << 30;
+
+  @Parameters(
+      paramLabel = "WORKLOAD",
+      arity = "0..1",
+      defaultValue = "durability",
+      description = "See 'ordeal list workloads'. Default: ${DEFAULT-VALUE}.")
+  private String workload;
+
+  @Option(
+      names = "--system",
+      paramLabel = "SYSTEM",
+      defaultValue = "reference",
+      description = "System under test. Default: ${DEFAULT-VALUE}.")
+  private String system;
+
+  @Option(
+      names = "--topology",
+      paramLabel = "TOPOLOGY",
+      split = ",",
+      description = "Rows. Default: all; those that the system does not have are skipped.")
+  private List<String> topologies = Topology.labels();
+
+  @Option(
+      names = "--flush",
+      paramLabel = "MODE",
+      split = ",",
+      defaultValue = "sync,async",
+      description = "Flush modes. Default: ${DEFAULT-VALUE}.")
+  private List<String> flushes;
+
+  @Option(
+      names = "--faults",
+      paramLabel = "FAULT",
+      split = ",",
+      description =
+          "Columns; '+' joins faults of one run. Default: kills, power losses and disk faults.")
+  private List<String> faults = MatrixCell.FAULTS;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      defaultValue = "3",
+      description = "Runs of each cell. Default: ${DEFAULT-VALUE}.")
+  private int seeds;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "The first seed. Default: ${DEFAULT-VALUE}.")
+  private long firstSeed;
+
+  @Option(
+      names = "--time",
+      paramLabel = "DURATION",
+      defaultValue = "30s",
+      converter = Durations.class,
+      description = "Load of each run. Default: ${DEFAULT-VALUE}.")
+  private Duration time;
+
+  @Option(
+      names = "--recovery",
+      paramLabel = "DURATION",
+      defaultValue = "60s",
+      converter = Durations.class,
+      description = "Time that a cluster may take to recover. Default: ${DEFAULT-VALUE}.")
+  private Duration recovery;
+
+  @Option(names = "--rate", paramLabel = "N", description = "Operations a second.")
+  private @Nullable Integer rate;
+
+  @Option(
+      names = "--hardened",
+      description =
+          "Acknowledge a message only when two brokers have it; see 'ordeal run --help'. Default: the system's"
+              + " own defaults.")
+  private boolean hardened;
+
+  @Option(
+      names = "--property",
+      paramLabel = "NAME=VALUE",
+      description =
+          "A property of brokers, NameServers or controllers; may be given several times.")
+  private Map<String, String> properties = Map.of();
+
+  @Option(
+      names = "--runtime",
+      paramLabel = "RUNTIME",
+      defaultValue = "process",
+      description = "process or container. Default: ${DEFAULT-VALUE}.")
+  private String runtime;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      defaultValue = "store/matrix",
+      description = "Where entries, runs and the report go. Default: ${DEFAULT-VALUE}.")
+  private Path directory;
+
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      defaultValue = "1/1",
+      description = "This machine's share of the runs. Default: ${DEFAULT-VALUE}.")
+  private String shard;
+
+  @Option(
+      names = "--parallel",
+      paramLabel = "N",
+      description = "Runs at once. Default: one for each four processors and 3 GiB, at least 1.")
+  private @Nullable Integer parallel;
+
+  @Option(
+      names = "--reuse",
+      description =
+          "Let the next seed of a cell go on with a cluster that showed no anomaly. Default: a new cluster for every run.")
+  private boolean reuse;
+
+  @Option(
+      names = "--merge",
+      paramLabel = "DIR",
+      split = ",",
+      description =
+          "Run nothing: merge the results of these directories and report. Of a run that several"
+              + " have, the worst outcome counts.")
+  private List<Path> merge = List.of();
+
+  @Option(
+      names = "--page",
+      paramLabel = "FILE",
+      description =
+          "Run nothing: write a page (Markdown) that compares all configurations measured in --dir,"
+              + " for people who must choose one.")
+  private @Nullable Path page;
+
+  @Option(names = "--json", description = "Print matrix.json to standard output at the end.")
+  private boolean json;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    long begun = System.nanoTime();
+    Instant startedAt = Instant.now();
+    Console console = Console.of(spec, json);
+    MatrixSession session =
+        new MatrixSession(console, new MatrixDirectory(directory), json, startedAt, begun);
+    if (page != null) {
+      return write(page);
+    }
+    if (!merge.isEmpty()) {
+      return session.merge(merge).number();
+    }
+    if (seeds < 1) {
+      throw new UsageException("--seeds must be at least 1.");
+    }
+    int[] share = share();
+    console.seed(firstSeed);
+    ClusterRuntime clusters = Runtimes.named(runtime);
+    MatrixTrials trials =
+        new MatrixTrials(
+            workload,
+            system,
+            time,
+            rate,
+            new MatrixSettings(hardened, properties),
+            recovery,
+            runtime,
+            directory,
+            FaultCatalogue.ofClassPath(),
+            clusters);
+    List<MatrixCell> cells = cells(trials);
+    clusters
+        .missing()
+        .ifPresent(
+            sentence -> {
+              throw new EnvironmentException(sentence);
+            });
+    SystemUnderTest sut = Systems.resolve(system, console::say);
+    String harness = Digests.ofClassPath(System.getProperty("java.class.path"));
+    MatrixPlan plan =
+        plan(
+            sut.name(),
+            trials.configuration(sut, harness) + (reuse ? ", reused clusters" : ""),
+            cells,
+            share);
+    return new Runs(console)
+        .interruptible(
+            interruption -> {
+              try (ClusterPool pool =
+                  reuse ? ClusterPool.in(directory.resolve("clusters")) : ClusterPool.none()) {
+                return session.run(
+                    trials.on(pool, sut, plan, interruption),
+                    plan,
+                    parallel != null ? Math.max(1, parallel) : clusters());
+              }
+            })
+        .number();
+  }
+
+  private int write(Path file) {
+    try {
+      Documents.writeText(file, ChoosingPage.of(new MatrixDirectory(directory)));
+    } catch (IOException unwritable) {
+      throw new EnvironmentException(
+          "The page cannot be written to %s: %s.".formatted(file, unwritable.getMessage()),
+          unwritable);
+    }
+    return ExitCode.PASS.number();
+  }
+
+  /**
+   * Every cell that was asked for.
+   *
+   * @throws UsageException where a word of the command line names nothing, before anything runs: a
+   *     cell is left out only where the system or the cluster cannot have it
+   */
+  private List<MatrixCell> cells(MatrixTrials trials) {
+    List<MatrixCell> cells = new ArrayList<>();
+    for (String topology : topologies) {
+      for (String flush : flushes) {
+        for (String fault : faults) {
+          MatrixCell cell = new MatrixCell(topology, flush, fault);
+          cells.add(cell);
+          try {
+            var _ = trials.plan(cell, firstSeed);
+          } catch (ImpossibleException leftOut) {
+            // Its entries will say so.
+          }
+        }
+      }
+    }
+    return cells;
+  }
+
+  private MatrixPlan plan(String name, String configuration, List<MatrixCell> cells, int[] share) {
+    List<MatrixRun> runs =
+        LongStream.range(firstSeed, firstSeed + seeds)
+            .boxed()
+            .flatMap(seed -> cells.stream().map(cell -> new MatrixRun(cell, seed)))
+            .toList();
+    return new MatrixPlan(name, configuration, runs, share[0], share[1]);
+  }
+
+  private static int clusters() {
+    int processors = Runtime.getRuntime().availableProcessors();
+    return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean machine
+        ? clusters(processors, machine.getTotalMemorySize())
+        : clusters(processors, Long.MAX_VALUE);
+  }
+
+  /**
+   * Returns how many clusters a machine carries side by side without one slowing the other down.
+   */
+  public static int clusters(int processors, long memoryBytes) {
+    return (int)
+        Math.max(
+            1, Math.min(processors / PROCESSORS_OF_A_CLUSTER, memoryBytes / MEMORY_OF_A_CLUSTER));
+  }
+
+  private int[] share() {
+    String[] parts = shard.split("/");
+    try {
+      if (parts.length == 2) {
+        int[] share = {Integer.parseInt(parts[0]), Integer.parseInt(parts[1])};
+        MatrixPlan.checkShare(share[0], share[1]);
+        return share;
+      }
+    } catch (NumberFormatException notNumbers) {
+      // Said below.
+    }
+    throw new UsageException("--shard '%s' is invalid: write, for example, 2/4.".formatted(shard));
+  }
+}

@@ -1,0 +1,108 @@
+package org.ordeal.cli.run;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.Systems;
+import org.ordeal.history.Note;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.plan.StoredRequest;
+import org.ordeal.workloads.Workloads;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal replay}: the executed schedule of a run, once more. */
+@Command(
+    name = "replay",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Repeats a run with the faults that were injected.",
+      "System, topology and seed are the same. Each fault follows the same event at the same"
+          + " distance and hits the nodes that now have the same roles. The interleaving differs."
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  ordeal replay store/latest"})
+public final class ReplayCommand implements Callable<Integer> {
+
+  @Parameters(paramLabel = "RUN", description = "A run directory.")
+  private Path run;
+
+  @Option(
+      names = "--store",
+      paramLabel = "DIR",
+      defaultValue = "store",
+      description = "Where the new run directory goes. Default: ${DEFAULT-VALUE}.")
+  private Path store;
+
+  /** Ways to read the node names of an executed schedule. */
+  enum Binding {
+    ROLES,
+    NODES
+  }
+
+  @Option(
+      names = "--as",
+      paramLabel = "roles|nodes",
+      defaultValue = "roles",
+      description =
+          "Targets of the faults: roles (the present leader in place of the former one) or nodes"
+              + " (the same names). Default: ${DEFAULT-VALUE}.")
+  private Binding as;
+
+  @Option(names = "--dry-run", description = "Print the schedule as JSON and exit.")
+  private boolean dryRun;
+
+  @Option(names = "--json", description = "Print results.json to standard output at the end.")
+  private boolean json;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    RunDirectory stored = RunDirectory.existing(run);
+    Schedule executed = ScheduleFile.read(stored.executed());
+    if (as == Binding.NODES) {
+      executed =
+          new Schedule(
+              executed.seed(),
+              executed.durationMillis(),
+              executed.faults().stream().map(Schedule.Entry::byName).toList());
+    }
+    RunRequest request =
+        StoredRequest.of(
+            stored.info(), executed, List.of("ordeal", "replay", run.toString()), store);
+    ClusterRuntime runtime = Runtimes.named(request.runtime());
+    RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
+    Systems.outline(request.system()).ifPresent(plan::check);
+    Console console = Console.of(spec, json || dryRun);
+    List<Note> caveats = caveats(stored);
+    caveats.forEach(note -> console.say(note.sentence()));
+    if (dryRun) {
+      console.seed(request.seed());
+      console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
+      return 0;
+    }
+    return new Runs(console).run(plan, runtime, caveats);
+  }
+
+  /** A replay has the cluster of its run, and so its differences from the user's files. */
+  private static List<Note> caveats(RunDirectory stored) {
+    return Files.exists(stored.results())
+        ? stored.readResults().notes().stream()
+            .filter(note -> note.kind() == Note.Kind.UNLIKE_FILES)
+            .toList()
+        : List.of();
+  }
+}

@@ -1,0 +1,223 @@
+package org.ordeal.cli.run;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.reproduce.Candidate;
+import org.ordeal.campaigns.reproduce.ClusterTrials;
+import org.ordeal.campaigns.reproduce.KnownBug;
+import org.ordeal.campaigns.reproduce.KnownBugRuns;
+import org.ordeal.campaigns.reproduce.RecordedTrials;
+import org.ordeal.campaigns.reproduce.Reproducer;
+import org.ordeal.campaigns.reproduce.Reproduction;
+import org.ordeal.campaigns.reproduce.ReproductionReport;
+import org.ordeal.campaigns.reproduce.Signature;
+import org.ordeal.campaigns.reproduce.Variants;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cli.options.Durations;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
+import org.ordeal.history.Results;
+import org.ordeal.history.RunInfo;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.plan.StoredRequest;
+import org.ordeal.workloads.Workloads;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal reproduce}: the smallest schedule that fails as a run did, and how often. */
+@Command(
+    name = "reproduce",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Finds the smallest schedule with which a failed run fails again, and measures how often.",
+      "Writes repro.json (the schedule) and repro.md (the command and a JUnit test) into the run's"
+          + " directory. An interrupted search continues when the same command is called again; a"
+          + " longer --time continues one whose time was over.",
+      "For a published bug of Apache RocketMQ, runs a release that has it and one that has not, and"
+          + " adds the results to those in --store.",
+      "Exit code: 0 the failure occurred again; 1 the release without the bug failed too; 2 the"
+          + " failure did not occur, or the command was interrupted."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  ordeal reproduce store/latest --time 30m", "  ordeal reproduce rocketmq-2706"})
+public final class ReproduceCommand implements Callable<Integer> {
+
+  private static final String ALL_BUGS = "known-bugs";
+
+  @Parameters(
+      paramLabel = "RUN",
+      description =
+          "A run directory whose verdict is fail, the name of a published bug (see 'ordeal list"
+              + " bugs'), or known-bugs for all of these.")
+  private Path run;
+
+  @Option(
+      names = "--time",
+      paramLabel = "DURATION",
+      defaultValue = "1h",
+      converter = Durations.class,
+      description = "Time for all runs together. Default: ${DEFAULT-VALUE}.")
+  private Duration time;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      defaultValue = "3",
+      description = "For published bugs: runs of each release. Default: ${DEFAULT-VALUE}.")
+  private int runs;
+
+  @Option(
+      names = "--system",
+      paramLabel = "SYSTEM",
+      description = "For published bugs: run this system only, such as a build of your own.")
+  private @Nullable String system;
+
+  @Option(
+      names = "--store",
+      paramLabel = "DIR",
+      description =
+          "Where the run directories go. Default: repro-runs in the failed run's directory; store for published bugs.")
+  private @Nullable Path store;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    Console console = Console.of(spec, false);
+    List<KnownBug> bugs =
+        KnownBug.all().stream()
+            .filter(bug -> run.toString().equals(ALL_BUGS) || run.toString().equals(bug.name()))
+            .toList();
+    if (bugs.isEmpty()) {
+      for (String option : List.of("--system", "--runs")) {
+        if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+          throw new UsageException(
+              "%s is for published bugs (see 'ordeal list bugs'): a run is repeated with its own system."
+                  .formatted(option));
+        }
+      }
+      return search(console).number();
+    }
+    if (runs < 1) {
+      throw new UsageException("--runs must be at least 1.");
+    }
+    return new Runs(console)
+        .interruptible(
+            new KnownBugRuns(bugs, system, runs, store == null ? Path.of("store") : store, console)
+                ::run)
+        .number();
+  }
+
+  private ExitCode search(Console console) {
+    RunDirectory stored = RunDirectory.existing(run);
+    Results failed = stored.readResults();
+    if (failed.verdict() != Verdict.FAIL) {
+      throw new UsageException(
+          "%s did not fail (its verdict is %s), so there is nothing to reproduce."
+              .formatted(run, failed.verdict().name().toLowerCase(Locale.ROOT)));
+    }
+    RunInfo info = stored.info();
+    RunRequest request =
+        StoredRequest.of(
+            info,
+            ScheduleFile.read(stored.executed()),
+            info.command(),
+            store == null ? stored.file("repro-runs") : store);
+    ClusterRuntime runtime = Runtimes.named(info.runtime());
+    RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
+    runtime
+        .missing()
+        .ifPresent(
+            sentence -> {
+              throw new EnvironmentException(sentence);
+            });
+    console.seed(plan.schedule().seed());
+    SystemUnderTest system = Systems.resolve(info.system(), console::say);
+    String build =
+        Digests.ofClassPath(System.getProperty("java.class.path"))
+            + system.digest()
+            + plan.upgradeTo()
+                .map(other -> Systems.resolve(other, console::say).digest())
+                .orElse("");
+    Signature signature = Signature.of(failed);
+    console.say("Looks for the anomaly '%s'.".formatted(signature.worst()));
+    return new Runs(console)
+        .interruptible(
+            interruption -> {
+              RecordedTrials trials =
+                  new RecordedTrials(
+                      stored.file("repro-runs.json"),
+                      build,
+                      new ClusterTrials(
+                          request, signature, system, runtime, interruption, console::say));
+              return search(stored, plan, signature, trials, console);
+            });
+  }
+
+  private ExitCode search(
+      RunDirectory stored,
+      RunPlan plan,
+      Signature signature,
+      RecordedTrials trials,
+      Console console) {
+    if (trials.unused() > 0) {
+      console.say("Continues with the results of %d runs.".formatted(trials.unused()));
+    }
+    Reproduction found;
+    try {
+      found =
+          new Reproducer(trials, new Variants(brokers(plan)), time, console::say)
+              .search(Candidate.of(plan));
+    } catch (InterruptedException asked) {
+      console.say("The search was interrupted; the same command continues it.");
+      return ExitCode.INCONCLUSIVE;
+    }
+    if (found.original().failures() == 0) {
+      console.result(
+          "The failure did not occur again in %d runs (95 %%: less than %.2f), %d more were inconclusive."
+              .formatted(found.fresh().runs(), found.fresh().high(), found.inconclusive()));
+      return ExitCode.INCONCLUSIVE;
+    }
+    ReproductionReport report = new ReproductionReport(plan.request(), signature, found);
+    if (!found.complete()) {
+      console.say("The search did not decide every step; a longer --time continues it.");
+    }
+    console.result(report.line());
+    try {
+      console.result(report.write(stored.path()).toString());
+    } catch (IOException unwritable) {
+      throw new EnvironmentException(
+          "The schedule cannot be written to %s: %s."
+              .formatted(stored.path(), unwritable.getMessage()),
+          unwritable);
+    }
+    return found.reproduced() ? ExitCode.PASS : ExitCode.INCONCLUSIVE;
+  }
+
+  private static List<String> brokers(RunPlan plan) {
+    return plan.spec().groups() > 1
+        ? List.of()
+        : plan.spec().members(NodeKind.BROKER).stream().map(PlannedNode::name).toList();
+  }
+}

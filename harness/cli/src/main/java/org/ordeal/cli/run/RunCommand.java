@@ -1,0 +1,101 @@
+package org.ordeal.cli.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cli.options.RunOptions;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.Systems;
+import org.ordeal.live.manual.LiveServer;
+import org.ordeal.live.manual.RunWatch;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.workloads.Workloads;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal run}: one workload on one cluster under faults, to a verdict. */
+@Command(
+    name = "run",
+    mixinStandardHelpOptions = true,
+    description =
+        "Runs a workload on a cluster, injects faults and reports whether the promises held.",
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  ordeal run durability --topology dledger --flush sync --faults kill,partition --time 60s"
+          + " --seed 1",
+      "",
+      "The same seed gives the same schedule and messages, but not the same interleaving."
+    })
+public final class RunCommand implements Callable<Integer> {
+
+  @Parameters(paramLabel = "WORKLOAD", description = "See 'ordeal list workloads'.")
+  private String workload;
+
+  @Mixin private RunOptions options;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description =
+          "Seed of the schedule and the messages. Default: a random one, which is printed.")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--dry-run",
+      description = "Print the schedule as JSON, in the format that --schedule reads, and exit.")
+  private boolean dryRun;
+
+  @Option(names = "--watch", description = "Serve a page on loopback that shows the run live.")
+  private boolean watch;
+
+  @Option(names = "--json", description = "Print results.json to standard output at the end.")
+  private boolean json;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    List<String> command = new ArrayList<>(List.of("ordeal"));
+    command.addAll(
+        spec.commandLine().getParseResult().originalArgs().isEmpty()
+            ? List.of("run", workload)
+            : spec.root().commandLine().getParseResult().originalArgs());
+    RunRequest request = request(command);
+    Systems.check(request.system());
+    ClusterRuntime runtime = Runtimes.named(request.runtime());
+    RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
+    plan.upgradeTo().ifPresent(Systems::check);
+    Systems.outline(request.system()).ifPresent(plan::check);
+    // A schedule on standard output is one that --schedule reads: nothing else goes there.
+    Console console = Console.of(spec, json || dryRun);
+    options.likeness().forEach(console::say);
+    if (dryRun) {
+      console.seed(request.seed());
+      console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
+      return 0;
+    }
+    if (!watch) {
+      return new Runs(console).run(plan, runtime, options.caveats());
+    }
+    RunWatch watched = new RunWatch(console.progress());
+    try (LiveServer page = LiveServer.start(watched, 0)) {
+      console.say("live page " + page.address());
+      return new Runs(console, watched).run(plan, runtime, options.caveats());
+    }
+  }
+
+  /** Returns the request of the words that were parsed. */
+  public RunRequest request(List<String> command) {
+    return options.request(command, workload, seed);
+  }
+}

@@ -1,0 +1,117 @@
+package org.ordeal.cli.run;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cli.options.SystemOptions;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.Systems;
+import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.LoadShape;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.runner.plan.SmokeSchedule;
+import org.ordeal.workloads.Workloads;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code ordeal smoke}: one fault of each kind on one cluster, for a first verdict. */
+@Command(
+    name = "smoke",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Tests a cluster in a few minutes: one fault of each kind, one after the other.",
+      "Cuts the power of all brokers, kills the leader, cuts the leader off and stalls the leader's"
+          + " disk. Each fault waits until the cluster has recovered from the one before."
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  ordeal smoke --system rocketmq:5.5.0 --topology controller"})
+public final class SmokeCommand implements Callable<Integer> {
+
+  private static final Duration RECOVERY = Duration.ofSeconds(60);
+
+  @Mixin private SystemOptions tested;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Seed of the messages. Default: ${DEFAULT-VALUE}.")
+  private long seed;
+
+  @Option(
+      names = "--store",
+      paramLabel = "DIR",
+      defaultValue = "store",
+      description = "Where run directories go. Default: ${DEFAULT-VALUE}.")
+  private Path store;
+
+  @Option(
+      names = "--no-disk-faults",
+      description =
+          "Leave out the power loss and the stalled disk, which need FUSE. A pass then says nothing about the flush mode.")
+  private boolean withoutDisks;
+
+  @Option(names = "--json", description = "Print results.json to standard output at the end.")
+  private boolean json;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    Systems.check(tested.system);
+    Console console = Console.of(spec, json);
+    FuseSupport disks = FuseSupport.probe();
+    if (!withoutDisks && !disks.available()) {
+      throw new EnvironmentException(
+          "A power loss and a stalled disk cannot be injected here; --no-disk-faults tests without them. "
+              + disks.reason());
+    }
+    ClusterRuntime runtime = Runtimes.named("process");
+    RunPlan plan =
+        RunPlan.of(
+            request(SmokeSchedule.of(seed, replicated(), !withoutDisks)),
+            Workloads.all(),
+            FaultCatalogue.ofClassPath(),
+            runtime);
+    return new Runs(console).run(plan, runtime, List.of());
+  }
+
+  private boolean replicated() {
+    return Topology.named(tested.topology).filter(known -> known.defaultNodes() == 1).isEmpty();
+  }
+
+  private RunRequest request(Schedule schedule) {
+    return new RunRequest(
+        List.of("ordeal", "smoke"),
+        "durability",
+        tested.system,
+        tested.topology,
+        tested.flush,
+        null,
+        1,
+        1,
+        List.of(),
+        schedule,
+        Duration.ofMillis(schedule.durationMillis()),
+        null,
+        1,
+        LoadShape.DEFAULT,
+        "process",
+        tested.properties(),
+        "documented",
+        store,
+        RECOVERY,
+        seed);
+  }
+}

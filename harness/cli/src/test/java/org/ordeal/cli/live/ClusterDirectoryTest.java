@@ -1,0 +1,29 @@
+package org.ordeal.cli.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.ordeal.cluster.ClusterFile;
+
+class ClusterDirectoryTest {
+
+  /** A cluster that this process keeps, with another time of its start. */
+  private static ClusterFile keptBySelf(long laterMillis) {
+    ProcessHandle self = ProcessHandle.current();
+    long start = self.info().startInstant().orElseThrow().toEpochMilli();
+    return new ClusterFile("", "", self.pid(), start + laterMillis, "", "", List.of());
+  }
+
+  @Test
+  void shouldKnowAKeeperAfterTheClockWasAdjusted() {
+    assertThat(ClusterDirectory.kept(keptBySelf(0))).isTrue();
+    assertThat(ClusterDirectory.kept(keptBySelf(1_000))).isTrue();
+    assertThat(ClusterDirectory.kept(keptBySelf(-1_000))).isTrue();
+  }
+
+  @Test
+  void shouldTellAKeeperFromALaterProcessWithItsNumber() {
+    assertThat(ClusterDirectory.kept(keptBySelf(-60_000))).isFalse();
+  }
+}

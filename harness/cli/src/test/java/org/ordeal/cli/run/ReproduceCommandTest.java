@@ -1,0 +1,122 @@
+package org.ordeal.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.campaigns.reproduce.Candidate;
+import org.ordeal.campaigns.reproduce.Frequency;
+import org.ordeal.campaigns.reproduce.Reproduction;
+import org.ordeal.campaigns.reproduce.ReproductionReport;
+import org.ordeal.campaigns.reproduce.Signature;
+import org.ordeal.cli.CommandRun;
+import org.ordeal.cli.Main;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.Schedule.Role;
+import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.runner.plan.LoadShape;
+import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.runner.plan.ScheduleFile;
+
+class ReproduceCommandTest {
+
+  private final Schedule schedule =
+      new Schedule(
+          7,
+          20_000,
+          List.of(
+              new Schedule.Entry(
+                  8_000,
+                  4_000,
+                  "kill",
+                  FaultTarget.LEADER,
+                  List.of("n1"),
+                  Map.of(),
+                  new Trigger(Event.LEADER_ELECTED, 1, "g0", 1, 120),
+                  List.of(Role.LEADER),
+                  OlderFaults.traits("kill", Map.of()))));
+
+  private final ReproductionReport report =
+      new ReproductionReport(
+          new RunRequest(
+              List.of("ordeal"),
+              "durability",
+              "reference",
+              "dledger",
+              "sync",
+              3,
+              1,
+              1,
+              List.of(),
+              schedule,
+              Duration.ofSeconds(20),
+              300,
+              1,
+              new LoadShape(null, 2, 4096),
+              "process",
+              Map.of("maxMessageSize", "65536"),
+              "keeps",
+              Path.of("store"),
+              Duration.ofSeconds(60),
+              7),
+          new Signature("lost"),
+          new Reproduction(
+              new Candidate(schedule, 3, 1, 300),
+              new Frequency(3, 5),
+              new Frequency(17, 20),
+              21.4,
+              41,
+              2,
+              true));
+
+  @Test
+  void shouldRefuseOptionsThatWouldHaveNoEffect() {
+    CommandRun stored =
+        CommandRun.untilConclusive("reproduce", "store/run", "--system", "dist:mine");
+    assertThat(stored.code()).isEqualTo(64);
+    assertThat(stored.output()).contains("--system is for published bugs");
+    CommandRun recorded =
+        CommandRun.untilConclusive("conformance", "--record", "answers", "--case", "sending/first");
+    assertThat(recorded.code()).isEqualTo(64);
+    assertThat(recorded.output()).contains("--record and --case cannot be combined");
+  }
+
+  @Test
+  void shouldSayHowOftenWhatFails() {
+    assertThat(report.line())
+        .isEqualTo(
+            "`kill:leader` 120 ms after the first acknowledgement since the first election:"
+                + " fails in 17 of 20 fresh runs (95 %: 0.62 to 0.97), 21 s a run");
+  }
+
+  @Test
+  void shouldWriteACommandThatRunsTheSchedule(@TempDir Path directory) throws Exception {
+    String page = Files.readString(report.write(directory));
+    String command =
+        page.lines().filter(line -> line.startsWith("ordeal run ")).findFirst().orElseThrow();
+    assertThat(command).contains("--queues 2 --message-size 4096").doesNotContain("--topics");
+    String[] words = (command + " --dry-run").split(" ");
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+
+    int code =
+        Main.execute(
+            new PrintWriter(out, true),
+            new PrintWriter(err, true),
+            Arrays.copyOfRange(words, 1, words.length));
+
+    assertThat(code).as(err.toString()).isZero();
+    assertThat(out.toString()).isEqualTo(ScheduleFile.text(schedule));
+  }
+}
