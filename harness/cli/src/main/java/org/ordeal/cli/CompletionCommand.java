@@ -10,10 +10,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal completion}: a script by which bash and zsh complete commands and options. */
 @Command(
     name = "completion",
-    mixinStandardHelpOptions = true,
     description = "Prints a script that completes commands and options in bash and zsh.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal completion > ~/.local/share/bash-completion/completions/ordeal"})
+    footer = "  ordeal completion > ~/.local/share/bash-completion/completions/ordeal")
 final class CompletionCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;

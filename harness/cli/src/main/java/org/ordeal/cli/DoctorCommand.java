@@ -19,10 +19,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal doctor}. */
 @Command(
     name = "doctor",
-    mixinStandardHelpOptions = true,
     description = "Shows which features work on this machine, and what the others need.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal doctor"})
+    footer = "  ordeal doctor")
 final class DoctorCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print one JSON object.")

@@ -7,9 +7,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.Suggestions;
+import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -19,6 +22,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Turns whatever ends a command early into one sentence on standard error and an exit code. */
 final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
+
+  /** Words of a command line that need the detection benchmark, which is a plug-in. */
+  private static final Pattern DETECTION = Pattern.compile("detect|(--[a-z-]+=)?mutant:.*");
 
   private final PrintWriter err;
   private final List<String> arguments;
@@ -32,12 +38,15 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
   public int handleParseException(ParameterException failure, String[] args) {
     CommandLine command = failure.getCommandLine();
     if (failure.getCause() instanceof OrdealException known) {
-      return handle(known);
+      return handle(known, command);
     }
     String sentence = String.valueOf(failure.getMessage());
     if (failure instanceof UnmatchedArgumentException unmatched
         && !unmatched.getUnmatched().isEmpty()) {
       String word = unmatched.getUnmatched().getFirst();
+      if (command.getParent() == null && lacksDetection(word, command)) {
+        return handle(noDetection(word), command);
+      }
       boolean option = word.startsWith("-");
       List<String> known = new ArrayList<>();
       if (option) {
@@ -62,14 +71,33 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
   public int handleExecutionException(
       Exception failure, CommandLine command, ParseResult parseResult) {
     if (failure instanceof OrdealException known) {
-      return handle(known);
+      return handle(known, command);
     }
     return internal(failure);
   }
 
-  private int handle(OrdealException known) {
-    err.println("ordeal: " + known.getMessage());
-    return known.exitCode().number();
+  private int handle(OrdealException failure, CommandLine command) {
+    OrdealException told = failure;
+    for (String word : arguments) {
+      if (failure instanceof UsageException
+          && word.contains(":")
+          && lacksDetection(word, command)) {
+        told = noDetection(word);
+      }
+    }
+    err.println("ordeal: " + told.getMessage());
+    return told.exitCode().number();
+  }
+
+  private static boolean lacksDetection(String word, CommandLine command) {
+    return DETECTION.matcher(word).matches()
+        && !command.getCommandSpec().root().subcommands().containsKey("detect");
+  }
+
+  private static OrdealException noDetection(String word) {
+    return new EnvironmentException(
+        "'%s' needs a checkout of the repository: mutants are compiled from its sources, and a release has none."
+            .formatted(word));
   }
 
   private int internal(Throwable failure) {

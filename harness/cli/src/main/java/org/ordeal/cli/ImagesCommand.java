@@ -20,12 +20,10 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal images}. */
 @Command(
     name = "images",
-    mixinStandardHelpOptions = true,
     description = {
       "Builds the container images that are missing, and lists all.",
       "They are broker, harness, fault disk and Toxiproxy. Needs a container engine, no registry."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ordeal images",
       "  docker run --rm ordeal/harness:TAG run durability --faults kill --time 20s"

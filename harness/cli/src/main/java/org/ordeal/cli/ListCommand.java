@@ -30,10 +30,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal list}: the names that other commands take. */
 @Command(
     name = "list",
-    mixinStandardHelpOptions = true,
     description = "Lists workloads, faults, systems, topologies, runtimes, checks and known bugs.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal list faults"})
+    footer = "  ordeal list faults")
 final class ListCommand implements Callable<Integer> {
 
   private static final List<String> KINDS =

@@ -4,20 +4,88 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.function.IntSupplier;
+import org.ordeal.cli.console.Version;
+import org.ordeal.cli.files.CheckCommand;
+import org.ordeal.cli.files.GateCommand;
+import org.ordeal.cli.files.LintCommand;
+import org.ordeal.cli.files.ReportCommand;
+import org.ordeal.cli.files.ServeCommand;
+import org.ordeal.cli.live.AuditCommand;
 import org.ordeal.cli.live.ClusterCommand;
 import org.ordeal.cli.live.ClusterFaultCommand;
+import org.ordeal.cli.run.CompareCommand;
+import org.ordeal.cli.run.ConformanceCommand;
+import org.ordeal.cli.run.MatrixCommand;
+import org.ordeal.cli.run.ReplayCommand;
+import org.ordeal.cli.run.ReproduceCommand;
+import org.ordeal.cli.run.RunCommand;
+import org.ordeal.cli.run.SmokeCommand;
 import org.ordeal.model.failure.ExitCode;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 
-/** The {@code ordeal} command. */
-public final class Main {
+/** The {@code ordeal} command. Its subcommands inherit the options for help and version. */
+@Command(
+    name = "ordeal",
+    mixinStandardHelpOptions = true,
+    scope = ScopeType.INHERIT,
+    versionProvider = Version.class,
+    description = {
+      "Tests whether RocketMQ brokers keep acknowledged messages while processes, networks and disks"
+          + " fail.",
+      ""
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  ordeal run durability --topology dledger --flush sync --faults kill,partition --time 60s",
+      "  ordeal run durability --system rocketmq:5.5.0 --topology dledger --faults kill",
+      "  ordeal doctor",
+      "",
+      "Exit codes: 0 pass, 1 a promise was broken, 2 inconclusive, 64 wrong usage,",
+      "70 internal error, 75 the environment lacks something."
+    },
+    subcommands = {
+      RunCommand.class,
+      AuditCommand.class,
+      SmokeCommand.class,
+      MatrixCommand.class,
+      CompareCommand.class,
+      CheckCommand.class,
+      ReportCommand.class,
+      GateCommand.class,
+      ReplayCommand.class,
+      ReproduceCommand.class,
+      ServeCommand.class,
+      ClusterCommand.class,
+      ConformanceCommand.class,
+      LintCommand.class,
+      DoctorCommand.class,
+      ImagesCommand.class,
+      ListCommand.class,
+      CompletionCommand.class,
+      HelpCommand.class
+    })
+public final class Main implements Runnable {
 
   private static final String NO_MEMORY =
       "ordeal: The heap of the harness is exhausted. Give it more, as in"
           + " ORDEAL_JAVA_OPTIONS=-Xmx2g.";
 
+  @Spec private CommandSpec spec;
+
   private Main() {}
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "Which command? See below.");
+  }
 
   public static void main(String[] arguments) {
     if (System.getProperty(ClusterCommand.CLIENT_LOG) == null) {
@@ -62,7 +130,8 @@ public final class Main {
   }
 
   static CommandLine commandLine(PrintWriter out, PrintWriter err, String... arguments) {
-    CommandLine line = new CommandLine(new OrdealCommand());
+    CommandLine line = new CommandLine(new Main());
+    ServiceLoader.load(PluginCommand.class).forEach(line::addSubcommand);
     List<String> words = List.of(arguments);
     if (words.contains("cluster") || words.contains("completion")) {
       ClusterFaultCommand.addAll(

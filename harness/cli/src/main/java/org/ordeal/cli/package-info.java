@@ -1,5 +1,6 @@
 /**
- * The command line: one class a command, each a thin door to the package that does the work.
+ * The command line: options and printing. Other modules do the work. This package has the root
+ * command, and the commands that describe Ordeal and its machine.
  *
  * <p>{@link org.ordeal.cli.Main} builds the tree of commands; {@link org.ordeal.cli.Failures} is
  * the one place where an exception becomes a sentence and an exit code. Standard output carries

@@ -2,10 +2,15 @@ package org.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +31,6 @@ class CommandLineTest {
         "run",
         "audit",
         "matrix",
-        "detect",
         "check",
         "report",
         "gate",
@@ -51,6 +55,55 @@ class CommandLineTest {
   void shouldRunAsManyClustersOfAMatrixAsProcessorsAndMemoryCarry(
       int processors, long gibibytes, int clusters) {
     assertThat(MatrixCommand.clusters(processors, gibibytes << 30)).isEqualTo(clusters);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"send", "read", "heal"})
+  void shouldSayThatNoClusterTakesACommand(String command) {
+    assertThat(ordeal("cluster", command, "--dir", "no/such/cluster")).isEqualTo(64);
+    assertThat(err.toString()).contains("No cluster runs in no/such/cluster");
+    assertThat(ordeal("cluster", command, "--help")).isZero();
+    assertThat(out.toString()).contains("  ordeal cluster " + command, "--dir");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "detect",
+        "detect --blind",
+        "run durability --system mutant:x",
+        "smoke --system=mutant:x"
+      })
+  void shouldSayThatAReleaseHasNoMutants(String words) {
+    assertThat(inARelease(words.split(" "))).isEqualTo(75);
+    assertThat(err.toString()).hasLineCount(1).contains("needs a checkout of the repository");
+  }
+
+  @Test
+  void shouldNotBlameTheReleaseForOtherMistakes() {
+    assertThat(inARelease("run", "detect", "--dry-run")).isEqualTo(64);
+    assertThat(inARelease("detcet")).isEqualTo(64);
+    assertThat(err.toString()).doesNotContain("checkout");
+  }
+
+  /** Hides the services of the detection benchmark, where the class path has them. */
+  private int inARelease(String... arguments) {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(
+        new ClassLoader(before) {
+          @Override
+          public Enumeration<URL> getResources(String name) throws IOException {
+            List<URL> found = Collections.list(super.getResources(name));
+            found.removeIf(place -> place.getPath().contains("/detection/"));
+            return Collections.enumeration(found);
+          }
+        });
+    try {
+      return ordeal(arguments);
+    } finally {
+      thread.setContextClassLoader(before);
+    }
   }
 
   @Test

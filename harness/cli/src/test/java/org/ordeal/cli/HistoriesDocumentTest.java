@@ -44,7 +44,7 @@ class HistoriesDocumentTest {
     Files.writeString(file, example.group(1));
 
     CommandRun run =
-        CommandRun.untilConclusive(
+        CommandRun.of(
             Stream.concat(
                     Stream.of("check", input.toString()), Stream.of(example.group(3).split(" ")))
                 .toArray(String[]::new));
@@ -59,7 +59,7 @@ class HistoriesDocumentTest {
       out.write(examples().getFirst().group(1).getBytes(UTF_8));
     }
 
-    CommandRun run = CommandRun.untilConclusive("check", store.toString(), "--model", "register");
+    CommandRun run = CommandRun.of("check", store.toString(), "--model", "register");
 
     assertThat(run.code()).as(run.output()).isZero();
   }

@@ -1,6 +1,5 @@
 package org.ordeal.detection;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,7 +71,7 @@ public final class Benchmark {
           throw new EnvironmentException(
               "Ordeal was built anew during the benchmark, so the last run does not count. Start the benchmark again.");
         }
-        write(file, trial);
+        Documents.save(file, trial);
       }
       trials.add(trial);
       if (trial.outcome() == Outcome.CAUGHT) {
@@ -104,16 +103,5 @@ public final class Benchmark {
                 trial.reached(),
                 trial.seconds()));
     return trial;
-  }
-
-  private static void write(Path file, Trial trial) {
-    try {
-      Files.createDirectories(file.getParent());
-      Documents.write(file, trial);
-    } catch (IOException unwritable) {
-      throw new EnvironmentException(
-          "The benchmark cannot be written to %s: %s.".formatted(file, unwritable.getMessage()),
-          unwritable);
-    }
   }
 }

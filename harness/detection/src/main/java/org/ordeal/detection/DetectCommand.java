@@ -1,13 +1,11 @@
 package org.ordeal.detection;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.ordeal.cli.PluginCommand;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Version;
 import org.ordeal.cli.run.Runs;
@@ -29,7 +27,6 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal detect}: how many seeded bugs are caught, and how many alarms are false. */
 @Command(
     name = "detect",
-    mixinStandardHelpOptions = true,
     description = {
       "Measures whether Ordeal notices what is wrong: runs reference brokers with a known bug each,"
           + " and sound ones under difficult conditions.",
@@ -39,13 +36,12 @@ import picocli.CommandLine.Spec;
           + " survived or an alarm was false; 2 a bug was caught by other anomalies only, was never"
           + " reached, or its runs were inconclusive."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ordeal detect",
       "  ordeal detect ack-before-fsync stale-leader",
       "  ordeal detect --blind --seeds 10"
     })
-public final class DetectCommand implements Callable<Integer> {
+public final class DetectCommand implements PluginCommand {
 
   @Parameters(
       paramLabel = "NAME",
@@ -56,8 +52,8 @@ public final class DetectCommand implements Callable<Integer> {
   @Option(
       names = "--blind",
       description =
-          "Draw the faults of mutants from the seed, as 'ordeal run --faults mixed' does. Default: use the schedule that was"
-              + " written for the bug.")
+          "Draw the faults of mutants from the seed, as 'ordeal run --faults mixed' does; workload and settings remain"
+              + " those written for the bug. Default: its schedule too.")
   private boolean blind;
 
   @Option(
@@ -125,7 +121,12 @@ public final class DetectCommand implements Callable<Integer> {
     } catch (InterruptedException asked) {
       console.say("The benchmark was interrupted; the same command continues it.");
     }
-    write(scores, mode);
+    Path table = directory.resolve("detection-%s.md".formatted(mode.label()));
+    Documents.saveText(
+        table, "Measured by Ordeal %s.%n%n%s".formatted(Version.build(), Score.table(scores)));
+    Documents.save(
+        directory.resolve("detection-%s.json".formatted(mode.label())),
+        scores.stream().flatMap(score -> score.trials().stream()).toList());
     Predicate<Score> control = score -> score.subject().control();
     console.result(
         "%s: %d of %d mutants caught, %d of %d controls quiet. %s"
@@ -135,7 +136,7 @@ public final class DetectCommand implements Callable<Integer> {
                 subjects.stream().filter(subject -> !subject.control()).count(),
                 scores.stream().filter(control).filter(Score::good).count(),
                 subjects.stream().filter(Subject::control).count(),
-                directory.resolve(file(mode) + ".md")));
+                table));
     return exitCode(scores, subjects.size());
   }
 
@@ -147,25 +148,5 @@ public final class DetectCommand implements Callable<Integer> {
     return scores.size() == wanted && scores.stream().allMatch(Score::good)
         ? ExitCode.PASS
         : ExitCode.INCONCLUSIVE;
-  }
-
-  private static String file(Mode mode) {
-    return "detection-" + mode.label();
-  }
-
-  private void write(List<Score> scores, Mode mode) {
-    try {
-      Files.createDirectories(directory);
-      Documents.write(
-          directory.resolve(file(mode) + ".json"),
-          scores.stream().flatMap(score -> score.trials().stream()).toList());
-      Documents.writeText(
-          directory.resolve(file(mode) + ".md"),
-          "Measured by Ordeal %s.%n%n%s".formatted(Version.build(), Score.table(scores)));
-    } catch (IOException unwritable) {
-      throw new EnvironmentException(
-          "The results cannot be written to %s: %s.".formatted(directory, unwritable.getMessage()),
-          unwritable);
-    }
   }
 }

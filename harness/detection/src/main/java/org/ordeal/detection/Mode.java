@@ -7,7 +7,7 @@ import java.util.Locale;
 public enum Mode {
   /** The schedule that was written for the mutant. */
   DIRECTED,
-  /** The schedule that the planner draws from the seed, as for a user who does not know the bug. */
+  /** A schedule drawn from the seed. Workload and settings remain those written for the mutant. */
   BLIND;
 
   /** Returns the name in documents. */

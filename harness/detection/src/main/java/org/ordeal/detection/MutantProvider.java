@@ -9,12 +9,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.store.FileTree;
 
 /** {@code mutant:<name>}: the reference broker with a known bug, compiled from the source tree. */
 public final class MutantProvider implements SystemProvider {
@@ -95,20 +95,12 @@ public final class MutantProvider implements SystemProvider {
           throw madeByAnother;
         }
       }
-      delete(place);
+      FileTree.delete(place);
       return build;
     } catch (IOException unwritable) {
       throw new EnvironmentException(
           "Mutants cannot be compiled in %s: %s.".formatted(builds, unwritable.getMessage()),
           unwritable);
-    }
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 

@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/** The mutants and controls of a source tree. A release has none. */
+/** The mutants and controls of a source tree. */
 public final class Subjects {
   private static final ObjectMapper JSON = JsonMapper.builder().build();
   private static final String SUFFIX = ".yaml";
@@ -33,23 +33,14 @@ public final class Subjects {
     return sources().resolve("test/detection");
   }
 
-  /** Returns whether there are any. */
-  public static boolean available() {
-    return Files.isDirectory(directory());
-  }
-
   /** Returns the names of the mutants in order. */
   public static List<String> mutants() {
-    return available() ? names("mutants") : List.of();
+    return names("mutants");
   }
 
-  /**
-   * Returns all mutants and then all controls, in order of their names.
-   *
-   * @throws EnvironmentException in a release
-   */
+  /** Returns all mutants and then all controls, in order of their names. */
   public static List<Subject> all() {
-    requireSources();
+
     List<Subject> all = new ArrayList<>();
     for (String kind : List.of("mutants", "controls")) {
       names(kind).forEach(name -> all.add(read(kind, name)));
@@ -61,10 +52,9 @@ public final class Subjects {
    * Finds a mutant or a control by its name.
    *
    * @throws UsageException where there is none
-   * @throws EnvironmentException in a release
    */
   public static Subject named(String name) {
-    requireSources();
+
     for (String kind : List.of("mutants", "controls")) {
       if (names(kind).contains(name)) {
         return read(kind, name);
@@ -73,14 +63,6 @@ public final class Subjects {
     List<String> known = new ArrayList<>(names("mutants"));
     known.addAll(names("controls"));
     throw UsageException.unknownName("mutant", name, known);
-  }
-
-  private static void requireSources() {
-    if (!available()) {
-      throw new EnvironmentException(
-          "There are no mutants in %s: they are compiled from the source tree, and a release has none. Use a checkout of the repository."
-              .formatted(ReferenceProvider.home()));
-    }
   }
 
   private static List<String> names(String kind) {

@@ -132,7 +132,7 @@ public record MatrixDirectory(Path path) {
     Optional<MatrixPlan> holding = plan();
     boolean same = holding.filter(before -> before.measuresAs(plan)).isPresent();
     if (!same) {
-      holding.ifPresent(before -> write(planFile(before.configuration()), before));
+      holding.ifPresent(before -> Documents.save(planFile(before.configuration()), before));
     }
     MatrixPlan all =
         (same ? holding : read(planFile(plan.configuration()), MatrixPlan.class))
@@ -145,16 +145,7 @@ public record MatrixDirectory(Path path) {
 
   /** Sets what is to be measured. */
   void replace(MatrixPlan plan) {
-    write(planFile(), plan);
-  }
-
-  private void write(Path file, MatrixPlan plan) {
-    try {
-      Files.createDirectories(path);
-      Documents.write(file, plan);
-    } catch (IOException unwritable) {
-      throw unwritable(unwritable);
-    }
+    Documents.save(planFile(), plan);
   }
 
   /** Returns the result of a run; empty where it was not carried out in this configuration. */
@@ -165,12 +156,7 @@ public record MatrixDirectory(Path path) {
 
   /** Adds an entry, in place of one of the same run in the same configuration. */
   void put(MatrixEntry entry) {
-    try {
-      Files.createDirectories(entriesDirectory());
-      Documents.write(file(entry.of(), entry.configuration()), entry);
-    } catch (IOException unwritable) {
-      throw unwritable(unwritable);
-    }
+    Documents.save(file(entry.of(), entry.configuration()), entry);
   }
 
   private EnvironmentException unwritable(IOException cause) {

@@ -127,6 +127,6 @@ public record MatrixSession(
         json
             ? Files.readString(matrix.path().resolve("matrix.json")).stripTrailing()
             : "matrix " + matrix.path().resolve("matrix.html"));
-    return MatrixSummary.exitCode(report);
+    return ExitCode.of(report.verdict());
   }
 }

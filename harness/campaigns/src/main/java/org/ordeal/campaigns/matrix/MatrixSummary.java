@@ -15,7 +15,6 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import org.ordeal.reports.JunitXml;
 import org.ordeal.reports.MatrixPage;
@@ -119,15 +118,6 @@ public final class MatrixSummary {
         note,
         ran.stream().filter(e -> e.run() != null).map(e -> e.run() + "/report.html").toList(),
         Costs.of(conclusive));
-  }
-
-  /** 1 where a promise was broken, 2 where a cell is inconclusive or not shown, or nothing ran. */
-  public static ExitCode exitCode(MatrixReport report) {
-    return switch (report.verdict()) {
-      case PASS -> ExitCode.PASS;
-      case FAIL -> ExitCode.BROKEN;
-      case UNKNOWN -> ExitCode.INCONCLUSIVE;
-    };
   }
 
   /** Writes {@code matrix.json}, {@code junit.xml} and {@code matrix.html}. */

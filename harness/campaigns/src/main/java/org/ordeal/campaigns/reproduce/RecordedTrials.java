@@ -1,13 +1,11 @@
 package org.ordeal.campaigns.reproduce;
 
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 
 /**
@@ -67,13 +65,7 @@ public final class RecordedTrials implements Reproducer.Trial {
     Attempt attempt = trial.run(candidate);
     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     entries.add(new Entry(build, candidate, attempt, load));
-    try {
-      Documents.write(file, entries);
-    } catch (IOException unwritable) {
-      throw new EnvironmentException(
-          "The results cannot be written to %s: %s.".formatted(file, unwritable.getMessage()),
-          unwritable);
-    }
+    Documents.save(file, entries);
     return attempt;
   }
 }

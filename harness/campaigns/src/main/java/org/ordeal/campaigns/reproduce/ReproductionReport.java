@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.reproduce;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,10 +40,10 @@ public record ReproductionReport(RunRequest request, Signature signature, Reprod
    *
    * @return the page
    */
-  public Path write(Path directory) throws IOException {
-    Documents.write(directory.resolve(SCHEDULE), result.candidate().schedule());
+  public Path write(Path directory) {
+    Documents.save(directory.resolve(SCHEDULE), result.candidate().schedule());
     if (!request.properties().isEmpty()) {
-      Documents.writeText(
+      Documents.saveText(
           directory.resolve(PROPERTIES),
           new TreeMap<>(request.properties())
               .entrySet().stream()
@@ -52,7 +51,7 @@ public record ReproductionReport(RunRequest request, Signature signature, Reprod
                   .collect(Collectors.joining()));
     }
     Path page = directory.resolve("repro.md");
-    Documents.writeText(page, page(directory));
+    Documents.saveText(page, page(directory));
     return page;
   }
 

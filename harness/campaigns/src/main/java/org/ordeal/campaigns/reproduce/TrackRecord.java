@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.reproduce;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -14,7 +13,6 @@ import java.util.Locale;
 import java.util.Optional;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 
 /**
@@ -90,15 +88,8 @@ public final class TrackRecord {
             day.toString(),
             attempt.result() == Result.FAILED,
             attempt.seconds()));
-    try {
-      Files.createDirectories(file.toAbsolutePath().getParent());
-      Documents.write(file, entries);
-      Documents.writeText(page(), page(KnownBug.all()));
-    } catch (IOException unwritable) {
-      throw new EnvironmentException(
-          "The track record cannot be written to %s: %s.".formatted(file, unwritable.getMessage()),
-          unwritable);
-    }
+    Documents.save(file, entries);
+    Documents.saveText(page(), page(KnownBug.all()));
   }
 
   /** Returns where the page is. */

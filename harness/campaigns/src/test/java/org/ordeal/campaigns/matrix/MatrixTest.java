@@ -91,7 +91,7 @@ class MatrixTest {
     run(directory, of("5.5.0", List.of(KEEPS), 1), Verdict.PASS, 0);
     run(directory, of("5.1.0", List.of(MAY), 1), Verdict.PASS, 5);
     assertThat(ran).containsExactly(MAY + " 1");
-    assertThat(MatrixSummary.exitCode(summary())).isEqualTo(ExitCode.BROKEN);
+    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.BROKEN);
   }
 
   @Test
@@ -113,11 +113,11 @@ class MatrixTest {
     }
     MatrixDirectory whole = new MatrixDirectory(directory.resolve("whole"));
     MatrixMerge.into(whole, shares.subList(0, 2));
-    assertThat(MatrixSummary.exitCode(summary(whole))).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(ExitCode.of(summary(whole).verdict())).isEqualTo(ExitCode.INCONCLUSIVE);
     assertThat(summary(whole).rows().getFirst().cells().getFirst().note())
         .isEqualTo("1 of 3 planned runs have not been carried out.");
     MatrixMerge.into(whole, shares);
-    assertThat(MatrixSummary.exitCode(summary(whole))).isEqualTo(ExitCode.PASS);
+    assertThat(ExitCode.of(summary(whole).verdict())).isEqualTo(ExitCode.PASS);
     assertThat(whole.runs()).contains(shares.getFirst().resolve("runs/x"));
   }
 
@@ -134,14 +134,14 @@ class MatrixTest {
     for (List<Path> order : List.of(List.of(broken, held, open), List.of(open, held, broken))) {
       MatrixDirectory whole = new MatrixDirectory(directory.resolve("whole" + order.hashCode()));
       MatrixMerge.into(whole, order);
-      assertThat(MatrixSummary.exitCode(summary(whole))).isEqualTo(ExitCode.BROKEN);
+      assertThat(ExitCode.of(summary(whole).verdict())).isEqualTo(ExitCode.BROKEN);
       // What the target holds is one more share: a merge of the others does not hide it.
       MatrixMerge.into(whole, List.of(held));
-      assertThat(MatrixSummary.exitCode(summary(whole))).isEqualTo(ExitCode.BROKEN);
+      assertThat(ExitCode.of(summary(whole).verdict())).isEqualTo(ExitCode.BROKEN);
     }
     MatrixDirectory without = new MatrixDirectory(directory.resolve("without"));
     MatrixMerge.into(without, List.of(held, open));
-    assertThat(MatrixSummary.exitCode(summary(without))).isEqualTo(ExitCode.PASS);
+    assertThat(ExitCode.of(summary(without).verdict())).isEqualTo(ExitCode.PASS);
   }
 
   @Test
@@ -193,11 +193,11 @@ class MatrixTest {
     assertThatThrownBy(
             () -> new Matrix(new MatrixDirectory(directory), stopped, said::add).run(plan, 1))
         .isInstanceOf(InterruptedException.class);
-    assertThat(MatrixSummary.exitCode(summary())).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.INCONCLUSIVE);
     assertThat(outcome()).isEqualTo(Outcome.INCONCLUSIVE);
 
     run(directory, plan, Verdict.PASS, 0);
-    assertThat(MatrixSummary.exitCode(summary())).isEqualTo(ExitCode.PASS);
+    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.PASS);
   }
 
   @Test
@@ -211,7 +211,7 @@ class MatrixTest {
   @Test
   void shouldCallALossInACellThatKeepsBroken() throws Exception {
     run(directory, plan(List.of(KEEPS), 1), Verdict.FAIL, 5);
-    assertThat(MatrixSummary.exitCode(summary())).isEqualTo(ExitCode.BROKEN);
+    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.BROKEN);
   }
 
   @Test
@@ -247,7 +247,7 @@ class MatrixTest {
   void shouldNotPassWhereAPermittedLossWasNeverShown() throws Exception {
     run(directory, plan(List.of(MAY), 1, 2), Verdict.PASS, 0);
     assertThat(outcome()).isEqualTo(Outcome.NOT_SHOWN);
-    assertThat(MatrixSummary.exitCode(summary())).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.INCONCLUSIVE);
   }
 
   @Test
@@ -255,7 +255,7 @@ class MatrixTest {
     run(directory, plan(List.of(KEEPS), 1), Verdict.PASS, 0);
     run(directory, plan(List.of(MAY), 1), Verdict.PASS, 3);
     MatrixReport report = summary();
-    assertThat(MatrixSummary.exitCode(report)).isEqualTo(ExitCode.PASS);
+    assertThat(ExitCode.of(report.verdict())).isEqualTo(ExitCode.PASS);
     MatrixSummary.write(report, directory);
     assertThat(directory.resolve("matrix.json")).exists();
     assertThat(directory.resolve("matrix.html")).content().contains("Every promise held");
@@ -268,7 +268,7 @@ class MatrixTest {
   void shouldSkipWhatCannotBeRunAndNotPassOnThatAlone() throws Exception {
     run(directory, plan(List.of(KEEPS), 1), null, 0);
     assertThat(outcome()).isEqualTo(Outcome.SKIPPED);
-    assertThat(MatrixSummary.exitCode(summary())).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.INCONCLUSIVE);
     MatrixSummary.write(summary(), directory);
     assertThat(directory.resolve("matrix.html"))
         .content()

@@ -43,14 +43,12 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal check}. */
 @Command(
     name = "check",
-    mixinStandardHelpOptions = true,
     description = {
       "Checks stored runs again, or any history for linearizability.",
       "A history is a file in JSON lines, in Jepsen's EDN or its history.txt, plain or gzip, or a"
           + " directory with one, such as a run or a store of Jepsen's. Without --model, a run is checked again by the checks of its workload, and its"
           + " verdict is derived again."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ordeal check history.jsonl --model register",
       "  ordeal check store/latest",

@@ -17,14 +17,12 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal gate}. */
 @Command(
     name = "gate",
-    mixinStandardHelpOptions = true,
     description = {
       "Compares stored runs with a release policy.",
       "Exit code: 0 the policy is met; 1 it is not, and the output names the lines and the runs; 64"
           + " the policy or a run is missing or corrupt."
     },
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal gate store --policy harness/policies/release.yaml"})
+    footer = "  ordeal gate store --policy harness/policies/release.yaml")
 public final class GateCommand implements Callable<Integer> {
 
   @Parameters(

@@ -24,15 +24,13 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal lint}. */
 @Command(
     name = "lint",
-    mixinStandardHelpOptions = true,
     description = {
       "Finds mistakes in the property files of a RocketMQ cluster.",
       "Reads property files, the proxy's JSON, Kubernetes manifests, Compose files, and folders of"
           + " these. Files of one cluster are also compared with each other, so name them all.",
       "Exit code: 0 no errors or warnings, 1 an error or a warning, 64 a file cannot be read."
     },
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal lint broker-n0.conf broker-n1.conf broker-n2.conf namesrv-n0.conf"})
+    footer = "  ordeal lint broker-n0.conf broker-n1.conf broker-n2.conf namesrv-n0.conf")
 public final class LintCommand implements Callable<Integer> {
 
   private static final String ROCKETMQ = "rocketmq:";

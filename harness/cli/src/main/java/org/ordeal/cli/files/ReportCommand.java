@@ -14,10 +14,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal report}: the reports of a run, written again. */
 @Command(
     name = "report",
-    mixinStandardHelpOptions = true,
     description = "Rewrites report.html and junit.xml of a run.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal report store/latest"})
+    footer = "  ordeal report store/latest")
 public final class ReportCommand implements Callable<Integer> {
 
   @Parameters(paramLabel = "RUN", description = "A run directory.")

@@ -12,10 +12,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal serve}: the store as web pages. */
 @Command(
     name = "serve",
-    mixinStandardHelpOptions = true,
     description = "Serves the stored runs and their reports as web pages on loopback.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal serve --store store --port 8137"})
+    footer = "  ordeal serve --store store --port 8137")
 public final class ServeCommand implements Callable<Integer> {
 
   @Option(

@@ -23,14 +23,12 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal audit}: messages through a cluster that others run and others break. */
 @Command(
     name = "audit",
-    mixinStandardHelpOptions = true,
     description = {
       "Sends messages through a running cluster, whoever breaks it, and reports whether all that it"
           + " acknowledged are there in the end.",
       "It creates one topic and one consumer group, and touches nothing else. An account comes from"
           + " the variables ORDEAL_ACCESS_KEY and ORDEAL_SECRET_KEY."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 30m",
       "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 5m --during 'kubectl delete pod"

@@ -22,13 +22,11 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal audit resume}: the messages of an audit, read back later. */
 @Command(
     name = "resume",
-    mixinStandardHelpOptions = true,
     description = {
       "Reads back what an earlier audit saw acknowledged: after a restart, an upgrade, a restore or a"
           + " copy to another cluster.",
       "Messages older than the brokers' fileReservedTime may be gone: they count as expired."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ordeal audit resume store/audit/20261218T172710.945",
       "  ordeal audit resume store/latest --namesrv other-cluster:9876"

@@ -1,15 +1,17 @@
 package org.ordeal.cli.live;
 
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code ordeal cluster}. */
 @Command(
     name = "cluster",
-    mixinStandardHelpOptions = true,
     description = {
       "Starts a cluster for manual tests, with a live page in the browser, and breaks it.",
       "Every fault is a command: 'ordeal cluster kill leader'."
@@ -18,12 +20,8 @@ import picocli.CommandLine.Spec;
       ClusterUpCommand.class,
       ClusterStatusCommand.class,
       ClusterDownCommand.class,
-      ClusterSendCommand.class,
-      ClusterReadCommand.class,
-      ClusterHealCommand.class,
       ClusterKeepCommand.class
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  ordeal cluster up --topology dledger",
       "  ordeal cluster send 1000",
@@ -43,5 +41,39 @@ public final class ClusterCommand implements Callable<Integer> {
     throw new ParameterException(
         spec.commandLine(),
         "A subcommand is missing: up, status, down, send, read, heal, or the name of a fault.");
+  }
+
+  @Command(
+      name = "send",
+      description = "Sends messages to a cluster, each once, and counts the acknowledged ones.",
+      footer = "  ordeal cluster send 1000")
+  int send(
+      @Parameters(
+              paramLabel = "N",
+              arity = "0..1",
+              defaultValue = "1000",
+              description = "Number of messages. Default: ${DEFAULT-VALUE}.")
+          int count,
+      @Mixin ClusterDirectory place)
+      throws InterruptedException {
+    return ClusterCalls.call(place, spec, "send", Map.of("count", count));
+  }
+
+  @Command(
+      name = "read",
+      description =
+          "Reads back all messages that 'ordeal cluster send' and the steady traffic have sent, and says"
+              + " which acknowledged ones are lost.",
+      footer = "  ordeal cluster read")
+  int read(@Mixin ClusterDirectory place) throws InterruptedException {
+    return ClusterCalls.call(place, spec, "read", Map.of());
+  }
+
+  @Command(
+      name = "heal",
+      description = "Heals every fault of a cluster and waits until its nodes are back.",
+      footer = "  ordeal cluster heal")
+  int heal(@Mixin ClusterDirectory place) throws InterruptedException {
+    return ClusterCalls.call(place, spec, "heal", Map.of());
   }
 }

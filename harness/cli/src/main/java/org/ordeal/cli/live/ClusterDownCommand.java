@@ -20,10 +20,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal cluster down}. */
 @Command(
     name = "down",
-    mixinStandardHelpOptions = true,
     description = "Stops a cluster and keeps its files.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal cluster down"})
+    footer = "  ordeal cluster down")
 final class ClusterDownCommand implements Callable<Integer> {
 
   private static final Duration BOUND = Duration.ofMinutes(1);

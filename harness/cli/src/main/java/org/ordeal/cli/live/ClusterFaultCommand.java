@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code ordeal cluster FAULT}: one command for every fault that there is. */
-@Command(mixinStandardHelpOptions = true, footerHeading = "%nExample:%n")
+@Command
 public final class ClusterFaultCommand implements Callable<Integer> {
 
   @Parameters(

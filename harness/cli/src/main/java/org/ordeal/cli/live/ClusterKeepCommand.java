@@ -37,10 +37,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal cluster keep}: keeps a cluster until it is told to end; what {@code up} starts. */
 @Command(
     name = "keep",
-    mixinStandardHelpOptions = true,
     description = "Starts a cluster and keeps it in the foreground until Ctrl-C.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal cluster keep --system rocketmq:5.1.0"})
+    footer = "  ordeal cluster keep --system rocketmq:5.1.0")
 final class ClusterKeepCommand implements Callable<Integer> {
 
   @Option(

@@ -1,8 +1,6 @@
 package org.ordeal.cli.live;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.cli.options.SizeOptions;
@@ -77,34 +75,5 @@ final class ClusterOptions {
     } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()), e);
     }
-  }
-
-  /** The same options again, as words of a command line. */
-  List<String> words() {
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                "--system=" + tested.system,
-                "--topology=" + tested.topology,
-                "--flush=" + tested.flush,
-                "--groups=" + size.groups,
-                "--nameservers=" + size.nameServers,
-                "--rate=" + rate,
-                "--port=" + port));
-    if (plain) {
-      words.add("--no-disks");
-    }
-    if (size.nodes != null) {
-      words.add("--nodes=" + size.nodes);
-    }
-    if (tested.hardened) {
-      words.add("--hardened");
-    }
-    Path file = tested.conf;
-    if (file != null) {
-      words.add("--conf=" + file.toAbsolutePath());
-    }
-    tested.single.forEach((name, value) -> words.add("--property=" + name + "=" + value));
-    return words;
   }
 }

@@ -17,10 +17,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal cluster status}. */
 @Command(
     name = "status",
-    mixinStandardHelpOptions = true,
     description = "Shows the nodes of a running cluster, its leaders and its addresses.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal cluster status"})
+    footer = "  ordeal cluster status")
 final class ClusterStatusCommand implements Callable<Integer> {
 
   private static final Duration BOUND = Duration.ofSeconds(2);

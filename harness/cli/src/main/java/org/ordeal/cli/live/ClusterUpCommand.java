@@ -22,10 +22,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal cluster up}. */
 @Command(
     name = "up",
-    mixinStandardHelpOptions = true,
     description = "Starts a cluster in the background and prints its addresses.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal cluster up --system rocketmq:5.1.0 --topology dledger"})
+    footer = "  ordeal cluster up --system rocketmq:5.1.0 --topology dledger")
 final class ClusterUpCommand implements Callable<Integer> {
 
   private static final long LOOK_MILLIS = 100;
@@ -71,8 +69,10 @@ final class ClusterUpCommand implements Callable<Integer> {
       command.add("-Dordeal.home=" + home);
     }
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), "org.ordeal.cli.Main"));
-    command.addAll(List.of("cluster", "keep", "--dir=" + directory));
-    command.addAll(options.words());
+    // The keeper has the same options and the same working directory.
+    List<String> words = spec.root().commandLine().getParseResult().expandedArgs();
+    command.addAll(List.of("cluster", "keep"));
+    command.addAll(words.subList(words.indexOf(spec.name()) + 1, words.size()));
     try {
       Files.createDirectories(directory);
       ClusterFile.remove(directory);

@@ -38,7 +38,6 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal compare}: whether one system is slower than another. */
 @Command(
     name = "compare",
-    mixinStandardHelpOptions = true,
     modelTransformer = CompareCommand.WithoutSystem.class,
     description = {
       "Runs two systems in turns under the same load and faults, and compares the latency of sends"
@@ -46,8 +45,7 @@ import picocli.CommandLine.Spec;
       "Exit code: 0 B is not slower; 1 it is, or one of its runs broke a promise; 2 the runs do not"
           + " decide: give more --pairs."
     },
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal compare rocketmq:5.1.0 rocketmq:5.5.0 --topology single --time 20s"})
+    footer = "  ordeal compare rocketmq:5.1.0 rocketmq:5.5.0 --topology single --time 20s")
 public final class CompareCommand implements Callable<Integer> {
 
   private static final int FEWEST_PAIRS = 4;

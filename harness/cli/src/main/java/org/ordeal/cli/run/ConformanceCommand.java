@@ -37,7 +37,6 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal conformance}. */
 @Command(
     name = "conformance",
-    mixinStandardHelpOptions = true,
     description = {
       "Compares a broker's answers with those of Apache RocketMQ.",
       "Sends raw requests of the remoting protocol to one broker and its NameServer. Each answer must"
@@ -45,7 +44,6 @@ import picocli.CommandLine.Spec;
       "Exit code: 0 all alike; 1 a difference; 2 a case that differs in some tries, or has no recorded"
           + " answers; 64 wrong usage; 75 no broker."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ordeal conformance --system rocketmq:5.5.0",
       "  ordeal conformance --namesrv 10.0.0.5:9876 --area sending,pulling",

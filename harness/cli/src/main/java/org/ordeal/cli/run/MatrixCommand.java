@@ -1,7 +1,6 @@
 package org.ordeal.cli.run;
 
 import com.sun.management.OperatingSystemMXBean;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,14 +43,12 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal matrix}: topology x flush x fault, promised and measured. */
 @Command(
     name = "matrix",
-    mixinStandardHelpOptions = true,
     description = {
       "Runs every topology, flush mode and fault, and compares losses with promises.",
       "An interrupted matrix continues when the same command is called again.",
       "Exit code: 0 every promise held and every permitted loss was seen; 1 a promise was broken; 2"
           + " a cell is inconclusive, saw no loss although one is permitted, or was not run."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ordeal matrix --system reference --seeds 3",
       "  ordeal matrix --shard 2/4 --dir shard2",
@@ -210,7 +207,8 @@ public final class MatrixCommand implements Callable<Integer> {
     MatrixSession session =
         new MatrixSession(console, new MatrixDirectory(directory), json, startedAt, begun);
     if (page != null) {
-      return write(page);
+      Documents.saveText(page, ChoosingPage.of(new MatrixDirectory(directory)));
+      return ExitCode.PASS.number();
     }
     if (!merge.isEmpty()) {
       return session.merge(merge).number();
@@ -260,17 +258,6 @@ public final class MatrixCommand implements Callable<Integer> {
               }
             })
         .number();
-  }
-
-  private int write(Path file) {
-    try {
-      Documents.writeText(file, ChoosingPage.of(new MatrixDirectory(directory)));
-    } catch (IOException unwritable) {
-      throw new EnvironmentException(
-          "The page cannot be written to %s: %s.".formatted(file, unwritable.getMessage()),
-          unwritable);
-    }
-    return ExitCode.PASS.number();
   }
 
   /**

@@ -26,14 +26,12 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal replay}: the executed schedule of a run, once more. */
 @Command(
     name = "replay",
-    mixinStandardHelpOptions = true,
     description = {
       "Repeats a run with the faults that were injected.",
       "System, topology and seed are the same. Each fault follows the same event at the same"
           + " distance and hits the nodes that now have the same roles. The interleaving differs."
     },
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal replay store/latest"})
+    footer = "  ordeal replay store/latest")
 public final class ReplayCommand implements Callable<Integer> {
 
   @Parameters(paramLabel = "RUN", description = "A run directory.")

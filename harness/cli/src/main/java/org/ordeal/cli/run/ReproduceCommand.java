@@ -1,6 +1,5 @@
 package org.ordeal.cli.run;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +47,6 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal reproduce}: the smallest schedule that fails as a run did, and how often. */
 @Command(
     name = "reproduce",
-    mixinStandardHelpOptions = true,
     description = {
       "Finds the smallest schedule with which a failed run fails again, and measures how often.",
       "Writes repro.json (the schedule) and repro.md (the command and a JUnit test) into the run's"
@@ -59,7 +57,6 @@ import picocli.CommandLine.Spec;
       "Exit code: 0 the failure occurred again; 1 the release without the bug failed too; 2 the"
           + " failure did not occur, or the command was interrupted."
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  ordeal reproduce store/latest --time 30m", "  ordeal reproduce rocketmq-2706"})
 public final class ReproduceCommand implements Callable<Integer> {
 
@@ -204,14 +201,7 @@ public final class ReproduceCommand implements Callable<Integer> {
       console.say("The search did not decide every step; a longer --time continues it.");
     }
     console.result(report.line());
-    try {
-      console.result(report.write(stored.path()).toString());
-    } catch (IOException unwritable) {
-      throw new EnvironmentException(
-          "The schedule cannot be written to %s: %s."
-              .formatted(stored.path(), unwritable.getMessage()),
-          unwritable);
-    }
+    console.result(report.write(stored.path()).toString());
     return found.reproduced() ? ExitCode.PASS : ExitCode.INCONCLUSIVE;
   }
 

@@ -26,10 +26,8 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal run}: one workload on one cluster under faults, to a verdict. */
 @Command(
     name = "run",
-    mixinStandardHelpOptions = true,
     description =
         "Runs a workload on a cluster, injects faults and reports whether the promises held.",
-    footerHeading = "%nExample:%n",
     footer = {
       "  ordeal run durability --topology dledger --flush sync --faults kill,partition --time 60s"
           + " --seed 1",

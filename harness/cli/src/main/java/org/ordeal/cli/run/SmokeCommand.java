@@ -28,14 +28,12 @@ import picocli.CommandLine.Spec;
 /** {@code ordeal smoke}: one fault of each kind on one cluster, for a first verdict. */
 @Command(
     name = "smoke",
-    mixinStandardHelpOptions = true,
     description = {
       "Tests a cluster in a few minutes: one fault of each kind, one after the other.",
       "Cuts the power of all brokers, kills the leader, cuts the leader off and stalls the leader's"
           + " disk. Each fault waits until the cluster has recovered from the one before."
     },
-    footerHeading = "%nExample:%n",
-    footer = {"  ordeal smoke --system rocketmq:5.5.0 --topology controller"})
+    footer = "  ordeal smoke --system rocketmq:5.5.0 --topology controller")
 public final class SmokeCommand implements Callable<Integer> {
 
   private static final Duration RECOVERY = Duration.ofSeconds(60);

@@ -18,7 +18,7 @@ class ForeignBrokerIT {
   @ValueSource(strings = {"kill", "partition"})
   void shouldPassUnderFaults(String fault) throws Exception {
     CommandRun run =
-        CommandRun.untilConclusive(
+        CommandRun.of(
             "run",
             "durability",
             "--system",

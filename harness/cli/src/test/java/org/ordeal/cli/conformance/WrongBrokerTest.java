@@ -111,7 +111,7 @@ class WrongBrokerTest {
   @Test
   void shouldPrintACaseAsOneLineOfJson() throws IOException {
     CommandRun run =
-        CommandRun.untilConclusive(
+        CommandRun.of(
             "conformance",
             "--namesrv=127.0.0.1:" + server.getLocalPort(),
             "--case=reply/reply-offline",
@@ -128,7 +128,7 @@ class WrongBrokerTest {
   @Test
   void shouldFailAndTellWhatIsAlwaysWrongFromWhatWasWrongOnce() {
     CommandRun run =
-        CommandRun.untilConclusive(
+        CommandRun.of(
             "conformance",
             "--namesrv",
             "127.0.0.1:" + server.getLocalPort(),

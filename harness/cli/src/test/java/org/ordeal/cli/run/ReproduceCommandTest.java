@@ -82,12 +82,11 @@ class ReproduceCommandTest {
 
   @Test
   void shouldRefuseOptionsThatWouldHaveNoEffect() {
-    CommandRun stored =
-        CommandRun.untilConclusive("reproduce", "store/run", "--system", "dist:mine");
+    CommandRun stored = CommandRun.of("reproduce", "store/run", "--system", "dist:mine");
     assertThat(stored.code()).isEqualTo(64);
     assertThat(stored.output()).contains("--system is for published bugs");
     CommandRun recorded =
-        CommandRun.untilConclusive("conformance", "--record", "answers", "--case", "sending/first");
+        CommandRun.of("conformance", "--record", "answers", "--case", "sending/first");
     assertThat(recorded.code()).isEqualTo(64);
     assertThat(recorded.output()).contains("--record and --case cannot be combined");
   }

@@ -40,7 +40,7 @@ class ReferenceRunTest {
             flushCommitLogLeastPages=1000000
             """);
     CommandRun command =
-        CommandRun.untilConclusive(
+        CommandRun.of(
             "run",
             "durability",
             "--like",
@@ -73,7 +73,7 @@ class ReferenceRunTest {
         .filteredOn(note -> note.kind() == Note.Kind.UNLIKE_FILES)
         .singleElement()
         .matches(note -> note.sentence().contains("reference broker"));
-    assertThat(CommandRun.untilConclusive("replay", run.path().toString(), "--dry-run").output())
+    assertThat(CommandRun.of("replay", run.path().toString(), "--dry-run").output())
         .contains("reference broker");
     assertThat(results.checks())
         .hasEntrySatisfying(
@@ -96,7 +96,7 @@ class ReferenceRunTest {
         .as("the reference broker must be packaged: mvn package -pl reference-broker")
         .isDirectory();
     CommandRun command =
-        CommandRun.untilConclusive(
+        CommandRun.of(
             "run",
             "durability",
             "--topology",

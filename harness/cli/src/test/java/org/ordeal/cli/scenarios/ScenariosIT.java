@@ -100,7 +100,7 @@ class ScenariosIT {
   }
 
   private void assertPasses(String... command) {
-    CommandRun run = CommandRun.untilConclusive(command);
+    CommandRun run = CommandRun.of(command);
 
     System.out.println(run.output());
     Assumptions.assumeTrue(

@@ -56,7 +56,7 @@ class TruncatedGoodCopyIT {
 
   private static CommandRun run(String system, String option) {
     CommandRun run =
-        CommandRun.untilConclusive(
+        CommandRun.of(
             "run",
             "durability",
             "--topology=dledger",

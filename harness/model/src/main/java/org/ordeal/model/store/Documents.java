@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -52,6 +53,26 @@ public final class Documents {
       Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (AtomicMoveNotSupportedException e) {
       Files.move(beside, file, StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  /**
+   * Writes a document, and makes the directories above it.
+   *
+   * @throws EnvironmentException where it cannot be written
+   */
+  public static void save(Path file, Object document) {
+    saveText(file, text(document) + "\n");
+  }
+
+  /** Writes a text as {@link #save} writes a document. */
+  public static void saveText(Path file, String text) {
+    try {
+      Files.createDirectories(file.toAbsolutePath().getParent());
+      writeText(file, text);
+    } catch (IOException unwritable) {
+      throw new EnvironmentException(
+          "%s cannot be written: %s.".formatted(file, unwritable), unwritable);
     }
   }
 
