@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.ordeal.cluster.ClusterFile;
+import org.ordeal.live.manual.ClusterFile;
 
 class ClusterDirectoryTest {
 

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ordeal.cluster.Doctor.Finding;
-import org.ordeal.cluster.Doctor.State;
 import org.ordeal.cluster.image.Images;
+import org.ordeal.cluster.runtime.Doctor.Finding;
+import org.ordeal.cluster.runtime.Doctor.State;
 
 /** Looks at what clusters and images need of a container engine. Changes nothing. */
 public final class ContainerDoctor {

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
-import org.ordeal.cluster.Disks;
 import org.ordeal.cluster.Port;
-import org.ordeal.cluster.ServingCluster;
+import org.ordeal.cluster.runtime.Disks;
+import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.PlannedNode;
 

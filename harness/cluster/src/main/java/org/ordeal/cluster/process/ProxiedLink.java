@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import org.ordeal.cluster.Port;
-import org.ordeal.cluster.Probes;
+import org.ordeal.cluster.wire.Probes;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 

@@ -10,7 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.ordeal.cluster.Polling;
+import org.ordeal.cluster.runtime.Polling;
+import org.ordeal.cluster.runtime.Signals;
 
 /**
  * A file that names every process started in a slot, a line for each ({@code process <pid> <start

@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cluster.Disks;
+import org.ordeal.cluster.runtime.Disks;
 import org.ordeal.model.failure.EnvironmentException;
 
 /**

@@ -1,0 +1,135 @@
+package org.ordeal.cli.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.cli.CommandRun;
+import org.ordeal.cli.Main;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.cluster.wire.LenientJson;
+import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.conformance.CaseFiles;
+import org.ordeal.conformance.ConformanceCase;
+import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.conformance.RecordedAnswers;
+import org.ordeal.conformance.Target;
+import org.ordeal.conformance.Targets;
+import org.ordeal.conformance.Tree;
+import org.ordeal.model.failure.ExitCode;
+
+/** All cases, by the command, against the reference broker and the versions that were recorded. */
+public class ConformanceChaosIT {
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"reference", "rocketmq:5.1.0", "rocketmq:5.5.0"})
+  void shouldFindNoDifference(String system) {
+    assumeThat(ReferenceProvider.home().resolve("reference-broker/target/lib"))
+        .as("the reference broker must be packaged: mvn package -pl reference-broker")
+        .isDirectory();
+    CommandRun run = conformance(system);
+
+    if (run.code() == ExitCode.INCONCLUSIVE.number()) {
+      // On a busy machine, a case may have been too slow beside the others. Alone it must pass.
+      assertThat(failures(run.output())).doesNotContain("unrecorded");
+      run =
+          conformance(
+              system,
+              run.output()
+                  .lines()
+                  .filter(line -> line.startsWith("unsteady "))
+                  .map(
+                      line ->
+                          line.replaceFirst("unsteady +", "--case=")
+                              .replaceFirst(" \\(like .*", ""))
+                  .toArray(String[]::new));
+    }
+    assertThat(run.code()).as(failures(run.output())).isZero();
+  }
+
+  @Test
+  void shouldRecordTheCommittedAnswersAgainUnderAnotherClusterName() throws IOException {
+    Path answers = Files.createDirectory(directory.resolve("answers"));
+    CommandRun run =
+        conformance(
+            "rocketmq:5.5.0",
+            "--area=topics,reply",
+            "--property=brokerClusterName=Other",
+            "--record=" + answers);
+
+    assertThat(run.code()).as(run.output()).isZero();
+    for (String area : List.of("topics", "reply")) {
+      RecordedAnswers again = RecordedAnswers.read(answers, area);
+      RecordedAnswers committed = RecordedAnswers.of(area);
+      for (ConformanceCase each : CaseFiles.area(area).cases()) {
+        assertThat(again.of(each).get("5.5.0"))
+            .as(each.id())
+            .isNotNull()
+            .isEqualTo(committed.of(each).get("5.5.0"));
+      }
+    }
+  }
+
+  private CommandRun conformance(String system, String... options) {
+    List<String> words =
+        new ArrayList<>(
+            List.of("conformance", "--system", system, "--store", directory.toString()));
+    words.addAll(List.of(options));
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+    int code = Main.execute(out, out, words.toArray(String[]::new));
+    return new CommandRun(code, said.toString());
+  }
+
+  @Test
+  void shouldLeaveNoBrokerBehindInTheNameServer() throws Exception {
+    try (RunningCluster cluster =
+        Targets.launch(
+            Systems.resolve("rocketmq:5.1.0", line -> {}), Map.of(), directory, line -> {})) {
+      Target target = Targets.of(cluster);
+
+      ConformanceSuite.of(List.of("nameserver")).run(target, result -> {});
+
+      // The NameServer forgets the brokers of a closed connection a little later.
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(() -> assertThat(clusters(target)).containsOnlyKeys(target.clusterName()));
+    }
+  }
+
+  private static Map<String, Object> clusters(Target target) throws IOException {
+    RemotingCall.Answer answer =
+        RemotingCall.call(
+            target.nameServer(),
+            RemotingCall.GET_BROKER_CLUSTER_INFO,
+            Map.of(),
+            new byte[0],
+            Duration.ofSeconds(10));
+    return Tree.map(Tree.map(LenientJson.parse(answer.body())).get("clusterAddrTable"));
+  }
+
+  /** Leaves out the hundreds of cases that passed: reports of a build cut long messages. */
+  private static String failures(String said) {
+    return said.lines()
+        .filter(line -> !line.matches("(same|chosen) .*"))
+        .collect(Collectors.joining("\n"));
+  }
+}

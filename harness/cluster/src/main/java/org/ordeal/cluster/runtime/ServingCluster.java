@@ -1,0 +1,280 @@
+package org.ordeal.cluster.runtime;
+
+import eu.rekawek.toxiproxy.Proxy;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClusterRuntime.Launch;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Port;
+import org.ordeal.cluster.RoleReport;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.wire.BrokerTopics;
+import org.ordeal.cluster.wire.RoleObserver;
+import org.ordeal.cluster.wire.TopicObserver;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeState;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.disk.DiskControl;
+import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.history.NodeKind;
+
+/** Common part of running clusters, which ask their nodes over the wire. */
+public abstract class ServingCluster implements RunningCluster {
+
+  private static final Duration ROLE_BOUND = Duration.ofSeconds(1);
+
+  private final Launch launch;
+  private final @Nullable Disks disks;
+  private final NodeHolds holds = new NodeHolds();
+  private volatile long originNanos;
+
+  /**
+   * A cluster that was, or is being, launched so.
+   *
+   * @param disks under its brokers' stores; null for none
+   */
+  protected ServingCluster(Launch launch, @Nullable Disks disks) {
+    this.launch = launch;
+    this.disks = disks;
+    this.originNanos = launch.originNanos();
+  }
+
+  /** The requirements of faults that clusters of this machine can meet, whatever runs them. */
+  public static Set<FaultRequirement> offered() {
+    Set<FaultRequirement> needs =
+        EnumSet.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK, FaultRequirement.COMMANDS);
+    if (FuseSupport.probe().available()) {
+      needs.add(FaultRequirement.DISK);
+      needs.add(FaultRequirement.DISK_LINK);
+    }
+    if (NodeClock.available()) {
+      needs.add(FaultRequirement.CLOCK);
+    }
+    return needs;
+  }
+
+  @Override
+  public Set<FaultRequirement> offers() {
+    Set<FaultRequirement> needs = EnumSet.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK);
+    if (disks != null) {
+      needs.addAll(disks.needs());
+    }
+    if (launch.clocks()) {
+      needs.add(FaultRequirement.CLOCK);
+    }
+    if (launch.upgrade() != null) {
+      needs.add(FaultRequirement.UPGRADE);
+    }
+    if (commands().isPresent()) {
+      needs.add(FaultRequirement.COMMANDS);
+    }
+    return needs;
+  }
+
+  @Override
+  public Optional<GroupCommands> commands() {
+    return system().commands(spec(), this::real);
+  }
+
+  @Override
+  public Optional<DiskControl> disks() {
+    return Optional.ofNullable(disks).map(Disks::control);
+  }
+
+  @Override
+  public Optional<Proxy> diskLink(String node) {
+    return disks == null ? Optional.empty() : disks.link(node);
+  }
+
+  @Override
+  public List<DiskCanary> canaries() {
+    return disks == null ? List.of() : disks.canaries();
+  }
+
+  /** Returns where the harness dials a port of a node, past all proxies. */
+  protected abstract InetSocketAddress real(PlannedNode member, Port port);
+
+  /** The number at which clients see a port of a node, by its name. */
+  protected abstract int seen(PlannedNode member, Port port);
+
+  @Override
+  public SystemUnderTest system() {
+    return launch.system();
+  }
+
+  @Override
+  public ClusterSpec spec() {
+    return launch.spec();
+  }
+
+  @Override
+  public NodeHolds holds() {
+    return holds;
+  }
+
+  @Override
+  public long nanos() {
+    return System.nanoTime() - originNanos;
+  }
+
+  @Override
+  public void restartClock(long otherOriginNanos) {
+    originNanos = otherOriginNanos;
+  }
+
+  @Override
+  public List<String> groups() {
+    return spec().members(NodeKind.BROKER).stream().map(PlannedNode::group).distinct().toList();
+  }
+
+  @Override
+  public String nameServerAddresses() {
+    return spec().members(NodeKind.NAMESERVER).stream()
+        .map(server -> server.name() + ":" + seen(server, listen(server)))
+        .collect(Collectors.joining(";"));
+  }
+
+  @Override
+  public Map<String, String> brokerAddresses() {
+    Map<String, String> brokers = new LinkedHashMap<>();
+    for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
+      brokers.put(broker.name(), broker.name() + ":" + seen(broker, listen(broker)));
+    }
+    return brokers;
+  }
+
+  @Override
+  public List<RoleReport> roles() throws InterruptedException {
+    return roles(spec().members(NodeKind.BROKER));
+  }
+
+  @Override
+  public List<String> unawareOf(Collection<String> topics) throws InterruptedException {
+    List<String> unaware = new ArrayList<>();
+    for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
+      if (!TopicObserver.knows(real(broker, listen(broker)), topics, ROLE_BOUND)) {
+        unaware.add(broker.name());
+      }
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+    }
+    return unaware;
+  }
+
+  @Override
+  public void copyToSlaves(Collection<String> topics) {
+    for (String group : groups()) {
+      List<InetSocketAddress> brokers =
+          spec().members(NodeKind.BROKER).stream()
+              .filter(broker -> broker.group().equals(group))
+              .map(broker -> real(broker, listen(broker)))
+              .toList();
+      BrokerTopics.copy(brokers.getFirst(), brokers.subList(1, brokers.size()), topics, ROLE_BOUND);
+    }
+  }
+
+  @Override
+  public Optional<String> leader(String group) throws InterruptedException {
+    List<RoleReport> reports =
+        roles(
+            spec().members(NodeKind.BROKER).stream()
+                .filter(member -> member.group().equals(group))
+                .toList());
+    Optional<RoleReport> leader = RoleReport.leader(reports, group);
+    if (leader.isPresent()) {
+      return leader.map(RoleReport::node);
+    }
+    Set<String> claimants =
+        reports.stream()
+            .filter(report -> report.role() == RoleReport.Role.LEADER)
+            .map(RoleReport::node)
+            .collect(Collectors.toSet());
+    return namedLeader(group).filter(claimants::contains);
+  }
+
+  @Override
+  public Optional<String> controllerLeader() {
+    for (PlannedNode server : spec().controllers()) {
+      for (Port port : system().ports(spec(), server)) {
+        if (port.name().equals("controller")
+            && RoleObserver.leadsControllers(real(server, port), ROLE_BOUND)) {
+          return Optional.of(server.name());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The leader that most NameServers name; empty where none has more votes than every other. */
+  Optional<String> namedLeader(String group) {
+    Map<String, Integer> votes = new HashMap<>();
+    for (PlannedNode server : spec().members(NodeKind.NAMESERVER)) {
+      namedLeader(server, group).ifPresent(named -> votes.merge(named, 1, Integer::sum));
+    }
+    int most = votes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
+    List<String> first =
+        votes.entrySet().stream()
+            .filter(vote -> vote.getValue() == most)
+            .map(Map.Entry::getKey)
+            .toList();
+    return first.size() == 1 ? Optional.of(first.getFirst()) : Optional.empty();
+  }
+
+  /** The leader that one NameServer names. */
+  Optional<String> namedLeader(PlannedNode server, String group) {
+    return RoleObserver.leaderAddress(real(server, listen(server)), group, ROLE_BOUND)
+        .map(address -> address.substring(0, address.lastIndexOf(':')));
+  }
+
+  private List<RoleReport> roles(List<PlannedNode> brokers) throws InterruptedException {
+    try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<RoleReport>> asked =
+          brokers.stream().map(broker -> each.submit(() -> role(broker))).toList();
+      List<RoleReport> views = new ArrayList<>();
+      for (Future<RoleReport> answer : asked) {
+        views.add(answer.get());
+      }
+      return views;
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("A broker's role could not be asked.", e.getCause());
+    }
+  }
+
+  private RoleReport role(PlannedNode broker) {
+    InetSocketAddress address = real(broker, listen(broker));
+    // A frozen or dead process answers nobody: no need to wait for that.
+    RoleObserver.Claim claim =
+        node(broker.name()).state() == NodeState.RUNNING
+            ? RoleObserver.ask(address, ROLE_BOUND)
+            : new RoleObserver.Claim(RoleReport.Role.DOWN, OptionalLong.empty());
+    return new RoleReport(broker.name(), broker.group(), claim.role(), claim.term(), nanos());
+  }
+
+  private Port listen(PlannedNode member) {
+    return system().ports(spec(), member).stream()
+        .filter(port -> port.name().equals("listen"))
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,102 @@
+package org.ordeal.cluster.wire;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Copies topics and consumer groups from a master to its slaves. Without controllers, Apache's
+ * slaves fetch them only once a minute, the first time a minute after their start, and cannot be
+ * read until then.
+ */
+public final class BrokerTopics {
+
+  private static final int UPDATE_AND_CREATE_TOPIC = 17;
+  private static final int UPDATE_AND_CREATE_GROUP = 200;
+  private static final int GET_ALL_GROUPS = 201;
+  private static final int GET_BROKER_HA_STATUS = 907;
+
+  private static final List<String> SETTINGS =
+      List.of(
+          "readQueueNums", "writeQueueNums", "perm", "topicFilterType", "topicSysFlag", "order");
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private BrokerTopics() {}
+
+  /**
+   * Creates topics on the slaves as the master has them, but only once all slaves replicate: a
+   * slave that knows the topics is taken to be ready for a load. A broker that refuses or does not
+   * answer is left to learn them by itself.
+   *
+   * @param atMost bound of each request
+   */
+  public static void copy(
+      InetSocketAddress master,
+      List<InetSocketAddress> slaves,
+      Collection<String> topics,
+      Duration atMost) {
+    try {
+      if (ask(master, GET_BROKER_HA_STATUS, atMost).path("haConnectionInfo").size()
+          < slaves.size()) {
+        return;
+      }
+      JsonNode table =
+          ask(master, RemotingCall.GET_ALL_TOPIC_CONFIG, atMost).path("topicConfigTable");
+      for (InetSocketAddress slave : slaves) {
+        // First: a slave that knows the topics is taken to know the groups too.
+        copyGroups(master, slave, atMost);
+        for (String topic : topics) {
+          if (table.has(topic)) {
+            RemotingCall.call(
+                slave,
+                UPDATE_AND_CREATE_TOPIC,
+                fields(topic, table.get(topic)),
+                new byte[0],
+                atMost);
+          }
+        }
+      }
+    } catch (IOException silent) {
+      // The caller asks the slaves what they know, and tries again.
+    }
+  }
+
+  private static void copyGroups(InetSocketAddress master, InetSocketAddress slave, Duration atMost)
+      throws IOException {
+    JsonNode known = ask(slave, GET_ALL_GROUPS, atMost).path("subscriptionGroupTable");
+    for (Map.Entry<String, JsonNode> group :
+        ask(master, GET_ALL_GROUPS, atMost).path("subscriptionGroupTable").properties()) {
+      if (!known.has(group.getKey())) {
+        byte[] settings = JSON.writeValueAsBytes(group.getValue());
+        RemotingCall.call(slave, UPDATE_AND_CREATE_GROUP, Map.of(), settings, atMost);
+      }
+    }
+  }
+
+  private static JsonNode ask(InetSocketAddress broker, int code, Duration atMost)
+      throws IOException {
+    RemotingCall.Answer answer = RemotingCall.call(broker, code, Map.of(), new byte[0], atMost);
+    return answer.succeeded() ? JSON.readTree(answer.body()) : JSON.missingNode();
+  }
+
+  private static Map<String, String> fields(String topic, JsonNode settings) {
+    Map<String, String> fields = new HashMap<>(Map.of("topic", topic, "defaultTopic", "TBW102"));
+    SETTINGS.stream()
+        .filter(settings::has)
+        .forEach(name -> fields.put(name, settings.get(name).asText()));
+    fields.put(
+        "attributes",
+        settings.path("attributes").properties().stream()
+            .map(attribute -> "+" + attribute.getKey() + "=" + attribute.getValue().asText())
+            .collect(Collectors.joining(",")));
+    return fields;
+  }
+}

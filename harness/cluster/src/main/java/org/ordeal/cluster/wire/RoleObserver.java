@@ -1,0 +1,99 @@
+package org.ordeal.cluster.wire;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Properties;
+import org.ordeal.cluster.RoleReport;
+import org.ordeal.workloads.control.Leadership;
+
+/**
+ * Asks brokers what they are, and NameServers whom they name as leader.
+ *
+ * <p>{@link Leadership} defines who leads. A term is told by systems that have the property {@code
+ * term}; Apache's has not.
+ */
+public final class RoleObserver {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private RoleObserver() {}
+
+  /**
+   * Role that a broker claims.
+   *
+   * @param role its role
+   * @param term its term, where it tells one
+   */
+  public record Claim(RoleReport.Role role, OptionalLong term) {
+
+    static final Claim DOWN = new Claim(RoleReport.Role.DOWN, OptionalLong.empty());
+  }
+
+  /** Asks a broker for its role; {@link RoleReport.Role#DOWN} where it does not answer in time. */
+  public static Claim ask(InetSocketAddress broker, Duration atMost) {
+    try {
+      RemotingCall.Answer answer =
+          RemotingCall.call(broker, RemotingCall.GET_BROKER_CONFIG, Map.of(), new byte[0], atMost);
+      if (!answer.succeeded()) {
+        return Claim.DOWN;
+      }
+      Properties properties = new Properties();
+      properties.load(new StringReader(answer.body()));
+      return new Claim(
+          Leadership.claimedIn(properties) ? RoleReport.Role.LEADER : RoleReport.Role.FOLLOWER,
+          term(properties.getProperty("term", "")));
+    } catch (IOException e) {
+      return Claim.DOWN;
+    }
+  }
+
+  /**
+   * The address of a group's leader as a NameServer knows it; empty where it knows none, or does
+   * not answer in time.
+   */
+  public static Optional<String> leaderAddress(
+      InetSocketAddress nameServer, String group, Duration atMost) {
+    try {
+      RemotingCall.Answer answer =
+          RemotingCall.call(
+              nameServer, RemotingCall.GET_BROKER_CLUSTER_INFO, Map.of(), new byte[0], atMost);
+      if (!answer.succeeded()) {
+        return Optional.empty();
+      }
+      // Apache writes numbers as names of fields, which no strict JSON has.
+      String body = answer.body().replaceAll("([{,])(\\d+):", "$1\"$2\":");
+      JsonNode leader =
+          JSON.readTree(body).path("brokerAddrTable").path(group).path("brokerAddrs").path("0");
+      return leader.isTextual() ? Optional.of(leader.asText()) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns whether a controller says that it leads; false where it does not answer in time. */
+  public static boolean leadsControllers(InetSocketAddress controller, Duration atMost) {
+    try {
+      RemotingCall.Answer answer =
+          RemotingCall.call(
+              controller, RemotingCall.CONTROLLER_GET_METADATA_INFO, Map.of(), new byte[0], atMost);
+      return answer.succeeded() && Boolean.parseBoolean(answer.fields().get("isLeader"));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static OptionalLong term(String text) {
+    try {
+      return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
+    } catch (NumberFormatException e) {
+      return OptionalLong.empty();
+    }
+  }
+}

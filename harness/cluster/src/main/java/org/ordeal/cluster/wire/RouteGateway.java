@@ -1,0 +1,193 @@
+package org.ordeal.cluster.wire;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A NameServer address for clients that know no host names of the cluster, in any language: passes
+ * requests on to the cluster's NameServers, and replaces the brokers' names in the answers by
+ * addresses. Thread-safe.
+ *
+ * <p>A frame is an int32 length, an int32 whose lower three bytes are the length of the header, the
+ * header, and a body, which for routes is JSON. Only bodies change, so headers stay as they are.
+ */
+public final class RouteGateway implements AutoCloseable {
+
+  private static final int HEADER_MASK = 0xFFFFFF;
+  private static final int MOST_BYTES = 16 << 20;
+  private static final int DIAL_MILLIS = 1_000;
+  private static final Pattern ADDRESS = Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*):(\\d+)\"");
+
+  private final ServerSocket server;
+  private final List<InetSocketAddress> nameServers;
+  private final Map<String, String> hosts;
+  private final AtomicInteger next = new AtomicInteger();
+  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+
+  private RouteGateway(
+      ServerSocket server, List<InetSocketAddress> nameServers, Map<String, String> hosts) {
+    this.server = server;
+    this.nameServers = List.copyOf(nameServers);
+    this.hosts = Map.copyOf(hosts);
+  }
+
+  /**
+   * Listens on loopback.
+   *
+   * @param port 0 for any that is free
+   * @param hostsFile addresses of all nodes as the clients shall see them, by name
+   * @param nameServers {@code name:port} of each NameServer, separated by semicolons
+   * @throws IOException where the port is taken or the file cannot be read
+   */
+  public static RouteGateway open(int port, Path hostsFile, String nameServers) throws IOException {
+    Map<String, String> hosts = new HashMap<>();
+    for (String line : Files.readAllLines(hostsFile)) {
+      String[] words = line.strip().split("\\s+");
+      if (words.length == 2) {
+        hosts.put(words[1], words[0]);
+      }
+    }
+    List<InetSocketAddress> addresses = new ArrayList<>();
+    for (String address : nameServers.split(";")) {
+      int colon = address.lastIndexOf(':');
+      String name = address.substring(0, colon);
+      addresses.add(
+          new InetSocketAddress(
+              InetAddress.ofLiteral(hosts.getOrDefault(name, name)),
+              Integer.parseInt(address.substring(colon + 1))));
+    }
+    ServerSocket server = new ServerSocket(port, 0, InetAddress.ofLiteral("127.0.0.1"));
+    RouteGateway gateway = new RouteGateway(server, addresses, hosts);
+    Thread.ofVirtual().name("gateway").start(gateway::accept);
+    return gateway;
+  }
+
+  /** Returns the address for clients, as {@code NAMESRV_ADDR} wants it. */
+  public String address() {
+    return server.getInetAddress().getHostAddress() + ":" + server.getLocalPort();
+  }
+
+  private void accept() {
+    while (!server.isClosed()) {
+      try {
+        Socket client = server.accept();
+        open.add(client);
+        Thread.ofVirtual().name("gateway-client").start(() -> serve(client));
+      } catch (IOException closed) {
+        // Either it is over, or a client gave up before it was served.
+      }
+    }
+  }
+
+  /** One connection to a NameServer for each of a client's; the next one is dialled elsewhere. */
+  private void serve(Socket client) {
+    try (client;
+        Socket upstream = dial()) {
+      open.add(upstream);
+      client.setTcpNoDelay(true);
+      upstream.setTcpNoDelay(true);
+      Thread.ofVirtual().name("gateway-requests").start(() -> pass(client, upstream));
+      DataInputStream in = new DataInputStream(upstream.getInputStream());
+      DataOutputStream out = new DataOutputStream(client.getOutputStream());
+      while (true) {
+        out.write(answer(in));
+        out.flush();
+      }
+    } catch (IOException over) {
+      // One of the two hung up: the client dials again when it needs a route.
+    } finally {
+      open.removeIf(Socket::isClosed);
+    }
+  }
+
+  private Socket dial() throws IOException {
+    IOException last = new IOException("There is no NameServer.");
+    for (int i = 0; i < nameServers.size(); i++) {
+      Socket socket = new Socket();
+      try {
+        socket.connect(
+            nameServers.get(Math.floorMod(next.getAndIncrement(), nameServers.size())),
+            DIAL_MILLIS);
+        return socket;
+      } catch (IOException e) {
+        socket.close();
+        last = e;
+      }
+    }
+    throw last;
+  }
+
+  private static void pass(Socket client, Socket upstream) {
+    try (client;
+        upstream) {
+      client.getInputStream().transferTo(upstream.getOutputStream());
+    } catch (IOException over) {
+      // Closing both ends the other direction too.
+    }
+  }
+
+  private byte[] answer(DataInputStream in) throws IOException {
+    int length = in.readInt();
+    int headerWord = in.readInt();
+    int headerLength = headerWord & HEADER_MASK;
+    if (length < 4 + headerLength || length > MOST_BYTES) {
+      throw new IOException(
+          "A NameServer's answer has lengths that fit nothing: %d, %d."
+              .formatted(length, headerLength));
+    }
+    byte[] header = in.readNBytes(headerLength);
+    byte[] body = withAddresses(in.readNBytes(length - 4 - headerLength));
+    ByteBuffer frame = ByteBuffer.allocate(8 + header.length + body.length);
+    return frame
+        .putInt(4 + header.length + body.length)
+        .putInt(headerWord)
+        .put(header)
+        .put(body)
+        .array();
+  }
+
+  private byte[] withAddresses(byte[] body) {
+    if (body.length == 0 || body[0] != '{') {
+      return body;
+    }
+    Matcher matcher = ADDRESS.matcher(new String(body, StandardCharsets.UTF_8));
+    return matcher
+        .replaceAll(
+            found -> {
+              String host = hosts.get(found.group(1));
+              return Matcher.quoteReplacement(
+                  host == null ? found.group() : "\"" + host + ":" + found.group(2) + "\"");
+            })
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public void close() {
+    try {
+      server.close();
+      for (Socket socket : open) {
+        socket.close();
+      }
+    } catch (IOException e) {
+      // Nobody can reach it any more.
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package org.ordeal.cluster.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.ChannelHandlerContext;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Against one node of RocketMQ's own remoting, which plays master and slave. */
+@Timeout(120)
+class BrokerTopicsTest implements NettyRequestProcessor {
+
+  private static final String TOPICS =
+      """
+      {"topicConfigTable": {"other": {}, "A": {"readQueueNums": 4, "writeQueueNums": 3, "perm": 6,
+        "attributes": {"message.type": "FIFO"}}}}
+      """;
+
+  private static final String READERS = ", \"readers\": {\"groupName\": \"readers\"}";
+
+  private final ExecutorService threads = Executors.newSingleThreadExecutor();
+  private final NettyRemotingServer server = new NettyRemotingServer(loopback());
+  private final List<Map<String, String>> created = new CopyOnWriteArrayList<>();
+  private final AtomicInteger groupLists = new AtomicInteger();
+  private volatile String status = "{\"haConnectionInfo\": [{}]}";
+
+  @BeforeEach
+  void start() {
+    server.registerDefaultProcessor(this, threads);
+    server.start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.shutdown();
+    threads.shutdownNow();
+  }
+
+  @Test
+  void shouldCreateMissingGroupsAndThenTheTopicsAsTheMasterHasThem() {
+    copy("A", "unknown");
+
+    assertThat(created)
+        .containsExactly(
+            Map.of("group", "{\"groupName\":\"readers\"}"),
+            Map.of(
+                "topic", "A",
+                "defaultTopic", "TBW102",
+                "readQueueNums", "4",
+                "writeQueueNums", "3",
+                "perm", "6",
+                "attributes", "+message.type=FIFO"));
+  }
+
+  @Test
+  void shouldLeaveASlaveAloneThatIsNotKnownToReplicate() {
+    status = "{\"haConnectionInfo\": []}";
+    copy("A");
+    status = "";
+    copy("A");
+
+    assertThat(created).isEmpty();
+  }
+
+  @Test
+  void shouldTellNothingAfterAnUnreadableAnswerOrNone() {
+    status = "no JSON";
+    copy("A");
+    status = "{\"haConnectionInfo\": [{}]}";
+    server.shutdown();
+    copy("A");
+
+    assertThat(created).isEmpty();
+  }
+
+  private void copy(String... topics) {
+    InetSocketAddress node =
+        new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.localListenPort());
+    BrokerTopics.copy(node, List.of(node), List.of(topics), Duration.ofSeconds(30));
+  }
+
+  private static NettyServerConfig loopback() {
+    NettyServerConfig config = new NettyServerConfig();
+    config.setBindAddress("127.0.0.1");
+    config.setListenPort(0);
+    return config;
+  }
+
+  @Override
+  public RemotingCommand processRequest(ChannelHandlerContext context, RemotingCommand asked) {
+    if (asked.getCode() == RequestCode.UPDATE_AND_CREATE_TOPIC) {
+      created.add(asked.getExtFields());
+    }
+    if (asked.getCode() == RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP) {
+      created.add(Map.of("group", new String(asked.getBody(), StandardCharsets.UTF_8)));
+    }
+    String body =
+        switch (asked.getCode()) {
+          case RequestCode.GET_BROKER_HA_STATUS -> status;
+          // The slave is asked first.
+          case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
+              "{\"subscriptionGroupTable\": {\"tools\": {}%s}}"
+                  .formatted(groupLists.getAndIncrement() == 0 ? "" : READERS);
+          default -> TOPICS;
+        };
+    RemotingCommand answer =
+        RemotingCommand.createResponseCommand(
+            body.isEmpty() ? ResponseCode.REQUEST_CODE_NOT_SUPPORTED : ResponseCode.SUCCESS, null);
+    answer.setBody(body.getBytes(StandardCharsets.UTF_8));
+    answer.setOpaque(asked.getOpaque());
+    return answer;
+  }
+
+  @Override
+  public boolean rejectRequest() {
+    return false;
+  }
+}

@@ -1,0 +1,80 @@
+package org.ordeal.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.conformance.RequestTemplates.BodyKind;
+import org.ordeal.reports.ConformanceReport.Outcome;
+
+/** Verdicts on a case of two steps, by the codes of its answers. */
+class AnswerComparisonTest {
+
+  private static final InetSocketAddress NOWHERE = InetSocketAddress.createUnresolved("none", 1);
+  private static final ConformanceCase CASE =
+      new ConformanceCase("area", "case", "A case.", List.of(), List.of());
+  private static final Map<String, RecordedAnswers> RECORDED =
+      Map.of(
+          "area",
+          new RecordedAnswers(
+              Map.of(
+                  "case",
+                  Map.of(
+                      "5.1.0",
+                      codes("0", "0"),
+                      "5.5.0",
+                      codes("1", "17"),
+                      AnswerComparison.REFERENCE,
+                      codes("29", "17")))));
+
+  private static Answers codes(String first, String second) {
+    return new Answers(List.of(Map.of("code", first), Map.of("code", second)));
+  }
+
+  private static Outcome judged(Map<String, String> chosen, int... codes) {
+    List<Transcript.Entry> entries = new ArrayList<>();
+    for (int code : codes) {
+      entries.add(
+          new Transcript.Entry(
+              Step.read("ask"),
+              new Observation(
+                  Observation.Outcome.ANSWERED,
+                  new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0])),
+              BodyKind.NONE,
+              "",
+              Transcript.Timing.IN_TIME));
+    }
+    Names names = new Names(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c"), "abcdef", 0);
+    return new AnswerComparison(RECORDED, chosen)
+        .judge(new Transcript(CASE, names, entries, "", 0))
+        .comparison()
+        .outcome();
+  }
+
+  @Test
+  void shouldAcceptEitherVersionButNoMixture() {
+    assertThat(judged(Map.of(), 0, 0)).isEqualTo(Outcome.SAME);
+    assertThat(judged(Map.of(), 1, 17)).isEqualTo(Outcome.SAME);
+    assertThat(judged(Map.of(), 0, 17)).isEqualTo(Outcome.DIFFERENT);
+  }
+
+  @Test
+  void shouldAcceptAChosenDifferenceOnlyAsRecordedAndWithAReason() {
+    Map<String, String> chosen = Map.of("area/*", "A reason.");
+    assertThat(judged(chosen, 29, 17)).isEqualTo(Outcome.CHOSEN);
+    assertThat(judged(chosen, 29, 0)).isEqualTo(Outcome.DIFFERENT);
+    assertThat(judged(Map.of(), 29, 17)).isEqualTo(Outcome.DIFFERENT);
+  }
+
+  @Test
+  void shouldNotFindABrokersNameWithinARandomOne() {
+    assertThat(AnswerView.mentions("topic[T_xg0y_0001]", "g0")).isFalse();
+    assertThat(AnswerView.mentions("brokerName=g0,", "g0")).isTrue();
+    assertThat(AnswerView.mentions("Topic:a", ":")).isTrue();
+    assertThat(AnswerView.mentions("any", "")).isTrue();
+  }
+}
