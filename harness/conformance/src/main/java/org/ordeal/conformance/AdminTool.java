@@ -10,9 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.store.FileTree;
 
 /**
  * Runs Apache's {@code mqadmin} in one JVM for all commands, one at a time. The JVM starts with the
@@ -98,12 +97,9 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
       return;
     }
     ended.process().destroyForcibly().onExit().join();
-    try (Stream<Path> files = Files.walk(ended.home())) {
-      for (Path file :
-          files.sorted(java.util.Comparator.reverseOrder()).collect(Collectors.toList())) {
-        Files.deleteIfExists(file);
-      }
-    } catch (IOException e) {
+    try {
+ FileTree.delete(ended.home());
+} catch (IOException e) {
       // A log file in the directory for temporary files remains.
     }
   }

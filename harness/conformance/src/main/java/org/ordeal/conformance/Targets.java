@@ -1,5 +1,6 @@
 package org.ordeal.conformance;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -14,8 +15,8 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
-import org.ordeal.cluster.wire.LenientJson;
-import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
@@ -95,18 +96,11 @@ public final class Targets {
   public static Target discover(
       String system, InetSocketAddress nameServer, @Nullable InetSocketAddress broker) {
     try {
-      RemotingCall.Answer answer =
-          RemotingCall.call(
-              nameServer, RemotingCall.GET_BROKER_CLUSTER_INFO, Map.of(), new byte[0], BOUND);
-      Map<String, Object> table =
-          Tree.map(Tree.map(LenientJson.parse(answer.body())).get("brokerAddrTable"));
-      for (Object each : table.values()) {
-        Map<String, Object> found = Tree.map(each);
-        Map<String, Object> addresses = Tree.map(found.get("brokerAddrs"));
-        // Apache's JSON has numbers as keys, that of others strings.
-        String announced =
-            String.valueOf(addresses.getOrDefault(MASTER, addresses.get('"' + MASTER + '"')));
-        int colon = announced.lastIndexOf(':');
+      WireAnswer answer =
+          WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, BOUND);
+      for (JsonNode found : answer.json().path("brokerAddrTable")) {
+        String announced = found.path("brokerAddrs").path(MASTER).asText();
+int colon = announced.lastIndexOf(':');
         if (colon > 0) {
           InetSocketAddress told =
               new InetSocketAddress(
@@ -121,8 +115,8 @@ public final class Targets {
               nameServer,
               broker == null ? told : broker,
               announced,
-              String.valueOf(found.get("brokerName")),
-              String.valueOf(found.get("cluster")));
+              found.path("brokerName").asText(),
+              found.path("cluster").asText());
         }
       }
       throw new EnvironmentException(

@@ -23,7 +23,7 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
-import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Selection;
@@ -205,7 +205,7 @@ public final class StartAndFailover {
     header.put("reconsumeTimes", "0");
     header.put("unitMode", "false");
     try {
-      return RemotingCall.call(
+      return WireConnection.call(
               broker, SEND_MESSAGE, header, "x".getBytes(StandardCharsets.UTF_8), SEND_BOUND)
           .succeeded();
     } catch (IOException e) {

@@ -24,7 +24,8 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.cluster.wire.LenientJson;
-import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.conformance.CaseFiles;
 import org.ordeal.conformance.ConformanceCase;
 import org.ordeal.conformance.ConformanceSuite;
@@ -116,14 +117,14 @@ public class ConformanceChaosIT {
   }
 
   private static Map<String, Object> clusters(Target target) throws IOException {
-    RemotingCall.Answer answer =
-        RemotingCall.call(
+    WireAnswer answer =
+        WireConnection.call(
             target.nameServer(),
-            RemotingCall.GET_BROKER_CLUSTER_INFO,
+            WireConnection.GET_BROKER_CLUSTER_INFO,
             Map.of(),
             new byte[0],
             Duration.ofSeconds(10));
-    return Tree.map(Tree.map(LenientJson.parse(answer.body())).get("clusterAddrTable"));
+    return Tree.map(Tree.map(LenientJson.parse(answer.text())).get("clusterAddrTable"));
   }
 
   /** Leaves out the hundreds of cases that passed: reports of a build cut long messages. */

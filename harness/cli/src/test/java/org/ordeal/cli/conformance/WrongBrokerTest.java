@@ -3,8 +3,8 @@ package org.ordeal.cli.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -65,11 +65,10 @@ class WrongBrokerTest {
 
   private void serve(Socket client) {
     try (client;
-        DataInputStream in = new DataInputStream(client.getInputStream())) {
+        InputStream in = client.getInputStream()) {
       while (true) {
-        byte[] frame = new byte[in.readInt()];
-        in.readFully(frame);
-        client.getOutputStream().write(answer(WireFormat.read(frame)));
+        
+        client.getOutputStream().write(answer(WireFormat.read(in)));
       }
     } catch (IOException e) {
       // The client has closed the connection.

@@ -27,7 +27,6 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.wire.BrokerTopics;
 import org.ordeal.cluster.wire.RoleObserver;
-import org.ordeal.cluster.wire.TopicObserver;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.NodeHolds;
@@ -172,7 +171,7 @@ public abstract class ServingCluster implements RunningCluster {
   public List<String> unawareOf(Collection<String> topics) throws InterruptedException {
     List<String> unaware = new ArrayList<>();
     for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
-      if (!TopicObserver.knows(real(broker, listen(broker)), topics, ROLE_BOUND)) {
+      if (!BrokerTopics.knows(real(broker, listen(broker)), topics, ROLE_BOUND)) {
         unaware.add(broker.name());
       }
       if (Thread.interrupted()) {

@@ -9,7 +9,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
@@ -72,10 +73,10 @@ record DledgerCommands(Function<PlannedNode, InetSocketAddress> addresses)
 
   private JsonNode call(PlannedNode to, int code, ObjectNode request) throws FaultException {
     try {
-      RemotingCall.Answer answer =
-          RemotingCall.call(
+      WireAnswer answer =
+          WireConnection.call(
               addresses.apply(to), code, Map.of(), JSON.writeValueAsBytes(request), BOUND);
-      JsonNode body = JSON.readTree(answer.body());
+      JsonNode body = answer.json();
       if (body.path("code").asInt() != SUCCESS) {
         throw new FaultException(
             "%s refused DLedger's request %d %s: code %s."

@@ -6,6 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.maven.model.building.DefaultModelProcessor;
+import org.apache.maven.model.io.DefaultModelReader;
+import org.apache.maven.model.superpom.DefaultSuperPomProvider;
+import org.apache.maven.repository.internal.ArtifactDescriptorUtils;
 import org.apache.maven.settings.Mirror;
 import org.apache.maven.settings.Server;
 import org.apache.maven.settings.Settings;
@@ -35,14 +39,13 @@ import org.eclipse.aether.util.repository.DefaultAuthenticationSelector;
 import org.eclipse.aether.util.repository.DefaultMirrorSelector;
 import org.eclipse.aether.util.repository.DefaultProxySelector;
 import org.eclipse.aether.version.Version;
+import org.ordeal.model.failure.UsageException;
 
 /**
  * Fetches artifacts with all that they depend on, as Maven would for this user: through the
  * mirrors, proxies and credentials of {@code settings.xml}, into the user's local repository.
  */
 final class MavenCentral implements AutoCloseable {
-
-  private static final String CENTRAL = "https://repo.maven.apache.org/maven2/";
 
   private final RepositorySystem system;
   private final CloseableSession session;
@@ -59,8 +62,18 @@ final class MavenCentral implements AutoCloseable {
     builder.setAuthenticationSelector(authentication(settings));
     builder.setTransferListener(new Downloads(progress));
     session = builder.build();
-    RemoteRepository central = new RemoteRepository.Builder("central", "default", CENTRAL).build();
-    repositories = system.newResolutionRepositories(session, List.of(central));
+    repositories = system.newResolutionRepositories(session, defaults());
+  }
+
+  /** Returns the repositories that every Maven project inherits from Maven's super POM. */
+  static List<RemoteRepository> defaults() {
+    return new DefaultSuperPomProvider()
+        .setModelProcessor(new DefaultModelProcessor().setModelReader(new DefaultModelReader()))
+        .getSuperModel("4.0.0")
+        .getRepositories()
+        .stream()
+        .map(ArtifactDescriptorUtils::toRemoteRepository)
+        .toList();
   }
 
   /**
@@ -122,7 +135,7 @@ final class MavenCentral implements AutoCloseable {
           .build(request)
           .getEffectiveSettings();
     } catch (SettingsBuildingException e) {
-      throw new org.ordeal.model.failure.UsageException(
+      throw new UsageException(
           "Maven's settings in %s could not be read: %s".formatted(user, e.getMessage()), e);
     }
   }

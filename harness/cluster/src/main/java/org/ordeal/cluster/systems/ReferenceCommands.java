@@ -1,14 +1,14 @@
 package org.ordeal.cluster.systems;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
@@ -29,7 +29,7 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
   /** A member that is added must catch up first. */
   private static final Duration BOUND = Duration.ofSeconds(70);
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  
 
   @Override
   public void transferLeadership(PlannedNode leader, PlannedNode successor) throws FaultException {
@@ -46,7 +46,7 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
     try {
       Map<String, String> members = new TreeMap<>();
       for (JsonNode member :
-          JSON.readTree(call(leader, SHOW_GROUP, Map.of()).body()).path("members")) {
+          call(leader, SHOW_GROUP, Map.of()).json().path("members")) {
         // Such as n0-n0:40911.
         String[] parts = member.asText().split("-", 2);
         members.put(parts[0], parts[parts.length - 1]);
@@ -69,11 +69,11 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
     call(leader, ADD_MEMBER, Map.of("member", member.name(), "address", address));
   }
 
-  private RemotingCall.Answer call(PlannedNode leader, int code, Map<String, String> fields)
+  private WireAnswer call(PlannedNode leader, int code, Map<String, String> fields)
       throws FaultException {
     try {
-      RemotingCall.Answer answer =
-          RemotingCall.call(addresses.apply(leader), code, fields, new byte[0], BOUND);
+      WireAnswer answer =
+          WireConnection.call(addresses.apply(leader), code, fields, new byte[0], BOUND);
       if (!answer.succeeded()) {
         throw new FaultException(
             "%s refused request %d %s: %s".formatted(leader.name(), code, fields, answer.remark()));

@@ -12,13 +12,17 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Copies topics and consumer groups from a master to its slaves. Without controllers, Apache's
- * slaves fetch them only once a minute, the first time a minute after their start, and cannot be
- * read until then.
+ * Asks brokers which topics they know, and copies topics from a master to its slaves.
+ *
+ * <p>Apache's replicas do not learn of a topic through the log. A follower fetches the leader's
+ * list every ten seconds. If it leads before that, it knows no topic, and the others, the former
+ * leader too, take over its list. The slave of a fixed master fetches topics and consumer groups
+ * once a minute, the first time a minute after its start, and cannot be read until then.
  */
 public final class BrokerTopics {
 
   private static final int UPDATE_AND_CREATE_TOPIC = 17;
+  private static final int GET_ALL_TOPIC_CONFIG = 21;
   private static final int UPDATE_AND_CREATE_GROUP = 200;
   private static final int GET_ALL_GROUPS = 201;
   private static final int GET_BROKER_HA_STATUS = 907;
@@ -30,6 +34,16 @@ public final class BrokerTopics {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private BrokerTopics() {}
+
+  /** Returns whether a broker knows all of these topics; false if it does not answer in time. */
+  public static boolean knows(InetSocketAddress broker, Collection<String> topics, Duration atMost) {
+    try {
+      JsonNode table = ask(broker, GET_ALL_TOPIC_CONFIG, atMost).path("topicConfigTable");
+      return table.isObject() && topics.stream().allMatch(table::has);
+    } catch (IOException e) {
+      return false;
+    }
+  }
 
   /**
    * Creates topics on the slaves as the master has them, but only once all slaves replicate: a
@@ -49,13 +63,13 @@ public final class BrokerTopics {
         return;
       }
       JsonNode table =
-          ask(master, RemotingCall.GET_ALL_TOPIC_CONFIG, atMost).path("topicConfigTable");
+          ask(master, GET_ALL_TOPIC_CONFIG, atMost).path("topicConfigTable");
       for (InetSocketAddress slave : slaves) {
         // First: a slave that knows the topics is taken to know the groups too.
         copyGroups(master, slave, atMost);
         for (String topic : topics) {
           if (table.has(topic)) {
-            RemotingCall.call(
+            WireConnection.call(
                 slave,
                 UPDATE_AND_CREATE_TOPIC,
                 fields(topic, table.get(topic)),
@@ -76,15 +90,15 @@ public final class BrokerTopics {
         ask(master, GET_ALL_GROUPS, atMost).path("subscriptionGroupTable").properties()) {
       if (!known.has(group.getKey())) {
         byte[] settings = JSON.writeValueAsBytes(group.getValue());
-        RemotingCall.call(slave, UPDATE_AND_CREATE_GROUP, Map.of(), settings, atMost);
+        WireConnection.call(slave, UPDATE_AND_CREATE_GROUP, Map.of(), settings, atMost);
       }
     }
   }
 
   private static JsonNode ask(InetSocketAddress broker, int code, Duration atMost)
       throws IOException {
-    RemotingCall.Answer answer = RemotingCall.call(broker, code, Map.of(), new byte[0], atMost);
-    return answer.succeeded() ? JSON.readTree(answer.body()) : JSON.missingNode();
+    WireAnswer answer = WireConnection.call(broker, code, atMost);
+    return answer.succeeded() ? answer.json() : JSON.missingNode();
   }
 
   private static Map<String, String> fields(String topic, JsonNode settings) {

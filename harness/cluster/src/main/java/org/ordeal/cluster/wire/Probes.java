@@ -18,6 +18,9 @@ import org.ordeal.faults.Link.Probe.Outcome;
 /** Harmless requests that show whether a node can be reached at some address, and how fast. */
 public final class Probes {
 
+  /** A request code that nobody serves: every server answers it at once, and it does nothing. */
+  private static final int UNSERVED = 9_999_999;
+
   private static final int BOLT_REQUEST_HEADER_BYTES = 22;
   private static final int BOLT_ANSWER_HEADER_BYTES = 20;
 
@@ -38,8 +41,7 @@ public final class Probes {
     try {
       switch (protocol) {
         case REMOTING ->
-            RemotingCall.call(
-                address, RemotingCall.UNSERVED, Map.of(), new byte[payloadBytes], atMost);
+            WireConnection.call(address, UNSERVED, Map.of(), new byte[payloadBytes], atMost);
         case BOLT -> heartbeat(address, payloadBytes, atMost);
         case OPAQUE -> {
           return new Link.Probe(Outcome.NOT_PROBED, 0);
@@ -88,11 +90,8 @@ public final class Probes {
             .putShort((short) 0)
             .putInt(payloadBytes)
             .array();
-    try (Socket socket = new Socket()) {
-      socket.setTcpNoDelay(true);
-      socket.connect(address, millis);
-      socket.setSoTimeout(millis);
-      socket.getOutputStream().write(request);
+    try (Socket socket = WireConnection.dial(address, atMost)) {
+socket.getOutputStream().write(request);
       new DataInputStream(socket.getInputStream()).readFully(new byte[BOLT_ANSWER_HEADER_BYTES]);
     }
   }

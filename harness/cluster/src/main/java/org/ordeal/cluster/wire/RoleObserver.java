@@ -1,12 +1,10 @@
 package org.ordeal.cluster.wire;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
@@ -21,7 +19,8 @@ import org.ordeal.workloads.control.Leadership;
  */
 public final class RoleObserver {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int GET_BROKER_CONFIG = 26;
+  private static final int CONTROLLER_GET_METADATA_INFO = 1005;
 
   private RoleObserver() {}
 
@@ -39,13 +38,13 @@ public final class RoleObserver {
   /** Asks a broker for its role; {@link RoleReport.Role#DOWN} where it does not answer in time. */
   public static Claim ask(InetSocketAddress broker, Duration atMost) {
     try {
-      RemotingCall.Answer answer =
-          RemotingCall.call(broker, RemotingCall.GET_BROKER_CONFIG, Map.of(), new byte[0], atMost);
+      WireAnswer answer =
+          WireConnection.call(broker, GET_BROKER_CONFIG,  atMost);
       if (!answer.succeeded()) {
         return Claim.DOWN;
       }
       Properties properties = new Properties();
-      properties.load(new StringReader(answer.body()));
+      properties.load(new StringReader(answer.text()));
       return new Claim(
           Leadership.claimedIn(properties) ? RoleReport.Role.LEADER : RoleReport.Role.FOLLOWER,
           term(properties.getProperty("term", "")));
@@ -61,16 +60,14 @@ public final class RoleObserver {
   public static Optional<String> leaderAddress(
       InetSocketAddress nameServer, String group, Duration atMost) {
     try {
-      RemotingCall.Answer answer =
-          RemotingCall.call(
-              nameServer, RemotingCall.GET_BROKER_CLUSTER_INFO, Map.of(), new byte[0], atMost);
+      WireAnswer answer =
+          WireConnection.call(
+              nameServer, WireConnection.GET_BROKER_CLUSTER_INFO,  atMost);
       if (!answer.succeeded()) {
         return Optional.empty();
       }
-      // Apache writes numbers as names of fields, which no strict JSON has.
-      String body = answer.body().replaceAll("([{,])(\\d+):", "$1\"$2\":");
       JsonNode leader =
-          JSON.readTree(body).path("brokerAddrTable").path(group).path("brokerAddrs").path("0");
+          answer.json().path("brokerAddrTable").path(group).path("brokerAddrs").path("0");
       return leader.isTextual() ? Optional.of(leader.asText()) : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();
@@ -80,9 +77,9 @@ public final class RoleObserver {
   /** Returns whether a controller says that it leads; false where it does not answer in time. */
   public static boolean leadsControllers(InetSocketAddress controller, Duration atMost) {
     try {
-      RemotingCall.Answer answer =
-          RemotingCall.call(
-              controller, RemotingCall.CONTROLLER_GET_METADATA_INFO, Map.of(), new byte[0], atMost);
+      WireAnswer answer =
+          WireConnection.call(
+              controller, CONTROLLER_GET_METADATA_INFO,  atMost);
       return answer.succeeded() && Boolean.parseBoolean(answer.fields().get("isLeader"));
     } catch (IOException e) {
       return false;

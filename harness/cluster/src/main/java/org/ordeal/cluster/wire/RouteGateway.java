@@ -1,16 +1,14 @@
 package org.ordeal.cluster.wire;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,16 +23,11 @@ import java.util.regex.Pattern;
  * A NameServer address for clients that know no host names of the cluster, in any language: passes
  * requests on to the cluster's NameServers, and replaces the brokers' names in the answers by
  * addresses. Thread-safe.
- *
- * <p>A frame is an int32 length, an int32 whose lower three bytes are the length of the header, the
- * header, and a body, which for routes is JSON. Only bodies change, so headers stay as they are.
  */
 public final class RouteGateway implements AutoCloseable {
 
-  private static final int HEADER_MASK = 0xFFFFFF;
-  private static final int MOST_BYTES = 16 << 20;
-  private static final int DIAL_MILLIS = 1_000;
-  private static final Pattern ADDRESS = Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*):(\\d+)\"");
+  private static final Duration DIAL_BOUND = Duration.ofSeconds(1);
+private static final Pattern ADDRESS = Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*):(\\d+)\"");
 
   private final ServerSocket server;
   private final List<InetSocketAddress> nameServers;
@@ -103,13 +96,10 @@ public final class RouteGateway implements AutoCloseable {
         Socket upstream = dial()) {
       open.add(upstream);
       client.setTcpNoDelay(true);
-      upstream.setTcpNoDelay(true);
+      upstream.setSoTimeout(0);
       Thread.ofVirtual().name("gateway-requests").start(() -> pass(client, upstream));
-      DataInputStream in = new DataInputStream(upstream.getInputStream());
-      DataOutputStream out = new DataOutputStream(client.getOutputStream());
       while (true) {
-        out.write(answer(in));
-        out.flush();
+        client.getOutputStream().write(WireFormat.withBody(upstream.getInputStream(), this::withAddresses));
       }
     } catch (IOException over) {
       // One of the two hung up: the client dials again when it needs a route.
@@ -121,15 +111,11 @@ public final class RouteGateway implements AutoCloseable {
   private Socket dial() throws IOException {
     IOException last = new IOException("There is no NameServer.");
     for (int i = 0; i < nameServers.size(); i++) {
-      Socket socket = new Socket();
       try {
-        socket.connect(
-            nameServers.get(Math.floorMod(next.getAndIncrement(), nameServers.size())),
-            DIAL_MILLIS);
-        return socket;
+        return WireConnection.dial(
+            nameServers.get(Math.floorMod(next.getAndIncrement(), nameServers.size())), DIAL_BOUND);
       } catch (IOException e) {
-        socket.close();
-        last = e;
+last = e;
       }
     }
     throw last;
@@ -142,26 +128,6 @@ public final class RouteGateway implements AutoCloseable {
     } catch (IOException over) {
       // Closing both ends the other direction too.
     }
-  }
-
-  private byte[] answer(DataInputStream in) throws IOException {
-    int length = in.readInt();
-    int headerWord = in.readInt();
-    int headerLength = headerWord & HEADER_MASK;
-    if (length < 4 + headerLength || length > MOST_BYTES) {
-      throw new IOException(
-          "A NameServer's answer has lengths that fit nothing: %d, %d."
-              .formatted(length, headerLength));
-    }
-    byte[] header = in.readNBytes(headerLength);
-    byte[] body = withAddresses(in.readNBytes(length - 4 - headerLength));
-    ByteBuffer frame = ByteBuffer.allocate(8 + header.length + body.length);
-    return frame
-        .putInt(4 + header.length + body.length)
-        .putInt(headerWord)
-        .put(header)
-        .put(body)
-        .array();
   }
 
   private byte[] withAddresses(byte[] body) {

@@ -1,5 +1,11 @@
 package org.ordeal.cluster.wire;
 
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -26,6 +32,10 @@ public record WireAnswer(
 
   private static final int ANSWER = 1;
 
+  /** Apache writes numbers as names of fields, which no strict JSON has. */
+  private static final ObjectMapper JSON =
+      JsonMapper.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES).build();
+
   public WireAnswer {
     fields = Map.copyOf(new TreeMap<>(fields));
   }
@@ -38,5 +48,24 @@ public record WireAnswer(
   /** Returns whether it answers a request. */
   boolean answers() {
     return (flag & ANSWER) == ANSWER;
+  }
+
+  /** Returns whether the server did what was asked. */
+  public boolean succeeded() {
+    return code == 0;
+  }
+
+  /** Returns the body as text. */
+  public String text() {
+    return new String(body, StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Returns the body as JSON.
+   *
+   * @throws IOException if it is no JSON
+   */
+  public JsonNode json() throws IOException {
+    return JSON.readTree(text());
   }
 }

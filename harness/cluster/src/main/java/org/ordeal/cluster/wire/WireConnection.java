@@ -1,8 +1,7 @@
 package org.ordeal.cluster.wire;
 
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -12,17 +11,24 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
- * A connection that sends any bytes and keeps whatever comes back: answers by the number of their
- * request, and the server's own requests in order. Safe for use by several threads.
+ * The harness's client of RocketMQ's remoting protocol. A connection sends any bytes and keeps
+ * whatever comes back: answers by the number of their request, and the server's own requests in
+ * order. {@link #call} asks one question. Safe for use by several threads.
  */
 public final class WireConnection implements AutoCloseable {
 
+  /** Request code that asks a NameServer for every broker that it knows. */
+  public static final int GET_BROKER_CLUSTER_INFO = 106;
+
+  private static final int CLIENT_VERSION = 433;
+
   private final Socket socket;
-  private final OutputStream out;
   private final ReentrantLock writing = new ReentrantLock();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -39,24 +45,58 @@ public final class WireConnection implements AutoCloseable {
    * @throws IOException where nobody listens
    */
   public WireConnection(InetSocketAddress server, Duration atMost) throws IOException {
-    this.socket = new Socket();
+    this.socket = dial(server, atMost);
+    socket.setSoTimeout(0);
+    Thread.ofVirtual().name("wire-reader").start(this::read);
+  }
+
+  /** Returns a connected socket; the bound holds for the dial and for each read. */
+  static Socket dial(InetSocketAddress server, Duration atMost) throws IOException {
+    int millis = Math.clamp(atMost.toMillis(), 1, Integer.MAX_VALUE);
+    Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
-      socket.connect(server, Math.toIntExact(atMost.toMillis()));
-      this.out = socket.getOutputStream();
+      socket.setSoTimeout(millis);
+      socket.connect(server, millis);
+      return socket;
     } catch (IOException e) {
       socket.close();
       throw e;
     }
-    Thread.ofVirtual().name("conformance-reader").start(this::read);
+  }
+
+  /**
+   * Sends one request on a connection of its own, and waits for the answer.
+   *
+   * @throws java.net.ConnectException if nobody listens
+   * @throws java.net.SocketTimeoutException if nothing came back in time
+   * @throws java.io.EOFException if the server closed the connection instead of answering
+   * @throws IOException on anything else
+   */
+  public static WireAnswer call(
+      InetSocketAddress server, int code, Map<String, String> fields, byte[] body, Duration atMost)
+      throws IOException {
+    Map<String, Object> header =
+        new TreeMap<>(Map.of("code", code, "opaque", 1, "flag", 0, "extFields", fields));
+    header.putAll(
+        Map.of("language", "JAVA", "version", CLIENT_VERSION, "serializeTypeCurrentRPC", "JSON"));
+    try (Socket socket = dial(server, atMost)) {
+      socket.getOutputStream().write(WireFormat.frame(header, body, false));
+      return WireFormat.read(socket.getInputStream());
+    }
+  }
+
+  /** Sends one request without fields and body, and waits for the answer. */
+  public static WireAnswer call(InetSocketAddress server, int code, Duration atMost)
+      throws IOException {
+    return call(server, code, Map.of(), new byte[0], atMost);
   }
 
   /** Sends bytes; a connection that the server has closed is seen when the answer is awaited. */
   public void send(byte[] frame) {
     writing.lock();
     try {
-      out.write(frame);
-      out.flush();
+      socket.getOutputStream().write(frame);
     } catch (IOException e) {
       end();
     } finally {
@@ -99,12 +139,12 @@ public final class WireConnection implements AutoCloseable {
         });
   }
 
-  private Arrival await(Duration atMost, Search search) throws InterruptedException {
+  private Arrival await(Duration atMost, Supplier<Optional<WireAnswer>> search) throws InterruptedException {
     long left = atMost.toNanos();
     lock.lockInterruptibly();
     try {
       while (true) {
-        Optional<WireAnswer> found = search.look();
+        Optional<WireAnswer> found = search.get();
         if (found.isPresent() || closed || left <= 0) {
           return new Arrival(found, closed);
         }
@@ -115,20 +155,10 @@ public final class WireConnection implements AutoCloseable {
     }
   }
 
-  private interface Search {
-    Optional<WireAnswer> look();
-  }
-
   private void read() {
-    try (DataInputStream in = new DataInputStream(socket.getInputStream())) {
+    try (InputStream in = socket.getInputStream()) {
       while (true) {
-        int length = in.readInt();
-        if (length < 4 || length > WireFormat.MOST_BYTES) {
-          throw new IOException("a frame of " + length + " bytes");
-        }
-        byte[] frame = new byte[length];
-        in.readFully(frame);
-        keep(WireFormat.read(frame));
+        keep(WireFormat.read(in));
       }
     } catch (IOException | RuntimeException e) {
       // The server has closed the connection, or sends what is no frame: both end it.

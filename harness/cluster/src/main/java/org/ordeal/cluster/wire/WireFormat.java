@@ -3,12 +3,17 @@ package org.ordeal.cluster.wire;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Frames of RocketMQ's remoting protocol, in both header formats.
@@ -30,7 +35,7 @@ import java.util.Map;
 public final class WireFormat {
 
   /** Longest frame that is accepted, in bytes. */
-  static final int MOST_BYTES = 64 << 20;
+  private static final int MOST_BYTES = 64 << 20;
 
   private static final int LENGTH_MASK = 0xFFFFFF;
   private static final int BINARY = 1;
@@ -71,22 +76,56 @@ public final class WireFormat {
   }
 
   /**
-   * Reads a frame without its first length.
+   * Reads the next frame, without its first length.
    *
-   * @throws IOException where it is no command
+   * @throws java.io.EOFException if the stream ends first
+   * @throws IOException if its lengths are impossible
    */
-  public static WireAnswer read(byte[] frame) throws IOException {
-    ByteBuffer in = ByteBuffer.wrap(frame);
-    int word = in.getInt();
-    int length = word & LENGTH_MASK;
-    if (length > in.remaining()) {
-      throw new IOException("a header of %d bytes does not fit its frame".formatted(length));
+  private static byte[] next(InputStream stream) throws IOException {
+    DataInputStream in = new DataInputStream(stream);
+    int length = in.readInt();
+    if (length < 4 || length > MOST_BYTES) {
+      throw new IOException("a frame of " + length + " bytes");
     }
-    byte[] header = new byte[length];
-    in.get(header);
-    byte[] body = new byte[in.remaining()];
-    in.get(body);
-    return word >>> 24 == BINARY ? binary(header, body) : json(header, body);
+    byte[] frame = new byte[length];
+    in.readFully(frame);
+    if (bodyStart(frame) > length) {
+      throw new IOException("a header does not fit its frame of " + length + " bytes");
+    }
+    return frame;
+  }
+
+  private static int bodyStart(byte[] frame) {
+    return 4 + (ByteBuffer.wrap(frame).getInt() & LENGTH_MASK);
+  }
+
+  /**
+   * Reads the next command.
+   *
+   * @throws java.io.EOFException if the stream ends first
+   * @throws IOException if it is no command
+   */
+  public static WireAnswer read(InputStream in) throws IOException {
+    byte[] frame = next(in);
+    byte[] header = Arrays.copyOfRange(frame, 4, bodyStart(frame));
+    byte[] body = Arrays.copyOfRange(frame, bodyStart(frame), frame.length);
+    try {
+      return frame[0] == BINARY ? binary(header, body) : json(header, body);
+    } catch (BufferUnderflowException | NegativeArraySizeException e) {
+      throw new IOException("a binary header with impossible lengths", e);
+    }
+  }
+
+  /** Reads the next frame and returns it whole, with its header as it was and another body. */
+  static byte[] withBody(InputStream in, UnaryOperator<byte[]> change) throws IOException {
+    byte[] frame = next(in);
+    int start = bodyStart(frame);
+    byte[] body = change.apply(Arrays.copyOfRange(frame, start, frame.length));
+    return frame(
+        start + body.length,
+        ByteBuffer.wrap(frame).getInt(),
+        Arrays.copyOfRange(frame, 4, start),
+        body);
   }
 
   private static WireAnswer json(byte[] header, byte[] body) throws IOException {

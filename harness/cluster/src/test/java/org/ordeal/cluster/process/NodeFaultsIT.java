@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.RunningCluster;
-import org.ordeal.cluster.wire.RemotingCall;
+import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.Injection;
@@ -197,7 +197,7 @@ class NodeFaultsIT {
   private long ahead(String node) throws IOException {
     InetSocketAddress address = cluster.node(node).address().orElseThrow();
     String now =
-        RemotingCall.call(address, RemotingCall.UNSERVED, Map.of(), new byte[0], PATIENCE)
+        WireConnection.call(address, 9_999_999, PATIENCE)
             .fields()
             .getOrDefault("now", "0");
     return Long.parseLong(now) - System.currentTimeMillis();

@@ -68,14 +68,14 @@ class RouteGatewayTest {
       try (RouteGateway gateway =
           RouteGateway.open(0, hosts, "ns0:" + nobody + ";ns1:" + server.getLocalPort())) {
         String[] address = gateway.address().split(":", 2);
-        RemotingCall.Answer answer =
-            RemotingCall.call(
+        WireAnswer answer =
+            WireConnection.call(
                 new InetSocketAddress(address[0], Integer.parseInt(address[1])),
-                RemotingCall.GET_BROKER_CLUSTER_INFO,
+                WireConnection.GET_BROKER_CLUSTER_INFO,
                 Map.of(),
                 new byte[0],
                 PATIENCE);
-        assertThat(answer.body())
+        assertThat(answer.text())
             .isEqualTo("{\"brokerAddrs\":{0:\"127.9.1.10:10911\",1:\"other:1\"},\"name\":\"n0\"}");
       }
     }

@@ -54,7 +54,7 @@ class TopicObserverTest {
   }
 
   private boolean knows(String... topics) {
-    return TopicObserver.knows(address(), List.of(topics), BOUND);
+    return BrokerTopics.knows(address(), List.of(topics), BOUND);
   }
 
   @Test
@@ -70,7 +70,7 @@ class TopicObserverTest {
     assertThat(knows("A")).isFalse();
     InetSocketAddress former = address();
     server.shutdown();
-    assertThat(TopicObserver.knows(former, List.of("A"), BOUND)).isFalse();
+    assertThat(BrokerTopics.knows(former, List.of("A"), BOUND)).isFalse();
   }
 
   private static final class Broker implements NettyRequestProcessor {

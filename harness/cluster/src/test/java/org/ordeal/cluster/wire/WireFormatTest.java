@@ -1,0 +1,40 @@
+package org.ordeal.cluster.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WireFormatTest {
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepTheHeaderOfEitherFormatUnderAnotherBody(boolean binary) throws IOException {
+    byte[] frame =
+        WireFormat.frame(Map.of("code", 7, "extFields", Map.of("a", "b")), new byte[3], binary);
+    byte[] route = "{0:\"n0:1\"}".getBytes(StandardCharsets.UTF_8);
+
+    WireAnswer read = read(WireFormat.withBody(new ByteArrayInputStream(frame), body -> route));
+
+    assertThat(read.code()).isEqualTo(7);
+    assertThat(read.binary()).isEqualTo(binary);
+    assertThat(read.fields()).isEqualTo(Map.of("a", "b"));
+    assertThat(read.json().path("0").asText()).isEqualTo("n0:1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ffffffff", "7fffffff", "0000000400000009", "000000060100000200ff", "000000"})
+  void shouldRefuseImpossibleLengths(String hex) {
+    assertThatThrownBy(() -> read(HexFormat.of().parseHex(hex))).isInstanceOf(IOException.class);
+  }
+
+  private static WireAnswer read(byte[] frame) throws IOException {
+    return WireFormat.read(new ByteArrayInputStream(frame));
+  }
+}
