@@ -98,8 +98,8 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
     }
     ended.process().destroyForcibly().onExit().join();
     try {
- FileTree.delete(ended.home());
-} catch (IOException e) {
+      FileTree.delete(ended.home());
+    } catch (IOException e) {
       // A log file in the directory for temporary files remains.
     }
   }

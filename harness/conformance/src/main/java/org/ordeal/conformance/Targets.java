@@ -100,7 +100,7 @@ public final class Targets {
           WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, BOUND);
       for (JsonNode found : answer.json().path("brokerAddrTable")) {
         String announced = found.path("brokerAddrs").path(MASTER).asText();
-int colon = announced.lastIndexOf(':');
+        int colon = announced.lastIndexOf(':');
         if (colon > 0) {
           InetSocketAddress told =
               new InetSocketAddress(

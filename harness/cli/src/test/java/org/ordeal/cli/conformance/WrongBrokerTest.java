@@ -67,7 +67,7 @@ class WrongBrokerTest {
     try (client;
         InputStream in = client.getInputStream()) {
       while (true) {
-        
+
         client.getOutputStream().write(answer(WireFormat.read(in)));
       }
     } catch (IOException e) {

@@ -68,12 +68,12 @@ final class MavenCentral implements AutoCloseable {
   /** Returns the repositories that every Maven project inherits from Maven's super POM. */
   static List<RemoteRepository> defaults() {
     return new DefaultSuperPomProvider()
-        .setModelProcessor(new DefaultModelProcessor().setModelReader(new DefaultModelReader()))
-        .getSuperModel("4.0.0")
-        .getRepositories()
-        .stream()
-        .map(ArtifactDescriptorUtils::toRemoteRepository)
-        .toList();
+            .setModelProcessor(new DefaultModelProcessor().setModelReader(new DefaultModelReader()))
+            .getSuperModel("4.0.0")
+            .getRepositories()
+            .stream()
+            .map(ArtifactDescriptorUtils::toRemoteRepository)
+            .toList();
   }
 
   /**

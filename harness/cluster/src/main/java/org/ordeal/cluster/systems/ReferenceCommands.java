@@ -29,8 +29,6 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
   /** A member that is added must catch up first. */
   private static final Duration BOUND = Duration.ofSeconds(70);
 
-  
-
   @Override
   public void transferLeadership(PlannedNode leader, PlannedNode successor) throws FaultException {
     call(leader, TRANSFER_LEADERSHIP, Map.of("member", successor.name()));
@@ -45,8 +43,7 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
   public Map<String, String> members(PlannedNode leader) throws FaultException {
     try {
       Map<String, String> members = new TreeMap<>();
-      for (JsonNode member :
-          call(leader, SHOW_GROUP, Map.of()).json().path("members")) {
+      for (JsonNode member : call(leader, SHOW_GROUP, Map.of()).json().path("members")) {
         // Such as n0-n0:40911.
         String[] parts = member.asText().split("-", 2);
         members.put(parts[0], parts[parts.length - 1]);

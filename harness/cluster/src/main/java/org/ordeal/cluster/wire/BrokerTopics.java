@@ -36,7 +36,8 @@ public final class BrokerTopics {
   private BrokerTopics() {}
 
   /** Returns whether a broker knows all of these topics; false if it does not answer in time. */
-  public static boolean knows(InetSocketAddress broker, Collection<String> topics, Duration atMost) {
+  public static boolean knows(
+      InetSocketAddress broker, Collection<String> topics, Duration atMost) {
     try {
       JsonNode table = ask(broker, GET_ALL_TOPIC_CONFIG, atMost).path("topicConfigTable");
       return table.isObject() && topics.stream().allMatch(table::has);
@@ -62,8 +63,7 @@ public final class BrokerTopics {
           < slaves.size()) {
         return;
       }
-      JsonNode table =
-          ask(master, GET_ALL_TOPIC_CONFIG, atMost).path("topicConfigTable");
+      JsonNode table = ask(master, GET_ALL_TOPIC_CONFIG, atMost).path("topicConfigTable");
       for (InetSocketAddress slave : slaves) {
         // First: a slave that knows the topics is taken to know the groups too.
         copyGroups(master, slave, atMost);

@@ -91,7 +91,7 @@ public final class Probes {
             .putInt(payloadBytes)
             .array();
     try (Socket socket = WireConnection.dial(address, atMost)) {
-socket.getOutputStream().write(request);
+      socket.getOutputStream().write(request);
       new DataInputStream(socket.getInputStream()).readFully(new byte[BOLT_ANSWER_HEADER_BYTES]);
     }
   }

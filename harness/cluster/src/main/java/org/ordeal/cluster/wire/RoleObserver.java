@@ -38,8 +38,7 @@ public final class RoleObserver {
   /** Asks a broker for its role; {@link RoleReport.Role#DOWN} where it does not answer in time. */
   public static Claim ask(InetSocketAddress broker, Duration atMost) {
     try {
-      WireAnswer answer =
-          WireConnection.call(broker, GET_BROKER_CONFIG,  atMost);
+      WireAnswer answer = WireConnection.call(broker, GET_BROKER_CONFIG, atMost);
       if (!answer.succeeded()) {
         return Claim.DOWN;
       }
@@ -61,8 +60,7 @@ public final class RoleObserver {
       InetSocketAddress nameServer, String group, Duration atMost) {
     try {
       WireAnswer answer =
-          WireConnection.call(
-              nameServer, WireConnection.GET_BROKER_CLUSTER_INFO,  atMost);
+          WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, atMost);
       if (!answer.succeeded()) {
         return Optional.empty();
       }
@@ -77,9 +75,7 @@ public final class RoleObserver {
   /** Returns whether a controller says that it leads; false where it does not answer in time. */
   public static boolean leadsControllers(InetSocketAddress controller, Duration atMost) {
     try {
-      WireAnswer answer =
-          WireConnection.call(
-              controller, CONTROLLER_GET_METADATA_INFO,  atMost);
+      WireAnswer answer = WireConnection.call(controller, CONTROLLER_GET_METADATA_INFO, atMost);
       return answer.succeeded() && Boolean.parseBoolean(answer.fields().get("isLeader"));
     } catch (IOException e) {
       return false;

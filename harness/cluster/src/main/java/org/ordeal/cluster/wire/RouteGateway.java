@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 public final class RouteGateway implements AutoCloseable {
 
   private static final Duration DIAL_BOUND = Duration.ofSeconds(1);
-private static final Pattern ADDRESS = Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*):(\\d+)\"");
+  private static final Pattern ADDRESS = Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*):(\\d+)\"");
 
   private final ServerSocket server;
   private final List<InetSocketAddress> nameServers;
@@ -99,7 +99,9 @@ private static final Pattern ADDRESS = Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*
       upstream.setSoTimeout(0);
       Thread.ofVirtual().name("gateway-requests").start(() -> pass(client, upstream));
       while (true) {
-        client.getOutputStream().write(WireFormat.withBody(upstream.getInputStream(), this::withAddresses));
+        client
+            .getOutputStream()
+            .write(WireFormat.withBody(upstream.getInputStream(), this::withAddresses));
       }
     } catch (IOException over) {
       // One of the two hung up: the client dials again when it needs a route.
@@ -115,7 +117,7 @@ private static final Pattern ADDRESS = Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*
         return WireConnection.dial(
             nameServers.get(Math.floorMod(next.getAndIncrement(), nameServers.size())), DIAL_BOUND);
       } catch (IOException e) {
-last = e;
+        last = e;
       }
     }
     throw last;

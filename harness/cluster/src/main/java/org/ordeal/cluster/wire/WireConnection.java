@@ -139,7 +139,8 @@ public final class WireConnection implements AutoCloseable {
         });
   }
 
-  private Arrival await(Duration atMost, Supplier<Optional<WireAnswer>> search) throws InterruptedException {
+  private Arrival await(Duration atMost, Supplier<Optional<WireAnswer>> search)
+      throws InterruptedException {
     long left = atMost.toNanos();
     lock.lockInterruptibly();
     try {

@@ -197,9 +197,7 @@ class NodeFaultsIT {
   private long ahead(String node) throws IOException {
     InetSocketAddress address = cluster.node(node).address().orElseThrow();
     String now =
-        WireConnection.call(address, 9_999_999, PATIENCE)
-            .fields()
-            .getOrDefault("now", "0");
+        WireConnection.call(address, 9_999_999, PATIENCE).fields().getOrDefault("now", "0");
     return Long.parseLong(now) - System.currentTimeMillis();
   }
 }

@@ -29,7 +29,8 @@ class WireFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ffffffff", "7fffffff", "0000000400000009", "000000060100000200ff", "000000"})
+  @ValueSource(
+      strings = {"ffffffff", "7fffffff", "0000000400000009", "000000060100000200ff", "000000"})
   void shouldRefuseImpossibleLengths(String hex) {
     assertThatThrownBy(() -> read(HexFormat.of().parseHex(hex))).isInstanceOf(IOException.class);
   }

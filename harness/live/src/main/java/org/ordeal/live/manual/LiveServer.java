@@ -1,30 +1,25 @@
 package org.ordeal.live.manual;
 
+import static org.ordeal.live.pages.LoopbackServer.HTML;
+import static org.ordeal.live.pages.LoopbackServer.TEXT;
+import static org.ordeal.live.pages.LoopbackServer.send;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.live.pages.LoopbackServer;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
@@ -48,31 +43,23 @@ import org.ordeal.reports.LivePage;
  * <p>A command answers {@code {"exitCode": 0, "sentence": "..."}} when it is done; {@code messages}
  * also the bodies of the topic's messages, as {@code messages} in base64.
  *
- * <p>Whoever can send a command can break the cluster. Therefore the server listens on loopback
- * only; every path begins with a secret of 128 bits; {@code Host} must be loopback (the port may be
- * that of a tunnel), so that no foreign name can be bent to it; {@code Origin}, where a browser
- * sends one, must be the page's own; and a command must be {@code application/json}, which no form
- * of another page can send.
+ * <p>Whoever can send a command can break the cluster. Therefore {@link LoopbackServer} guards it,
+ * and a command must be {@code application/json}, which no form of another page can send.
  */
 public final class LiveServer implements AutoCloseable {
 
-  private static final int SECRET_BYTES = 16;
   private static final int MOST_REQUEST_BYTES = 64 << 10;
   private static final long EVENT_MILLIS = 250;
-  private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d+)?");
   private static final String JSON_TYPE = "application/json";
 
   private final ObjectMapper json = new ObjectMapper();
-  private final HttpServer server;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final LoopbackServer server;
   private final LiveView view;
-  private final String secret;
   private final CountDownLatch stop = new CountDownLatch(1);
 
-  private LiveServer(HttpServer server, LiveView view, String secret) {
-    this.server = server;
+  private LiveServer(LiveView view, int port) {
+    this.server = new LoopbackServer(port);
     this.view = view;
-    this.secret = secret;
   }
 
   /**
@@ -82,73 +69,14 @@ public final class LiveServer implements AutoCloseable {
    * @throws EnvironmentException where the port is taken
    */
   public static LiveServer start(LiveView view, int port) {
-    byte[] random = new byte[SECRET_BYTES];
-    new SecureRandom().nextBytes(random);
-    try {
-      HttpServer http =
-          HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
-      LiveServer server = new LiveServer(http, view, HexFormat.of().formatHex(random));
-      http.createContext("/", server::answer);
-      http.setExecutor(server.threads);
-      http.start();
-      return server;
-    } catch (IOException taken) {
-      throw new EnvironmentException(
-          "The live page could not be served on port %d of loopback: %s."
-              .formatted(port, taken.getMessage()),
-          taken);
-    }
+    LiveServer live = new LiveServer(view, port);
+    live.server.serve("ordeal cluster status", live::answer);
+    return live;
   }
 
   /** Returns the page's address, with its secret. */
   public String address() {
-    return "http://%s/%s/".formatted(host(), secret);
-  }
-
-  private String host() {
-    return "127.0.0.1:" + server.getAddress().getPort();
-  }
-
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      Headers headers = exchange.getResponseHeaders();
-      headers.set("Cache-Control", "no-store");
-      headers.set("Referrer-Policy", "no-referrer");
-      headers.set("X-Content-Type-Options", "nosniff");
-      headers.set("X-Frame-Options", "DENY");
-      headers.set("Cross-Origin-Resource-Policy", "same-origin");
-      String refusal = refusal(exchange);
-      if (refusal != null) {
-        send(exchange, 403, "text/plain; charset=utf-8", refusal);
-        return;
-      }
-      String path = exchange.getRequestURI().getPath();
-      String begin = "/" + secret + "/";
-      if (!MessageDigest.isEqual(
-          bytes(path.substring(0, Math.min(path.length(), begin.length()))), bytes(begin))) {
-        send(
-            exchange,
-            404,
-            "text/plain; charset=utf-8",
-            "There is nothing here. 'ordeal cluster status' prints the whole address.");
-        return;
-      }
-      answer(exchange, path.substring(begin.length()));
-    }
-  }
-
-  /** Returns why a request is refused whatever it wants; null where it is not. */
-  private @Nullable String refusal(HttpExchange exchange) {
-    Headers headers = exchange.getRequestHeaders();
-    String host = headers.getFirst("Host");
-    if (host == null || !LOOPBACK.matcher(host).matches()) {
-      return "This page answers at http://%s only.".formatted(host());
-    }
-    String origin = headers.getFirst("Origin");
-    if (origin != null && !origin.equals("http://" + host)) {
-      return "This page answers no request from other pages.";
-    }
-    return null;
+    return server.address();
   }
 
   private void answer(HttpExchange exchange, String name) throws IOException {
@@ -157,13 +85,13 @@ public final class LiveServer implements AutoCloseable {
       StringWriter page = new StringWriter();
       LivePage.write(
           page, Map.of("faults", view.control().map(LiveView.Control::faults).orElse(List.of())));
-      send(exchange, 200, "text/html; charset=utf-8", page.toString());
+      send(exchange, 200, HTML, page.toString());
     } else if (get && name.equals("events")) {
       events(exchange);
     } else if (exchange.getRequestMethod().equals("POST")) {
       command(exchange, name);
     } else {
-      send(exchange, 404, "text/plain; charset=utf-8", "There is no such page.");
+      send(exchange, 404, TEXT, "There is no such page.");
     }
   }
 
@@ -172,7 +100,8 @@ public final class LiveServer implements AutoCloseable {
     exchange.sendResponseHeaders(200, 0);
     try (OutputStream out = exchange.getResponseBody()) {
       do {
-        out.write(bytes("data: " + json.writeValueAsString(view.state()) + "\n\n"));
+        String event = "data: " + json.writeValueAsString(view.state()) + "\n\n";
+        out.write(event.getBytes(StandardCharsets.UTF_8));
         out.flush();
       } while (!stop.await(EVENT_MILLIS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException over) {
@@ -199,11 +128,7 @@ public final class LiveServer implements AutoCloseable {
   private void command(HttpExchange exchange, String name) throws IOException {
     String type = exchange.getRequestHeaders().getFirst("Content-Type");
     if (type == null || !type.split(";", 2)[0].strip().equalsIgnoreCase(JSON_TYPE)) {
-      send(
-          exchange,
-          415,
-          "text/plain; charset=utf-8",
-          "A command must be of type application/json.");
+      send(exchange, 415, TEXT, "A command must be of type application/json.");
       return;
     }
     Done done;
@@ -252,24 +177,9 @@ public final class LiveServer implements AutoCloseable {
     };
   }
 
-  private static void send(HttpExchange exchange, int code, String type, String text)
-      throws IOException {
-    byte[] body = bytes(text);
-    exchange.getResponseHeaders().set("Content-Type", type);
-    exchange.sendResponseHeaders(code, body.length);
-    try (OutputStream out = exchange.getResponseBody()) {
-      out.write(body);
-    }
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
-  }
-
   @Override
   public void close() {
     stop.countDown();
-    server.stop(0);
-    threads.shutdownNow();
+    server.close();
   }
 }

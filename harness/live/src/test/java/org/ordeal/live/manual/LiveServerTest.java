@@ -131,8 +131,8 @@ class LiveServerTest {
   @Test
   void shouldRefuseWhoeverDoesNotKnowTheSecret() throws Exception {
     for (String path : List.of("/", "/events", "/00000000000000000000000000000000/heal")) {
-      assertThat(ask("GET " + path, page.getAuthority(), "").status()).contains("404");
-      assertThat(ask("POST " + path, page.getAuthority(), "{}", JSON).status()).contains("404");
+      assertThat(ask("GET " + path, page.getAuthority(), "").status()).contains("403");
+      assertThat(ask("POST " + path, page.getAuthority(), "{}", JSON).status()).contains("403");
     }
     assertThat(view.commands).isEmpty();
   }
