@@ -6,6 +6,6 @@ public enum NodeState {
   RUNNING,
   /** Exists, frozen: state {@code T} in {@code /proc}, or a frozen control group. */
   PAUSED,
-  /** Does not exist, or is a corpse that nobody has collected yet. */
+  /** Does not exist, or is a zombie that nobody has reaped yet. */
   GONE
 }

@@ -1,5 +1,6 @@
 package org.ordeal.cluster;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import org.ordeal.faults.PlannedNode;
 
@@ -19,6 +20,11 @@ public interface Addresses {
 
   /** The number that this node's port really has. */
   int bound(PlannedNode node, Port port);
+
+  /** Returns where the harness dials a port of a node, past all proxies. */
+  default InetSocketAddress real(PlannedNode node, Port port) {
+    return new InetSocketAddress(bindAddress(node), bound(node, port));
+  }
 
   /**
    * The number at which {@code from} reaches a port of {@code to}, by {@code to}'s name. For a port

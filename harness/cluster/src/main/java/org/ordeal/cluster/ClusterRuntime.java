@@ -1,11 +1,15 @@
 package org.ordeal.cluster;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.NodeKind;
+import org.ordeal.faults.PlannedNode;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
@@ -95,6 +99,18 @@ public interface ClusterRuntime {
         @Nullable StoreDisks disks,
         Consumer<String> progress) {
       this(system, spec, clients, directory, originNanos, disks, false, null, progress);
+    }
+
+    /** Returns the program of a node. */
+    public NodeProgram program(PlannedNode node, Addresses addresses) {
+      return node.kind() == NodeKind.CLIENT
+          ? clients.program(node, addresses)
+          : system.program(spec, node, addresses);
+    }
+
+    /** Returns where the harness dials the ports of a node; the port for clients first. */
+    public List<InetSocketAddress> ports(PlannedNode node, Addresses addresses) {
+      return system.ports(spec, node).stream().map(port -> addresses.real(node, port)).toList();
     }
 
     /** Returns the same launch in another directory. */

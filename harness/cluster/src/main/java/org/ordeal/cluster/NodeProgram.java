@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -67,11 +68,27 @@ public record NodeProgram(
 
   /** Writes its files below a node's directory. */
   public void writeFiles(Path directory) throws IOException {
+    Files.createDirectories(directory.resolve("tmp"));
     for (Map.Entry<String, String> file : files.entrySet()) {
       Path path = directory.resolve(file.getKey());
       Files.createDirectories(path.toAbsolutePath().getParent());
       Files.writeString(path, file.getValue());
     }
+  }
+
+  /**
+   * Returns the arguments of the {@code java} command.
+   *
+   * @param directory the node's directory, as its process sees it
+   * @param seenClassPath the class path, as its process sees it
+   */
+  public List<String> javaArguments(Path directory, String seenClassPath) {
+    List<String> command = new ArrayList<>(jvmFlags);
+    command.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));
+    command.add("-XX:ErrorFile=" + directory.resolve("hs_err_pid%p.log"));
+    command.addAll(List.of("-cp", seenClassPath, mainClass));
+    command.addAll(arguments);
+    return command;
   }
 
   /** Returns the harness's own class path, for programs that come with it. */

@@ -1,6 +1,5 @@
 package org.ordeal.cluster.container;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.cluster.Addresses;
@@ -39,27 +38,14 @@ final class ContainerAddresses implements Addresses {
     return address(node, 0) + "/28";
   }
 
-  /** The node's own address. */
-  String real(PlannedNode node) {
-    return address(node, NODE_HOST);
-  }
-
   /** Toxiproxy's address on a node's network: where that node sees all others. */
   String toxiproxy(PlannedNode node) {
     return address(node, TOXIPROXY_HOST);
   }
 
-  InetSocketAddress real(PlannedNode node, Port port) {
-    return new InetSocketAddress(real(node), bound(node, port));
-  }
-
-  InetSocketAddress seenAt(PlannedNode from, PlannedNode to, Port port) {
-    return new InetSocketAddress(toxiproxy(from), bound(to, port));
-  }
-
   @Override
   public String bindAddress(PlannedNode node) {
-    return real(node);
+    return address(node, NODE_HOST);
   }
 
   @Override

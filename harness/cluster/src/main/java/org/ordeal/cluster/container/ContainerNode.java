@@ -25,6 +25,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.runtime.LogTail;
+import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.cluster.runtime.ServerNode;
 import org.ordeal.cluster.runtime.Signals;
@@ -33,6 +34,7 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Throttle;
+import org.ordeal.faults.WallClock;
 import org.testcontainers.containers.GenericContainer;
 
 /** A node that is a container. */
@@ -45,6 +47,7 @@ final class ContainerNode implements ServerNode {
   private final List<InetSocketAddress> ports;
   private final GenericContainer<?> container;
   private final Engine engine;
+  private final @Nullable NodeClock clock;
   private final ReentrantLock action = new ReentrantLock();
   private @Nullable ResultCallback<Frame> console;
 
@@ -54,18 +57,21 @@ final class ContainerNode implements ServerNode {
    * @param directory on this machine; the container has it at {@code /data}
    * @param ports where it will listen, as the harness dials them
    * @param container described, not created
+   * @param clock its own clock in its directory; null for the machine's
    */
   ContainerNode(
       PlannedNode member,
       Path directory,
       List<InetSocketAddress> ports,
       GenericContainer<?> container,
-      Engine engine) {
+      Engine engine,
+      @Nullable NodeClock clock) {
     this.member = member;
     this.directory = directory;
     this.ports = List.copyOf(ports);
     this.container = container;
     this.engine = engine;
+    this.clock = clock;
   }
 
   @Override
@@ -86,6 +92,11 @@ final class ContainerNode implements ServerNode {
   @Override
   public Path store() {
     return directory.resolve("store");
+  }
+
+  @Override
+  public Optional<WallClock> clock() {
+    return Optional.ofNullable(clock);
   }
 
   @Override
@@ -332,13 +343,10 @@ final class ContainerNode implements ServerNode {
     }
   }
 
-  /** Removes the container. */
-  void remove() {
+  @Override
+  public void destroy() {
     closeConsole();
-    String id = container.getContainerId();
-    if (id != null) {
-      engine.removeContainer(id);
-    }
+    engine.removeContainer(container.getContainerId());
   }
 
   /** Appends frames to a file. */

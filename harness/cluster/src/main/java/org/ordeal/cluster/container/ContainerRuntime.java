@@ -1,7 +1,5 @@
 package org.ordeal.cluster.container;
 
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.AccessMode;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
@@ -10,18 +8,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.image.Images;
 import org.ordeal.cluster.runtime.Disks;
-import org.ordeal.cluster.runtime.Readiness;
+import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.runtime.ServingCluster;
+import org.ordeal.cluster.runtime.Teardown;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
@@ -72,154 +74,105 @@ public final class ContainerRuntime implements ClusterRuntime {
             + Long.toString(System.nanoTime() & 0xffffffffL, 36);
     NodeImages images = new NodeImages(engine.client(), cache(), launch.progress());
     GenericContainer<?> toxiproxy = ToxiproxyServer.chosen().container(images);
-    ContainerNetworks networks = ContainerNetworks.open(engine, launch.spec(), run);
-    @Nullable ContainerLinks links = null;
-    @Nullable Disks disks = null;
-    ContainerCluster cluster;
+    engine.describe(toxiproxy, "toxiproxy", "ordeal-%s-toxiproxy".formatted(run));
+    Teardown teardown = atExit();
     try {
-      links = ContainerLinks.open(engine, toxiproxy, networks, launch.system(), launch.spec(), run);
-      List<ContainerNode> nodes = nodes(launch, engine, images, networks, run);
-      if (launch.disks() != null) {
-        // A bind mount takes along what is mounted below it when the container is started.
-        disks = Disks.mount(launch, member -> directory(launch, member).resolve("store"));
+      ContainerNetworks networks = ContainerNetworks.open(engine, launch.spec(), run, teardown);
+      teardown.add(() -> engine.removeContainer(toxiproxy.getContainerId()));
+      ToxiproxyGateway proxies = ToxiproxyGateway.start(engine, toxiproxy, networks);
+      List<ClusterNode> nodes = new ArrayList<>();
+      for (PlannedNode member : launch.spec().members()) {
+        nodes.add(node(launch, member, engine, images, networks, run));
       }
-      cluster = new ContainerCluster(launch, networks, links, disks, nodes);
-    } catch (RuntimeException | InterruptedException e) {
-      if (disks != null) {
-        disks.close();
-      }
-      if (links != null) {
-        links.close();
-      }
-      networks.close();
+      // A bind mount takes along what is mounted below it when the container is started.
+      Disks disks = Disks.mount(launch, node -> directory(launch, node).resolve("store"), teardown);
+      return new ServingCluster(launch, networks.addresses(), proxies, disks, nodes, teardown)
+          .start();
+    } catch (IOException e) {
+      teardown.run();
+      throw new EnvironmentException(
+          "The nodes in %s could not be prepared: %s.".formatted(launch.directory(), e), e);
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      teardown.run();
       throw e;
     }
-    new Readiness(launch, cluster).startOrClose();
-    return cluster;
+  }
+
+  /** Returns a teardown that runs with the JVM's end at the latest: containers would outlive it. */
+  private static Teardown atExit() {
+    Teardown teardown = new Teardown();
+    Thread hook = Thread.ofPlatform().unstarted(teardown::run);
+    Runtime.getRuntime().addShutdownHook(hook);
+    teardown.add(
+        () -> {
+          try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+          } catch (IllegalStateException goingDown) {
+            // The hook is running, or about to.
+          }
+        });
+    return teardown;
   }
 
   /** Returns where layers are kept between runs. */
   static Path cache() {
-    String told = System.getenv("XDG_CACHE_HOME");
-    Path caches =
-        told == null || told.isEmpty()
-            ? Path.of(System.getProperty("user.home"), ".cache")
-            : Path.of(told);
-    return caches.resolve("ordeal").resolve("images");
-  }
-
-  private static List<ContainerNode> nodes(
-      Launch launch, Engine engine, NodeImages images, ContainerNetworks networks, String run) {
-    List<ContainerNode> nodes = new ArrayList<>();
-    for (PlannedNode member : launch.spec().members()) {
-      boolean client = member.kind() == NodeKind.CLIENT;
-      NodeProgram program =
-          client
-              ? launch.clients().program(member, networks.addresses())
-              : launch.system().program(launch.spec(), member, networks.addresses());
-      String image =
-          images.java(
-              client
-                  ? "client"
-                  : launch
-                      .system()
-                      .name()
-                      .replaceAll("[^a-z0-9._-]+", "-")
-                      .toLowerCase(Locale.ROOT),
-              program.classPath());
-      Path directory = prepare(launch, member, program);
-      nodes.add(
-          new ContainerNode(
-              member,
-              directory,
-              launch.system().ports(launch.spec(), member).stream()
-                  .map(port -> networks.addresses().real(member, port))
-                  .toList(),
-              container(engine, networks, member, program, image, directory, run),
-              engine));
-    }
-    return nodes;
+    return Machine.cache("images");
   }
 
   private static Path directory(Launch launch, PlannedNode member) {
     return launch.directory().toAbsolutePath().normalize().resolve("nodes").resolve(member.name());
   }
 
-  private static Path prepare(Launch launch, PlannedNode member, NodeProgram program) {
-    Path directory = directory(launch, member);
-    try {
-      Files.createDirectories(directory.resolve("store"));
-      Files.createDirectories(directory.resolve("tmp"));
-      program.writeFiles(directory);
-      return directory;
-    } catch (IOException e) {
-      throw new EnvironmentException(
-          "The directory of %s could not be written: %s.".formatted(member.name(), e), e);
-    }
-  }
-
-  @SuppressWarnings("resource") // removed by ContainerNode.remove
-  private static GenericContainer<?> container(
-      Engine engine,
-      ContainerNetworks networks,
+  /** Describes a node's container and writes its directory. */
+  @SuppressWarnings("resource") // removed by ContainerNode.destroy
+  private static ContainerNode node(
+      Launch launch,
       PlannedNode member,
-      NodeProgram program,
-      String image,
-      Path directory,
-      String run) {
+      Engine engine,
+      NodeImages images,
+      ContainerNetworks networks,
+      String run)
+      throws IOException {
+    NodeProgram program = launch.program(member, networks.addresses());
     if (program.isForeign()) {
       throw new UsageException(
           "A program that is none of Java runs as a process only: drop --runtime container.");
     }
-    List<String> command = new ArrayList<>(program.jvmFlags());
-    command.add("-Djava.io.tmpdir=" + ContainerAddresses.MOUNT.resolve("tmp"));
-    command.add("-XX:ErrorFile=" + ContainerAddresses.MOUNT.resolve("hs_err_pid%p.log"));
-    command.add("-cp");
-    command.add(NodeImages.classPath(program.classPath()));
-    command.add(program.mainClass());
-    command.addAll(program.arguments());
+    Path directory = directory(launch, member);
+    Files.createDirectories(directory.resolve("store"));
+    program.writeFiles(directory);
+    // The directory's owner runs it, so that what the container writes is the harness's.
+    String user =
+        Files.getAttribute(directory, "unix:uid") + ":" + Files.getAttribute(directory, "unix:gid");
+    String image =
+        images.java(
+            member.kind() == NodeKind.CLIENT ? "client" : launch.system().name(),
+            program.classPath());
     GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
-    container.withImagePullPolicy(name -> false);
-    container.withLabels(engine.labels("node"));
+    engine.describe(container, "node", "ordeal-%s-%s".formatted(run, member.name()));
     container.withEnv(program.environment());
-    container.withCommand(command.toArray(String[]::new));
-    container.setWaitStrategy(Waiting.NOT_AT_ALL);
+    NodeClock clock = NodeClock.of(launch, member, directory);
+    if (clock != null) {
+      container.withEnv(NodeClock.environment(ContainerAddresses.MOUNT));
+    }
+    container.withCommand(
+        program
+            .javaArguments(ContainerAddresses.MOUNT, Images.classPath(program.classPath()))
+            .toArray(String[]::new));
     container.withCreateContainerCmdModifier(
-        create -> {
-          HostConfig host = hostConfig(create);
-          host.withNetworkMode(networks.id(member));
-          host.withBinds(
-              new Bind(
-                  directory.toString(),
-                  new Volume(ContainerAddresses.MOUNT.toString()),
-                  AccessMode.rw));
-          create
-              .withName("ordeal-%s-%s".formatted(run, member.name()))
-              .withHostName(member.name())
-              .withIpv4Address(networks.addresses().real(member))
-              .withUser(owner(directory));
-        });
-    return container;
-  }
-
-  private static HostConfig hostConfig(CreateContainerCmd create) {
-    HostConfig host = create.getHostConfig();
-    if (host == null) {
-      host = HostConfig.newHostConfig();
-      create.withHostConfig(host);
-    }
-    return host;
-  }
-
-  /** Whoever owns the node's directory, so that what the container writes is the harness's. */
-  private static String owner(Path directory) {
-    try {
-      return Files.getAttribute(directory, "unix:uid")
-          + ":"
-          + Files.getAttribute(directory, "unix:gid");
-    } catch (IOException | UnsupportedOperationException e) {
-      throw new EnvironmentException(
-          "The owner of %s cannot be told: %s.".formatted(directory, e), e);
-    }
+        create ->
+            create
+                .withHostName(member.name())
+                .withIpv4Address(networks.addresses().bindAddress(member))
+                .withUser(user)
+                .withHostConfig(
+                    Objects.requireNonNullElseGet(create.getHostConfig(), HostConfig::newHostConfig)
+                        .withNetworkMode(networks.id(member))
+                        .withBinds(
+                            new Bind(
+                                directory.toString(),
+                                new Volume(ContainerAddresses.MOUNT.toString())))));
+    return new ContainerNode(
+        member, directory, launch.ports(member, networks.addresses()), container, engine, clock);
   }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.image.ContainerImage;
 import org.ordeal.model.failure.EnvironmentException;
 import org.testcontainers.DockerClientFactory;
+import org.testcontainers.containers.GenericContainer;
 
 /**
  * The container engine, and the labels by which we find our own things in it again. Safe for use by
@@ -41,15 +42,11 @@ final class Engine {
    * @throws EnvironmentException where no engine answers
    */
   static Engine connect() {
-    try {
-      Optional<String> unreachable = unreachable();
-      if (unreachable.isPresent()) {
-        throw new EnvironmentException(unreachable.get());
-      }
-      return new Engine(DockerClientFactory.lazyClient());
-    } catch (IllegalStateException | DockerException e) {
-      throw new EnvironmentException(unreachable(e), e);
+    Optional<String> unreachable = unreachable();
+    if (unreachable.isPresent()) {
+      throw new EnvironmentException(unreachable.get());
     }
+    return new Engine(DockerClientFactory.lazyClient());
   }
 
   /** Returns why no engine can be had; empty where one answers. */
@@ -64,7 +61,10 @@ final class Engine {
           System.getenv("DOCKER_HOST"),
           DockerClientFactory.instance().getTransportConfig().getDockerHost().toString());
     } catch (RuntimeException e) {
-      return Optional.of(unreachable(e));
+      return Optional.of(
+          "The container engine cannot be reached: %s. Start dockerd, or set DOCKER_HOST."
+              .formatted(
+                  String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given")));
     }
   }
 
@@ -85,16 +85,7 @@ final class Engine {
 
   /** Returns why no cluster can be run in containers on this machine; empty where one can. */
   static Optional<String> missing() {
-    Optional<String> unreachable = unreachable();
-    if (unreachable.isPresent()) {
-      return unreachable;
-    }
-    return EngineLimits.hindering(connect().client().infoCmd().exec());
-  }
-
-  private static String unreachable(Exception e) {
-    return "The container engine cannot be reached: %s. Start dockerd, or set DOCKER_HOST."
-        .formatted(String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given"));
+    return unreachable().or(() -> EngineLimits.hindering(connect().client().infoCmd().exec()));
   }
 
   DockerClient client() {
@@ -104,6 +95,15 @@ final class Engine {
   /** The labels of something of ours. */
   Map<String, String> labels(String what) {
     return new HashMap<>(Map.of(ContainerImage.LABEL, what, OWNER_LABEL, owner));
+  }
+
+  /** Names and labels a container; it is never pulled, and the caller waits until it serves. */
+  void describe(GenericContainer<?> container, String what, String name) {
+    container.withLabels(labels(what));
+    container.withImagePullPolicy(image -> false);
+    container.withCreateContainerCmdModifier(create -> create.withName(name));
+    container.setExposedPorts(List.of());
+    container.setWaitStrategy(Waiting.NOT_AT_ALL);
   }
 
   /**
@@ -135,9 +135,12 @@ final class Engine {
     }
   }
 
-  void removeContainer(String id) {
+  /** Removes a container; null stands for one that was never created. */
+  void removeContainer(@Nullable String id) {
     try {
-      client.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
+      if (id != null) {
+        client.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
+      }
     } catch (NotFoundException | ConflictException gone) {
       // Gone, or on its way.
     }

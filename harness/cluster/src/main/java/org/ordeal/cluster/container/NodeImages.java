@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -46,8 +47,10 @@ final class NodeImages {
    * @param name what to call it, without tag
    */
   String java(String name, List<Path> classPath) {
+    // Such as dist-opt-rocketmq: a repository has single separators between letters and digits.
+    String repository = String.join("-", name.toLowerCase(Locale.ROOT).split("[^a-z0-9]+"));
     return byClassPath.computeIfAbsent(
-        classPath, path -> load(() -> images.java("ordeal/" + name + ":run", path)));
+        classPath, path -> load(() -> images.java("ordeal/" + repository + ":run", path)));
   }
 
   /** The class path of that image, as a JVM in it is told. */

@@ -7,11 +7,10 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
@@ -26,8 +25,6 @@ final class Capacity {
 
   // Commit log, consume queues and index of a broker that has just started.
   private static final int STORE_MEBIBYTES = 100;
-
-  private static final Pattern AVAILABLE = Pattern.compile("MemAvailable:\\s+(\\d+) kB");
 
   private Capacity() {}
 
@@ -53,7 +50,7 @@ final class Capacity {
             + (long) (spec.nameServers() + spec.members(NodeKind.CONTROLLER).size())
                 * NAME_SERVER_MEBIBYTES
             + (long) spec.clients() * CLIENT_MEBIBYTES;
-    Optional<Long> available = availableMebibytes();
+    Optional<Long> available = Machine.availableMebibytes();
     if (available.isPresent() && available.get() < needed) {
       throw new EnvironmentException(
           "A cluster of %d brokers, %d NameServers and %d client nodes needs about %,d MiB of memory, and this machine has %,d MiB available: end something, or take fewer nodes."
@@ -63,18 +60,6 @@ final class Capacity {
                   spec.clients(),
                   needed,
                   available.get()));
-    }
-  }
-
-  /** Memory that programs can have without swapping, where the kernel tells. */
-  static Optional<Long> availableMebibytes() {
-    try {
-      Matcher matcher = AVAILABLE.matcher(Files.readString(Path.of("/proc/meminfo")));
-      return matcher.find()
-          ? Optional.of(Long.parseLong(matcher.group(1)) / 1024)
-          : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty();
     }
   }
 

@@ -30,6 +30,9 @@ import org.ordeal.faults.WallClock;
 /** A node that is a process on this machine, mostly a JVM. */
 final class NodeProcess implements ServerNode {
 
+  /** File in a node's directory with the addresses at which it sees all nodes. */
+  static final String HOSTS = "hosts";
+
   private static final Duration SIGNAL_BOUND = Duration.ofSeconds(30);
   private static final Duration TERMINATE_BOUND = Duration.ofSeconds(30);
 
@@ -117,14 +120,6 @@ final class NodeProcess implements ServerNode {
     return Optional.ofNullable(clock);
   }
 
-  /** Writes its directory and files. */
-  void prepare(String hosts) throws IOException {
-    Files.createDirectories(directory.resolve("tmp"));
-    Files.createDirectories(store);
-    Files.writeString(hostsFile(), hosts);
-    program.writeFiles(directory);
-  }
-
   @Override
   public NodeState state() {
     return stat().map(ProcStat::nodeState).orElse(NodeState.GONE);
@@ -146,7 +141,7 @@ final class NodeProcess implements ServerNode {
     return "/proc/%d/stat says state %c".formatted(known.pid(), now.get().state());
   }
 
-  /** A corpse is collected by the JVM a moment after the process has ended. */
+  /** Waits for the exit code: the JVM reaps the child shortly after its exit. */
   private void awaitExitCode() {
     Process last = process;
     if (last != null) {
@@ -334,8 +329,8 @@ final class NodeProcess implements ServerNode {
     return state() == NodeState.RUNNING && signal(Signals.QUIT);
   }
 
-  /** Ends it at once and without complaint, for clean-up. */
-  void destroy() {
+  @Override
+  public void destroy() {
     Process last = process;
     if (last != null) {
       stat().ifPresent(now -> Signals.KILL.send(now.pid()));
@@ -369,24 +364,15 @@ final class NodeProcess implements ServerNode {
     Path javaHome =
         program.otherJavaHome().orElseGet(() -> Path.of(System.getProperty("java.home")));
     command.add(javaHome.resolve("bin").resolve("java").toString());
-    command.addAll(program.jvmFlags());
+
     Path cache = program.aotCache();
     if (cache != null && Files.isReadable(cache)) {
       command.add("-XX:AOTCache=" + cache);
     }
-    command.add("-Djdk.net.hosts.file=" + hostsFile());
-    command.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));
-    command.add("-XX:ErrorFile=" + directory.resolve("hs_err_pid%p.log"));
-    command.add("-cp");
-    command.add(
-        String.join(File.pathSeparator, program.classPath().stream().map(Path::toString).toList()));
-    command.add(program.mainClass());
-    command.addAll(program.arguments());
+    command.add("-Djdk.net.hosts.file=" + directory.resolve(HOSTS));
+    List<String> jars = program.classPath().stream().map(Path::toString).toList();
+    command.addAll(program.javaArguments(directory, String.join(File.pathSeparator, jars)));
     return command;
-  }
-
-  private Path hostsFile() {
-    return directory.resolve("hosts");
   }
 
   private boolean signal(Signals signal) {

@@ -1,7 +1,5 @@
 package org.ordeal.cluster.process;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,12 +19,6 @@ import org.ordeal.faults.Throttle;
  * @param directory its directory, with the hosts file that leads to its links
  */
 record OutsideClient(PlannedNode member, Path directory) implements ClusterNode {
-
-  /** Writes the hosts file by which the user's programs find the cluster. */
-  void prepare(String hosts) throws IOException {
-    Files.createDirectories(directory);
-    Files.writeString(directory.resolve("hosts"), hosts);
-  }
 
   @Override
   public Path store() {

@@ -10,7 +10,7 @@ import org.ordeal.faults.NodeState;
  * Content of {@code /proc/<pid>/stat} at one moment.
  *
  * @param pid process id
- * @param state the kernel's letter: R, S, D run or wait, T is stopped, Z a corpse
+ * @param state the kernel's letter: R, S, D run or wait, T is stopped, Z a zombie
  * @param startTicks when it started, in clock ticks since boot: with the pid it names one process
  *     for good, since pids are used again
  */

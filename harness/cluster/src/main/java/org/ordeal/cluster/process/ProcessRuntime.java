@@ -1,7 +1,7 @@
 package org.ordeal.cluster.process;
 
+import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,19 +9,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.Disks;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
-import org.ordeal.cluster.runtime.Readiness;
+import org.ordeal.cluster.runtime.ProxyLinks;
 import org.ordeal.cluster.runtime.ServingCluster;
+import org.ordeal.cluster.runtime.Teardown;
 import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.Link;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 
@@ -32,7 +36,7 @@ public final class ProcessRuntime implements ClusterRuntime {
 
   /** Keeps slots in the user's cache directory. */
   public ProcessRuntime() {
-    this(Slot.standardDirectory());
+    this(Machine.cache("slots"));
   }
 
   ProcessRuntime(Path slots) {
@@ -68,7 +72,7 @@ public final class ProcessRuntime implements ClusterRuntime {
 
   /** Stops what runs that were killed left on this machine, and says so. */
   public static void sweep(Consumer<String> progress) {
-    Slot.sweep(Slot.standardDirectory(), progress);
+    Slot.sweep(Machine.cache("slots"), progress);
   }
 
   @Override
@@ -76,96 +80,96 @@ public final class ProcessRuntime implements ClusterRuntime {
     check(launch);
     Slot.sweep(slots, launch.progress());
     Slot slot = Slot.reserve(slots, launch.progress());
-    @Nullable ProxyLinks links = null;
-    @Nullable Disks disks = null;
-    ProcessCluster cluster;
+    Teardown teardown = new Teardown();
+    teardown.add(slot::close);
     try {
       SlotAddresses addresses =
           new SlotAddresses(
               slot.number(), launch.spec(), launch.directory().toAbsolutePath().normalize());
       Capacity.check(launch.system(), launch.spec(), addresses, launch.directory());
-      links = ProxyLinks.open(launch.system(), launch.spec(), addresses);
-      if (launch.disks() != null) {
-        disks = Disks.mount(launch, addresses::store);
+      EmbeddedToxiproxy toxiproxy = EmbeddedToxiproxy.start("127.0.0.1", 0);
+      teardown.add(toxiproxy::close);
+      Disks disks = Disks.mount(launch, addresses::store, teardown);
+      if (disks != null) {
         ProcStat.read(disks.daemon().pid())
             .ifPresent(stat -> slot.register().process(stat, "the daemon of the fault disks"));
       }
       Spawner spawner = new Spawner();
-      cluster =
-          new ProcessCluster(
-              launch,
-              slot,
-              addresses,
-              links,
-              disks,
-              spawner,
-              nodes(launch, addresses, spawner, slot.register()));
-    } catch (RuntimeException e) {
-      if (disks != null) {
-        disks.close();
+      teardown.add(spawner::close);
+      List<ClusterNode> nodes = new ArrayList<>();
+      for (PlannedNode member : launch.spec().members()) {
+        nodes.add(node(launch, member, addresses, spawner, slot.register()));
       }
-      if (links != null) {
-        links.close();
-      }
-      slot.close();
+      Proxies proxies = new Proxies(toxiproxy, addresses);
+      return new ServingCluster(launch, addresses, proxies, disks, nodes, teardown).start();
+    } catch (IOException e) {
+      teardown.run();
+      throw new EnvironmentException(
+          "The nodes and proxies in %s could not be prepared: %s.".formatted(launch.directory(), e),
+          e);
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      teardown.run();
       throw e;
     }
-    new Readiness(launch, cluster).startOrClose();
-    return cluster;
   }
 
-  private static List<ClusterNode> nodes(
-      Launch launch, SlotAddresses addresses, Spawner spawner, Register register) {
-    List<ClusterNode> nodes = new ArrayList<>();
-    for (PlannedNode member : launch.spec().members()) {
-      if (member.kind() == NodeKind.CLIENT && launch.clients().outside()) {
-        OutsideClient client = new OutsideClient(member, addresses.directory(member));
-        prepare(member, () -> client.prepare(hosts(launch, member, addresses)));
-        nodes.add(client);
-        continue;
-      }
-      boolean client = member.kind() == NodeKind.CLIENT;
-      NodeProgram program =
-          client
-              ? launch.clients().program(member, addresses)
-              : launch.system().program(launch.spec(), member, addresses);
-      SystemUnderTest upgrade = launch.upgrade();
-      NodeProcess.Software other =
-          client || upgrade == null
-              ? null
-              : new NodeProcess.Software(
-                  upgrade.name(), upgrade.program(launch.spec(), member, addresses));
-      List<InetSocketAddress> ports =
-          launch.system().ports(launch.spec(), member).stream()
-              .map(port -> addresses.real(member, port))
-              .toList();
-      NodeProcess node =
-          new NodeProcess(
-              member,
-              new NodeProcess.Software(launch.system().name(), program),
-              other,
-              addresses.directory(member),
-              addresses.store(member),
-              ports,
-              spawner,
-              register,
-              NodeClock.of(launch, member, addresses.directory(member)));
-      prepare(member, () -> node.prepare(hosts(launch, member, addresses)));
-      nodes.add(node);
+  /** Creates a node and writes its directory. */
+  private static ClusterNode node(
+      Launch launch,
+      PlannedNode member,
+      SlotAddresses addresses,
+      Spawner spawner,
+      Register register)
+      throws IOException {
+    Path directory = Files.createDirectories(addresses.directory(member));
+    Files.writeString(directory.resolve(NodeProcess.HOSTS), hosts(launch, member, addresses));
+    boolean client = member.kind() == NodeKind.CLIENT;
+    if (client && launch.clients().outside()) {
+      return new OutsideClient(member, directory);
     }
-    return nodes;
+    NodeProgram program = launch.program(member, addresses);
+    program.writeFiles(directory);
+    SystemUnderTest upgrade = launch.upgrade();
+    return new NodeProcess(
+        member,
+        new NodeProcess.Software(launch.system().name(), program),
+        client || upgrade == null
+            ? null
+            : new NodeProcess.Software(
+                upgrade.name(), upgrade.program(launch.spec(), member, addresses)),
+        directory,
+        Files.createDirectories(addresses.store(member)),
+        launch.ports(member, addresses),
+        spawner,
+        register,
+        NodeClock.of(launch, member, directory));
   }
 
-  private interface Preparation {
-    void run() throws IOException;
-  }
+  /** Proxies within this JVM, each on a loopback address of its own. */
+  private record Proxies(EmbeddedToxiproxy server, SlotAddresses addresses)
+      implements ProxyLinks.Server {
 
-  private static void prepare(PlannedNode member, Preparation files) {
-    try {
-      files.run();
-    } catch (IOException e) {
-      throw new EnvironmentException(
-          "The directory of %s could not be written: %s.".formatted(member.name(), e), e);
+    @Override
+    public ToxiproxyClient client() {
+      return new ToxiproxyClient(server.host(), server.port());
+    }
+
+    @Override
+    public String listenAddress(PlannedNode from, PlannedNode to) {
+      return addresses.viewAddress(from, to);
+    }
+
+    @Override
+    public Optional<Link.Traffic> traffic(String proxy) {
+      return server
+          .statistics(proxy)
+          .map(
+              counted ->
+                  new Link.Traffic(
+                      counted.upstreamBytes().received(),
+                      counted.upstreamBytes().sent(),
+                      counted.downstreamBytes().received(),
+                      counted.downstreamBytes().sent()));
     }
   }
 
@@ -186,14 +190,7 @@ public final class ProcessRuntime implements ClusterRuntime {
       hosts.append("127.0.0.1 ").append(machine).append('\n');
     }
     for (PlannedNode member : launch.spec().members()) {
-      hosts
-          .append(
-              member.equals(viewer)
-                  ? addresses.bindAddress(member)
-                  : addresses.viewAddress(viewer, member))
-          .append(' ')
-          .append(member.name())
-          .append('\n');
+      hosts.append("%s %s\n".formatted(addresses.host(viewer, member), member.name()));
     }
     return hosts.toString();
   }

@@ -40,16 +40,6 @@ final class Slot implements AutoCloseable {
     this.register = register;
   }
 
-  /** Returns where slots are kept: in the user's cache, so that two users never share a file. */
-  static Path standardDirectory() {
-    String told = System.getenv("XDG_CACHE_HOME");
-    Path cache =
-        told == null || told.isBlank()
-            ? Path.of(System.getProperty("user.home"), ".cache")
-            : Path.of(told);
-    return cache.resolve("ordeal").resolve("slots");
-  }
-
   /**
    * Reserves the first free slot and stops whatever an earlier holder left in it.
    *

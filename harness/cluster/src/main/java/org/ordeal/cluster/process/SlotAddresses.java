@@ -1,6 +1,5 @@
 package org.ordeal.cluster.process;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.cluster.Addresses;
@@ -73,11 +72,6 @@ final class SlotAddresses implements Addresses {
   /** Returns where {@code from} sees {@code to}: the address that its proxies listen on. */
   String viewAddress(PlannedNode from, PlannedNode to) {
     return "127.%d.%d.%d".formatted(slot, 1 + members.indexOf(from), host(to));
-  }
-
-  /** Returns where a node really listens. */
-  InetSocketAddress real(PlannedNode node, Port port) {
-    return new InetSocketAddress(bindAddress(node), bound(node, port));
   }
 
   private static int host(PlannedNode node) {

@@ -1,14 +1,12 @@
 package org.ordeal.cluster.process;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.ordeal.cluster.runtime.Machine;
 
 /**
  * Starts processes that shall not outlive this JVM nor hear its terminal.
@@ -28,10 +26,10 @@ final class Spawner implements AutoCloseable {
     thread =
         Executors.newSingleThreadExecutor(Thread.ofPlatform().name("spawner").daemon().factory());
     wrapper = new ArrayList<>();
-    if (onPath("setsid")) {
+    if (Machine.program("setsid").isPresent()) {
       wrapper.add("setsid");
     }
-    if (onPath("setpriv")) {
+    if (Machine.program("setpriv").isPresent()) {
       wrapper.addAll(List.of("setpriv", "--pdeathsig", "KILL", "--"));
     }
   }
@@ -55,15 +53,5 @@ final class Spawner implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
-  }
-
-  private static boolean onPath(String program) {
-    for (String directory :
-        System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator)) {
-      if (!directory.isEmpty() && Files.isExecutable(Path.of(directory, program))) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -7,15 +7,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.StoreDisks;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
@@ -38,24 +36,21 @@ import org.ordeal.model.store.FileTree;
  *
  * <p>To be mounted before any broker starts: the canary cuts the power of each.
  */
-public final class Disks implements AutoCloseable {
+public final class Disks {
 
   /** The directory beside a store that holds what is durable. */
   static final String BACKING = "disk";
 
   private final DiskDaemon daemon;
-  private final Map<String, Path> stores;
+
   private final List<DiskCanary> canaries;
   private final @Nullable DiskLinks links;
 
-  private Disks(
-      DiskDaemon daemon,
-      @Nullable DiskLinks links,
-      Map<String, Path> stores,
-      List<DiskCanary> canaries) {
+  private Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskCanary> canaries) {
+
     this.daemon = daemon;
     this.links = links;
-    this.stores = Map.copyOf(stores);
+
     this.canaries = List.copyOf(canaries);
   }
 
@@ -110,10 +105,16 @@ public final class Disks implements AutoCloseable {
    *
    * @param launch of a cluster whose brokers have not been started
    * @param stores where each node's store is, as this machine sees it
+   * @param teardown takes the steps that unmount the disks
+   * @return null if the launch asks for no disks
    * @throws EnvironmentException where this machine cannot mount
    */
-  public static Disks mount(ClusterRuntime.Launch launch, Function<PlannedNode, Path> stores) {
-    Path directory = launch.directory().toAbsolutePath().normalize();
+  public static @Nullable Disks mount(
+      Launch launch, Function<PlannedNode, Path> stores, Teardown teardown) {
+    StoreDisks wanted = launch.disks();
+    if (wanted == null) {
+      return null;
+    }
     FuseSupport support = FuseSupport.probe();
     if (!support.available()) {
       throw new EnvironmentException(
@@ -121,18 +122,18 @@ public final class Disks implements AutoCloseable {
               + " here. "
               + support.reason());
     }
-    DiskDaemon daemon;
+    List<PlannedNode> brokers = launch.spec().members(NodeKind.BROKER);
+    teardown.add(() -> brokers.stream().map(stores).forEach(Disks::settle));
     try {
-      daemon = DiskDaemon.start(directory.resolve("nodes").resolve("disks"));
-    } catch (DiskException e) {
-      throw refused(e);
-    }
-    @Nullable DiskLinks links = null;
-    try {
-      StoreDisks wanted = launch.disks() == null ? StoreDisks.PLAIN : launch.disks();
-      links = wanted.linked() ? DiskLinks.open() : null;
-      Map<String, Path> mounted = new LinkedHashMap<>();
-      for (PlannedNode broker : launch.spec().members(NodeKind.BROKER)) {
+      // The links must outlive the daemon: what it still writes goes over them.
+      DiskLinks links = wanted.linked() ? DiskLinks.open() : null;
+      if (links != null) {
+        teardown.add(links::close);
+      }
+      DiskDaemon daemon =
+          DiskDaemon.start(launch.directory().toAbsolutePath().normalize().resolve("nodes/disks"));
+      teardown.add(daemon::close);
+      for (PlannedNode broker : brokers) {
         Path store = stores.apply(broker);
         DiskOptions options =
             DiskOptions.of(broker.name(), store.resolveSibling(BACKING), store)
@@ -142,33 +143,13 @@ public final class Disks implements AutoCloseable {
         } else {
           links.create(daemon.control(), options);
         }
-        mounted.put(broker.name(), store);
       }
-      return new Disks(
-          daemon,
-          links,
-          mounted,
-          DiskCanary.prove(daemon.control(), List.copyOf(mounted.keySet())));
+      List<String> names = brokers.stream().map(PlannedNode::name).toList();
+      return new Disks(daemon, links, DiskCanary.prove(daemon.control(), names));
     } catch (DiskException e) {
-      end(daemon, links);
-      throw refused(e);
-    } catch (RuntimeException e) {
-      end(daemon, links);
-      throw e;
+      throw new EnvironmentException(
+          "The fault disks of this run could not be mounted: " + e.getMessage(), e);
     }
-  }
-
-  /** The daemon first: what it still writes goes over the links. */
-  private static void end(DiskDaemon daemon, @Nullable DiskLinks links) {
-    daemon.close();
-    if (links != null) {
-      links.close();
-    }
-  }
-
-  private static EnvironmentException refused(DiskException e) {
-    return new EnvironmentException(
-        "The fault disks of this run could not be mounted: " + e.getMessage(), e);
   }
 
   /** Commands the disks. */
@@ -199,15 +180,9 @@ public final class Disks implements AutoCloseable {
   }
 
   /**
-   * Unmounts all and ends the daemon; then the durable files take the place of the mounts, so that
-   * a run's directory reads alike with disks and without.
+   * Puts the durable files in the place of a disk that was unmounted, so that a run's directory
+   * reads alike with disks and without.
    */
-  @Override
-  public void close() {
-    end(daemon, links);
-    stores.values().forEach(Disks::settle);
-  }
-
   private static void settle(Path store) {
     Path backing = store.resolveSibling(BACKING);
     try {

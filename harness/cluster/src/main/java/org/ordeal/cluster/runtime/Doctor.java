@@ -1,14 +1,11 @@
 package org.ordeal.cluster.runtime;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
@@ -29,21 +26,15 @@ public final class Doctor {
   /** State of a prerequisite. */
   public enum State {
     /** It is there. */
-    OK("ok"),
+    OK,
     /** It is not there, and something cannot be run for want of it. */
-    MISSING("missing"),
+    MISSING,
     /** It is there, and will be tight. */
-    TIGHT("tight");
+    TIGHT;
 
-    private final String label;
-
-    State(String label) {
-      this.label = label;
-    }
-
-    /** The word for it. */
+    /** Returns the word for it. */
     public String label() {
-      return label;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -59,16 +50,15 @@ public final class Doctor {
 
   /** Looks at everything but container engines. */
   public static List<Finding> examine() {
-    List<Finding> findings = new ArrayList<>();
-    findings.add(java());
-    findings.add(linux());
-    findings.add(addresses());
-    findings.add(memory());
-    findings.add(helper("setsid", "Ctrl-C reaches the harness only"));
-    findings.add(helper("setpriv", "nodes end with the harness, even when it is killed"));
-    findings.add(reference());
-    findings.add(faultDisk());
-    return List.copyOf(findings);
+    return List.of(
+        java(),
+        linux(),
+        addresses(),
+        memory(),
+        helper("setsid", "Ctrl-C reaches the harness only"),
+        helper("setpriv", "nodes end with the harness, even when it is killed"),
+        reference(),
+        faultDisk());
   }
 
   private static Finding java() {
@@ -114,14 +104,8 @@ public final class Doctor {
   }
 
   private static Finding memory() {
-    long available = -1;
-    try {
-      for (String line : Files.readAllLines(Path.of("/proc/meminfo"))) {
-        if (line.startsWith("MemAvailable:")) {
-          available = Long.parseLong(line.replaceAll("\\D", "")) / 1024;
-        }
-      }
-    } catch (IOException e) {
+    long available = Machine.availableMebibytes().orElse(-1L);
+    if (available < 0) {
       return new Finding("memory", State.TIGHT, false, "/proc/meminfo cannot be read.");
     }
     boolean enough = available >= COMFORTABLE_MEBIBYTES;
@@ -134,11 +118,7 @@ public final class Doctor {
   }
 
   private static Finding helper(String program, String use) {
-    boolean there = false;
-    for (String directory :
-        System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator)) {
-      there |= !directory.isEmpty() && Files.isExecutable(Path.of(directory, program));
-    }
+    boolean there = Machine.program(program).isPresent();
     return new Finding(
         program,
         there ? State.OK : State.TIGHT,

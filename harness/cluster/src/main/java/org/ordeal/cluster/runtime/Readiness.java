@@ -17,7 +17,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 
 /** Starts the nodes of a cluster and waits until it serves; tells why where it does not. */
-public final class Readiness {
+final class Readiness {
 
   /** From launch until every node serves and every group has a leader that NameServers name. */
   private static final Duration READY_BOUND = Duration.ofMinutes(2);
@@ -28,22 +28,12 @@ public final class Readiness {
   private final ServingCluster cluster;
 
   /** For a cluster whose nodes have not been started. */
-  public Readiness(Launch launch, ServingCluster cluster) {
+  Readiness(Launch launch, ServingCluster cluster) {
     this.launch = launch;
     this.cluster = cluster;
   }
 
-  /** Starts every node and waits; closes the cluster where it does not come up. */
-  public void startOrClose() throws ClusterException, InterruptedException {
-    try {
-      startAndAwait();
-    } catch (ClusterException | InterruptedException | RuntimeException e) {
-      cluster.close();
-      throw e;
-    }
-  }
-
-  private void startAndAwait() throws ClusterException, InterruptedException {
+  void startAndAwait() throws ClusterException, InterruptedException {
     long begun = System.nanoTime();
     startAll();
     Stream<PlannedNode> servers =

@@ -15,6 +15,9 @@ public interface ServerNode extends ClusterNode {
   /** Returns where it listens, as the harness dials it; the port for clients first. */
   List<InetSocketAddress> ports();
 
+  /** Ends it at once and without complaint, for clean-up. */
+  void destroy();
+
   @Override
   default Optional<InetSocketAddress> address() {
     return ports().stream().findFirst();

@@ -19,6 +19,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.Addresses;
+import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Port;
@@ -29,6 +32,7 @@ import org.ordeal.cluster.wire.BrokerTopics;
 import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeHolds;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
@@ -37,25 +41,73 @@ import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.history.NodeKind;
 
-/** Common part of running clusters, which ask their nodes over the wire. */
-public abstract class ServingCluster implements RunningCluster {
+/** A running cluster of either runtime, which asks its nodes over the wire. */
+public final class ServingCluster implements RunningCluster {
 
   private static final Duration ROLE_BOUND = Duration.ofSeconds(1);
 
   private final Launch launch;
+  private final Addresses addresses;
+  private final ProxyLinks links;
   private final @Nullable Disks disks;
+  private final List<ClusterNode> nodes;
+  private final Teardown teardown;
   private final NodeHolds holds = new NodeHolds();
   private volatile long originNanos;
 
   /**
-   * A cluster that was, or is being, launched so.
+   * Puts proxies between nodes that have not been started yet.
    *
-   * @param disks under its brokers' stores; null for none
+   * @param disks under the brokers' stores; null for none
+   * @param teardown releases what the runtime has acquired; runs when the cluster is closed
    */
-  protected ServingCluster(Launch launch, @Nullable Disks disks) {
+  public ServingCluster(
+      Launch launch,
+      Addresses addresses,
+      ProxyLinks.Server proxies,
+      @Nullable Disks disks,
+      List<ClusterNode> nodes,
+      Teardown teardown) {
     this.launch = launch;
+    this.addresses = addresses;
+    this.links = new ProxyLinks(launch, addresses, proxies);
     this.disks = disks;
+    this.nodes = List.copyOf(nodes);
+    this.teardown = teardown;
     this.originNanos = launch.originNanos();
+  }
+
+  /** Starts every node and waits until the cluster serves; the caller closes it on failure. */
+  public RunningCluster start() throws ClusterException, InterruptedException {
+    teardown.add(this::destroyNodes);
+    new Readiness(launch, this).startAndAwait();
+    return this;
+  }
+
+  /** Ends all at once: what the others do while one ends matters to nobody any more. */
+  private void destroyNodes() {
+    try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (ClusterNode node : nodes) {
+        if (node instanceof ServerNode server) {
+          each.execute(server::destroy);
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    teardown.run();
+  }
+
+  @Override
+  public List<ClusterNode> nodes() {
+    return nodes;
+  }
+
+  @Override
+  public List<Link> links(String from, String to) {
+    return links.between(from, to);
   }
 
   /** The requirements of faults that clusters of this machine can meet, whatever runs them. */
@@ -92,7 +144,7 @@ public abstract class ServingCluster implements RunningCluster {
 
   @Override
   public Optional<GroupCommands> commands() {
-    return system().commands(spec(), this::real);
+    return system().commands(spec(), addresses::real);
   }
 
   @Override
@@ -109,12 +161,6 @@ public abstract class ServingCluster implements RunningCluster {
   public List<DiskCanary> canaries() {
     return disks == null ? List.of() : disks.canaries();
   }
-
-  /** Returns where the harness dials a port of a node, past all proxies. */
-  protected abstract InetSocketAddress real(PlannedNode member, Port port);
-
-  /** The number at which clients see a port of a node, by its name. */
-  protected abstract int seen(PlannedNode member, Port port);
 
   @Override
   public SystemUnderTest system() {
@@ -149,7 +195,7 @@ public abstract class ServingCluster implements RunningCluster {
   @Override
   public String nameServerAddresses() {
     return spec().members(NodeKind.NAMESERVER).stream()
-        .map(server -> server.name() + ":" + seen(server, listen(server)))
+        .map(this::named)
         .collect(Collectors.joining(";"));
   }
 
@@ -157,7 +203,7 @@ public abstract class ServingCluster implements RunningCluster {
   public Map<String, String> brokerAddresses() {
     Map<String, String> brokers = new LinkedHashMap<>();
     for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
-      brokers.put(broker.name(), broker.name() + ":" + seen(broker, listen(broker)));
+      brokers.put(broker.name(), named(broker));
     }
     return brokers;
   }
@@ -171,7 +217,7 @@ public abstract class ServingCluster implements RunningCluster {
   public List<String> unawareOf(Collection<String> topics) throws InterruptedException {
     List<String> unaware = new ArrayList<>();
     for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
-      if (!BrokerTopics.knows(real(broker, listen(broker)), topics, ROLE_BOUND)) {
+      if (!BrokerTopics.knows(dialled(broker), topics, ROLE_BOUND)) {
         unaware.add(broker.name());
       }
       if (Thread.interrupted()) {
@@ -187,7 +233,7 @@ public abstract class ServingCluster implements RunningCluster {
       List<InetSocketAddress> brokers =
           spec().members(NodeKind.BROKER).stream()
               .filter(broker -> broker.group().equals(group))
-              .map(broker -> real(broker, listen(broker)))
+              .map(this::dialled)
               .toList();
       BrokerTopics.copy(brokers.getFirst(), brokers.subList(1, brokers.size()), topics, ROLE_BOUND);
     }
@@ -217,7 +263,7 @@ public abstract class ServingCluster implements RunningCluster {
     for (PlannedNode server : spec().controllers()) {
       for (Port port : system().ports(spec(), server)) {
         if (port.name().equals("controller")
-            && RoleObserver.leadsControllers(real(server, port), ROLE_BOUND)) {
+            && RoleObserver.leadsControllers(addresses.real(server, port), ROLE_BOUND)) {
           return Optional.of(server.name());
         }
       }
@@ -242,7 +288,7 @@ public abstract class ServingCluster implements RunningCluster {
 
   /** The leader that one NameServer names. */
   Optional<String> namedLeader(PlannedNode server, String group) {
-    return RoleObserver.leaderAddress(real(server, listen(server)), group, ROLE_BOUND)
+    return RoleObserver.leaderAddress(dialled(server), group, ROLE_BOUND)
         .map(address -> address.substring(0, address.lastIndexOf(':')));
   }
 
@@ -261,13 +307,23 @@ public abstract class ServingCluster implements RunningCluster {
   }
 
   private RoleReport role(PlannedNode broker) {
-    InetSocketAddress address = real(broker, listen(broker));
+    InetSocketAddress address = dialled(broker);
     // A frozen or dead process answers nobody: no need to wait for that.
     RoleObserver.Claim claim =
         node(broker.name()).state() == NodeState.RUNNING
             ? RoleObserver.ask(address, ROLE_BOUND)
             : new RoleObserver.Claim(RoleReport.Role.DOWN, OptionalLong.empty());
     return new RoleReport(broker.name(), broker.group(), claim.role(), claim.term(), nanos());
+  }
+
+  /** Returns a node's address for clients as the harness dials it. */
+  private InetSocketAddress dialled(PlannedNode node) {
+    return addresses.real(node, listen(node));
+  }
+
+  /** Returns a node's address for clients as a client node must be told. */
+  private String named(PlannedNode node) {
+    return node.name() + ":" + addresses.seen(node, node, listen(node));
   }
 
   private Port listen(PlannedNode member) {

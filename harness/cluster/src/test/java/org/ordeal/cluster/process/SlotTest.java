@@ -16,6 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -114,7 +115,7 @@ class SlotTest {
 
   @Test
   void shouldNameThePortThatIsTaken(@TempDir Path directory) throws Exception {
-    try (Slot slot = Slot.reserve(Slot.standardDirectory(), line -> {});
+    try (Slot slot = Slot.reserve(Machine.cache("slots"), line -> {});
         ServerSocket stranger = new ServerSocket()) {
       SlotAddresses addresses = new SlotAddresses(slot.number(), THREE, directory);
       Capacity.check(new ToySystem(""), THREE, addresses, directory);
@@ -133,7 +134,7 @@ class SlotTest {
         new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 2, 9, 9, 20, Map.of(), Map.of());
     long needed = 18L * 300 + 9 * 90 + 20 * 200;
     assumeTrue(
-        Capacity.availableMebibytes().orElse(Long.MAX_VALUE) < needed,
+        Machine.availableMebibytes().orElse(Long.MAX_VALUE) < needed,
         "this machine has memory for the largest cluster");
     SlotAddresses addresses = new SlotAddresses(1, huge, directory);
     assertThatThrownBy(() -> Capacity.check(new ToySystem(""), huge, addresses, directory))

@@ -18,7 +18,7 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
-import org.ordeal.cluster.runtime.LinkPorts;
+import org.ordeal.cluster.runtime.ProxyLinks;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.Flush;
@@ -223,7 +223,7 @@ class SystemsTest {
     for (Topology topology : List.of(Topology.CONTROLLER, Topology.DLEDGER)) {
       ClusterSpec spec = spec(topology, Map.of());
       assertThat(
-              LinkPorts.dialled(
+              ProxyLinks.dialled(
                   release("5.5.0"), spec, spec.members().getLast(), spec.members().getFirst()))
           .hasSize(topology == Topology.CONTROLLER ? 1 : 0);
     }

@@ -1,0 +1,46 @@
+package org.ordeal.cluster.runtime;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Facts about the machine that the harness runs on. */
+public final class Machine {
+
+  private static final Pattern AVAILABLE = Pattern.compile("MemAvailable:\\s+(\\d+) kB");
+
+  private Machine() {}
+
+  /** Returns one of Ordeal's directories in the user's cache; it need not exist. */
+  public static Path cache(String name) {
+    String told = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+    return told.isBlank()
+        ? Path.of(System.getProperty("user.home"), ".cache", "ordeal", name)
+        : Path.of(told, "ordeal", name);
+  }
+
+  /** Finds a program on the path. */
+  public static Optional<Path> program(String name) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(":"))
+        .filter(directory -> !directory.isEmpty())
+        .map(directory -> Path.of(directory, name))
+        .filter(Files::isExecutable)
+        .findFirst();
+  }
+
+  /** Returns the memory that programs can have without swapping, if the kernel tells it. */
+  public static Optional<Long> availableMebibytes() {
+    try {
+      return AVAILABLE
+          .matcher(Files.readString(Path.of("/proc/meminfo")))
+          .results()
+          .findFirst()
+          .map(found -> Long.parseLong(found.group(1)) / 1024);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}
