@@ -81,7 +81,7 @@ jobs:
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: "25", cache: maven }
       - if: matrix.toxiproxy == 'original'
-        run: docker pull ghcr.io/shopify/toxiproxy:2.12.0
+        run: go install github.com/Shopify/toxiproxy/v2/cmd/server@v2.12.0
       # Another seed every night.
       - run: >
           mvn -B verify -Pchaos -Dordeal.scenarios=${{ matrix.scenarios }}

@@ -57,8 +57,8 @@ final class ImagesCommand implements Callable<Integer> {
           json ? Documents.text(Map.of("archives", archives)) : String.join("\n", archives));
       return ExitCode.PASS.number();
     }
-    ImageShelf shelf = ImageShelf.open(err::println);
-    List<Shelved> shelved = shelf.fill(tag);
+
+    List<Shelved> shelved = ImageShelf.fill(tag, err::println);
     if (json) {
       out.println(Documents.text(Map.of("images", shelved)));
     } else {
@@ -74,7 +74,7 @@ final class ImagesCommand implements Callable<Integer> {
             image.loaded() ? "" : " (was there)");
       }
     }
-    Optional<String> lacking = shelf.lacking();
+    Optional<String> lacking = ImageShelf.lacking();
     lacking.ifPresent(err::println);
     return (lacking.isPresent() ? ExitCode.ENVIRONMENT : ExitCode.PASS).number();
   }

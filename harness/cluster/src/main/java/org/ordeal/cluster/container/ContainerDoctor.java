@@ -4,7 +4,6 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Info;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ordeal.cluster.image.Images;
@@ -16,50 +15,43 @@ public final class ContainerDoctor {
   // The images take about 350 MB, and their layers lie in the cache once more.
   private static final long COMFORTABLE_BYTES = 2_000_000_000L;
 
+  private static final String RUNTIME = "container runtime";
+
   private ContainerDoctor() {}
 
   /** Looks at everything; none of it hinders the process runtime. */
   public static List<Finding> examine() {
-    List<Finding> findings = new ArrayList<>();
+    Finding tools =
+        Images.missing()
+            .map(sentence -> missing("image tools", sentence))
+            .orElse(
+                ok(
+                    "image tools",
+                    "jlink and ldd are there: images can be made without a registry."));
     Optional<String> unreachable = Engine.unreachable();
     if (unreachable.isPresent()) {
-      findings.add(missing("container runtime", unreachable.get()));
-      findings.add(tools());
-      findings.add(toxiproxy(Optional.empty()));
-      return List.copyOf(findings);
+      return List.of(missing(RUNTIME, unreachable.get()), tools, toxiproxy(Optional.empty()));
     }
     DockerClient engine = Engine.connect().client();
     Info info = engine.infoCmd().exec();
-    findings.add(
+    String answers =
+        "Engine %s on %s answers.".formatted(info.getServerVersion(), info.getOperatingSystem());
+    return List.of(
         EngineLimits.hindering(info)
-            .map(limit -> missing("container runtime", limit))
-            .orElseGet(
-                () ->
-                    ok(
-                        "container runtime",
-                        "Engine %s on %s answers."
-                            .formatted(info.getServerVersion(), info.getOperatingSystem()))));
-    findings.add(tools());
-    findings.add(toxiproxy(Optional.of(engine)));
-    findings.add(space("image space", Path.of(String.valueOf(info.getDockerRootDir()))));
-    findings.add(space("image cache", ContainerRuntime.cache()));
-    return List.copyOf(findings);
+            .map(limit -> missing(RUNTIME, limit))
+            .orElse(ok(RUNTIME, answers)),
+        tools,
+        toxiproxy(NodeImages.officialToxiproxy(engine)),
+        space("image space", Path.of(String.valueOf(info.getDockerRootDir()))),
+        space("image cache", Images.standard().cache()));
   }
 
-  private static Finding tools() {
-    List<String> lacking = Images.lacking();
-    return lacking.isEmpty()
-        ? ok("image tools", "jlink and ldd are there: images can be made without a registry.")
-        : missing(
-            "image tools", "No image can be made without " + String.join(" and ", lacking) + ".");
-  }
-
-  private static Finding toxiproxy(Optional<DockerClient> engine) {
+  private static Finding toxiproxy(Optional<String> official) {
     if (ToxiproxyServer.chosen() == ToxiproxyServer.EMBEDDED) {
       return ok("Toxiproxy", "Ordeal's own server goes into the image of its clients.");
     }
-    if (engine.filter(NodeImages::hasOfficialToxiproxy).isPresent()) {
-      return ok("Toxiproxy", "The engine has " + NodeImages.OFFICIAL_TOXIPROXY + ".");
+    if (official.isPresent()) {
+      return ok("Toxiproxy", "The engine has " + official.get() + ".");
     }
     return NodeImages.server()
         .map(server -> ok("Toxiproxy", server + " goes into a local image."))

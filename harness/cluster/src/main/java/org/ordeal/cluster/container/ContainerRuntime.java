@@ -20,7 +20,6 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.image.Images;
 import org.ordeal.cluster.runtime.Disks;
-import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.cluster.runtime.Teardown;
@@ -72,7 +71,7 @@ public final class ContainerRuntime implements ClusterRuntime {
         Long.toString(ProcessHandle.current().pid(), 36)
             + "-"
             + Long.toString(System.nanoTime() & 0xffffffffL, 36);
-    NodeImages images = new NodeImages(engine.client(), cache(), launch.progress());
+    NodeImages images = new NodeImages(engine.client(), Images.standard(), launch.progress());
     GenericContainer<?> toxiproxy = ToxiproxyServer.chosen().container(images);
     engine.describe(toxiproxy, "toxiproxy", "ordeal-%s-toxiproxy".formatted(run));
     Teardown teardown = atExit();
@@ -112,11 +111,6 @@ public final class ContainerRuntime implements ClusterRuntime {
           }
         });
     return teardown;
-  }
-
-  /** Returns where layers are kept between runs. */
-  static Path cache() {
-    return Machine.cache("images");
   }
 
   private static Path directory(Launch launch, PlannedNode member) {

@@ -20,6 +20,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.systems.DistributionProvider;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -43,7 +44,7 @@ public final class ImageProvider implements SystemProvider {
 
   /** A provider that keeps what it takes out in the user's cache. */
   public ImageProvider() {
-    this(ContainerRuntime.cache().resolveSibling("systems"));
+    this(Machine.cache("systems"));
   }
 
   ImageProvider(Path cache) {

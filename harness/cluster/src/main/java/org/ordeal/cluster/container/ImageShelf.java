@@ -4,37 +4,29 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
-import java.io.BufferedOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.net.URISyntaxException;
-import java.nio.file.Files;
+import com.github.dockerjava.api.command.InspectImageResponse;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.image.ContainerImage;
-import org.ordeal.cluster.image.ImageLoader;
 import org.ordeal.cluster.image.Images;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.disk.daemon.DiskMain;
 import org.ordeal.model.failure.EnvironmentException;
 
-/**
- * The images that people use by hand: broker, harness, fault disk and Toxiproxy. Not safe for use
- * by several threads.
- */
+/** The images that people use by hand: broker, harness, fault disk and Toxiproxy. */
 public final class ImageShelf {
-  private final DockerClient engine;
-  private final Images images;
-  private final ImageLoader loader;
-  private final Consumer<String> progress;
+
+  private ImageShelf() {}
 
   /**
    * An image that the engine has now.
@@ -49,45 +41,28 @@ public final class ImageShelf {
   public record Shelved(
       String name, String purpose, String id, long sizeBytes, boolean loaded, double seconds) {}
 
-  private interface Recipe {
-    ContainerImage make() throws IOException;
-  }
-
-  private ImageShelf(DockerClient engine, Path cache, Consumer<String> progress) {
-    this.engine = engine;
-    this.images = new Images(cache);
-    this.loader = new ImageLoader(engine, cache);
-    this.progress = progress;
-  }
-
   /**
-   * A shelf in the engine of this machine.
-   *
-   * @param progress takes a line for whoever waits
-   * @throws EnvironmentException where no engine answers
-   */
-  public static ImageShelf open(Consumer<String> progress) {
-    return open(ContainerRuntime.cache(), progress);
-  }
-
-  static ImageShelf open(Path cache, Consumer<String> progress) {
-    Engine.unreachable()
-        .ifPresent(
-            sentence -> {
-              throw new EnvironmentException(sentence);
-            });
-    return new ImageShelf(Engine.connect().client(), cache, progress);
-  }
-
-  /**
-   * Makes what the engine does not have yet.
+   * Makes the images that this machine's engine does not have yet.
    *
    * @param tag of all images but Toxiproxy's, which has its own version
-   * @throws EnvironmentException where the machine lacks something that an image is made of
+   * @param progress takes a line for whoever waits
+   * @throws EnvironmentException where no engine answers, or an image cannot be made
    */
-  public List<Shelved> fill(String tag) {
+  public static List<Shelved> fill(String tag, Consumer<String> progress) {
+    DockerClient engine = Engine.connect().client();
     List<Shelved> shelved = new ArrayList<>();
-    recipes(images, tag).forEach((purpose, recipe) -> shelved.add(shelve(purpose, recipe)));
+    recipes(tag)
+        .forEach(
+            (purpose, recipe) -> {
+              long begun = System.nanoTime();
+              progress.accept("Making the image: " + purpose + ".");
+              ContainerImage image = recipe.get();
+              boolean loaded = image.load(engine);
+              InspectImageResponse there = engine.inspectImageCmd(image.name()).exec();
+              long size = Objects.requireNonNullElse(there.getSize(), 0L);
+              double seconds = (System.nanoTime() - begun) / 1e9;
+              shelved.add(new Shelved(image.name(), purpose, there.getId(), size, loaded, seconds));
+            });
     return List.copyOf(shelved);
   }
 
@@ -100,27 +75,19 @@ public final class ImageShelf {
    */
   public static List<Path> save(String tag, Path directory) {
     List<Path> archives = new ArrayList<>();
-    try {
-      Files.createDirectories(directory);
-      for (Recipe recipe : recipes(new Images(ContainerRuntime.cache()), tag).values()) {
-        ContainerImage image = recipe.make();
-        Path archive = directory.resolve(image.name().replaceAll("[/:]", "-") + ".tar");
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(archive))) {
-          image.writeArchive(out);
-        }
-        archives.add(archive);
-      }
-    } catch (IOException e) {
-      throw new EnvironmentException(
-          "The images could not be saved in %s: %s.".formatted(directory, e), e);
+    for (Supplier<ContainerImage> recipe : recipes(tag).values()) {
+      ContainerImage image = recipe.get();
+      archives.add(directory.resolve(image.name().replaceAll("[/:]", "-") + ".tar"));
+      image.save(archives.getLast());
     }
     return List.copyOf(archives);
   }
 
   /** Returns the recipes by the purpose of their images. */
-  private static Map<String, Recipe> recipes(Images images, String tag) {
+  private static Map<String, Supplier<ContainerImage>> recipes(String tag) {
+    Images images = Images.standard();
     List<Path> broker = ReferenceProvider.classPath();
-    Map<String, Recipe> recipes = new LinkedHashMap<>();
+    Map<String, Supplier<ContainerImage>> recipes = new LinkedHashMap<>();
     recipes.put(
         "reference broker and NameServer", () -> images.broker("ordeal/broker:" + tag, broker));
     recipes.put(
@@ -133,43 +100,18 @@ public final class ImageShelf {
   }
 
   /** Returns a sentence where the engine has no Toxiproxy and none could be made. */
-  public Optional<String> lacking() {
-    return NodeImages.hasToxiproxy(engine)
+  public static Optional<String> lacking() {
+    return NodeImages.hasToxiproxy(Engine.connect().client())
         ? Optional.empty()
         : Optional.of("No image of Toxiproxy was made: " + NodeImages.NO_SERVER);
   }
 
-  private Shelved shelve(String purpose, Recipe recipe) {
-    long begun = System.nanoTime();
-    try {
-      progress.accept("Making the image: " + purpose + ".");
-      ContainerImage image = recipe.make();
-      boolean loaded = loader.load(image);
-      Long size = engine.inspectImageCmd(image.name()).exec().getSize();
-      return new Shelved(
-          image.name(),
-          purpose,
-          image.id(),
-          size == null ? 0 : size,
-          loaded,
-          (System.nanoTime() - begun) / 1e9);
-    } catch (IOException e) {
-      throw new EnvironmentException(
-          "The image (%s) could not be made: %s.".formatted(purpose, e.getMessage()), e);
-    }
-  }
-
   /** Only what the daemon needs: its module and Jackson. */
-  private static List<Path> diskClassPath() throws IOException {
-    Set<Path> entries = new LinkedHashSet<>();
-    for (Class<?> type :
-        List.of(DiskMain.class, ObjectMapper.class, JsonFactory.class, JsonCreator.class)) {
-      try {
-        entries.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
-      } catch (URISyntaxException e) {
-        throw new IOException("The jar of " + type.getName() + " cannot be found", e);
-      }
-    }
-    return List.copyOf(entries);
+  private static List<Path> diskClassPath() {
+    return Stream.of(DiskMain.class, ObjectMapper.class, JsonFactory.class, JsonCreator.class)
+        .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+        .map(location -> Path.of(URI.create(location.toString())))
+        .distinct()
+        .toList();
   }
 }

@@ -1,7 +1,9 @@
 package org.ordeal.cluster.container;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.image.Images;
 import org.ordeal.faults.toxiproxy.ToxiproxyMain;
 import org.ordeal.model.failure.UsageException;
 import org.testcontainers.containers.GenericContainer;
@@ -17,7 +19,7 @@ enum ToxiproxyServer {
   EMBEDDED {
     @Override
     GenericContainer<?> container(NodeImages images) {
-      List<java.nio.file.Path> classPath = NodeProgram.ownClassPath();
+      List<Path> classPath = NodeProgram.ownClassPath();
       GenericContainer<?> container =
           new GenericContainer<>(DockerImageName.parse(images.java("client", classPath)));
       container.withCommand(
@@ -26,7 +28,7 @@ enum ToxiproxyServer {
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow",
           "-cp",
-          NodeImages.classPath(classPath),
+          Images.classPath(classPath),
           ToxiproxyMain.class.getName());
       return container;
     }
@@ -35,8 +37,7 @@ enum ToxiproxyServer {
     @Override
     GenericContainer<?> container(NodeImages images) {
       return new ToxiproxyContainer(
-          DockerImageName.parse(images.toxiproxy())
-              .asCompatibleSubstituteFor("ghcr.io/shopify/toxiproxy"));
+          DockerImageName.parse(images.toxiproxy()).asCompatibleSubstituteFor("shopify/toxiproxy"));
     }
   };
 

@@ -1,170 +1,153 @@
 package org.ordeal.cluster.image;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.LoadImageCallback;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerClientException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.google.cloud.tools.jib.api.CacheDirectoryCreationException;
+import com.google.cloud.tools.jib.api.Containerizer;
+import com.google.cloud.tools.jib.api.ImageReference;
+import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
+import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.JibContainerBuilder;
+import com.google.cloud.tools.jib.api.RegistryException;
+import com.google.cloud.tools.jib.api.TarImage;
+import com.google.cloud.tools.jib.api.buildplan.Platform;
+import com.google.cloud.tools.jib.configuration.DockerHealthCheck;
+import com.google.cloud.tools.jib.image.Image;
+import com.google.cloud.tools.jib.image.ImageTarball;
+import com.google.cloud.tools.jib.image.json.V22ManifestTemplate;
+import com.google.common.collect.ImmutableSet;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.nio.file.Files;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.ordeal.model.failure.EnvironmentException;
 
 /**
- * An image: its name, what it runs and its layers, bottom first. Immutable.
+ * An image that can be saved, or loaded into an engine.
  *
  * @param name repository and tag, such as {@code ordeal/toxiproxy:2.12.0}
- * @param program what a container of it runs
- * @param layers bottom first
+ * @param content its layers and its program; not copied
+ * @param cache directory in which Jib keeps layers between uses
  */
-public record ContainerImage(String name, Program program, List<Layer> layers) {
-
-  /**
-   * Default program of a container. Immutable.
-   *
-   * @param entrypoint the program and its first arguments
-   * @param arguments its further arguments, which {@code docker run IMAGE ...} replaces
-   * @param environment variables
-   * @param user numeric user and group id that it runs as, {@code user:group}
-   * @param directory working directory
-   * @param health command whose exit code 0 means healthy; empty for none
-   * @param ports TCP ports that it listens on
-   */
-  public record Program(
-      List<String> entrypoint,
-      List<String> arguments,
-      Map<String, String> environment,
-      String user,
-      String directory,
-      List<String> health,
-      List<Integer> ports) {
-
-    public Program {
-      entrypoint = List.copyOf(entrypoint);
-      arguments = List.copyOf(arguments);
-      environment = Map.copyOf(environment);
-      health = List.copyOf(health);
-      ports = List.copyOf(ports);
-    }
-  }
+public record ContainerImage(String name, JibContainerBuilder content, Path cache) {
 
   /** Every image, container and network that Ordeal makes carries this label. */
   public static final String LABEL = "org.ordeal";
 
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
-  private static final long HEALTH_INTERVAL_NANOS = 10_000_000_000L;
+  private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(10);
+  private static final Platform PLATFORM =
+      new Platform("aarch64".equals(System.getProperty("os.arch")) ? "arm64" : "amd64", "linux");
 
-  public ContainerImage {
-    layers = List.copyOf(layers);
+  /**
+   * Returns empty content with a health check. Jib has no setter for a health check, but inherits
+   * it: so the base is an image without layers that has nothing else.
+   *
+   * @param command exits with 0 if the container is healthy
+   */
+  static JibContainerBuilder withHealthCheck(List<String> command, Path cache) throws IOException {
+    Image base =
+        Image.builder(V22ManifestTemplate.class)
+            .setArchitecture(PLATFORM.getArchitecture())
+            .setHealthCheck(
+                DockerHealthCheck.fromCommand(
+                        Stream.concat(Stream.of("CMD"), command.stream()).toList())
+                    .setInterval(HEALTH_INTERVAL)
+                    .setTimeout(HEALTH_INTERVAL)
+                    .build())
+            .build();
+    ByteArrayOutputStream archive = new ByteArrayOutputStream();
+    new ImageTarball(base, ImageReference.scratch(), ImmutableSet.of()).writeTo(archive);
+    return Jib.from(TarImage.at(Layer.stored(archive.toByteArray(), cache)));
   }
 
-  /** The id that an engine gives to this image: the SHA-256 of its configuration. */
-  public String id() {
-    return "sha256:"
-        + HexFormat.of()
-            .formatHex(Layer.sha256().digest(configuration().getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private String configuration() {
-    Map<String, Object> run = new LinkedHashMap<>();
-    run.put("Entrypoint", program.entrypoint());
-    if (!program.arguments().isEmpty()) {
-      run.put("Cmd", program.arguments());
-    }
-    run.put(
-        "Env",
-        new TreeMap<>(program.environment())
-            .entrySet().stream().map(e -> e.getKey() + "=" + e.getValue()).toList());
-    run.put("User", program.user());
-    run.put("WorkingDir", program.directory());
-    run.put("Labels", Map.of(LABEL, "image"));
-    if (!program.health().isEmpty()) {
-      List<String> test = new java.util.ArrayList<>(List.of("CMD"));
-      test.addAll(program.health());
-      run.put(
-          "Healthcheck",
-          Map.of(
-              "Test", test, "Interval", HEALTH_INTERVAL_NANOS, "Timeout", HEALTH_INTERVAL_NANOS));
-    }
-    Map<String, Object> exposed = new TreeMap<>();
-    program.ports().forEach(port -> exposed.put(port + "/tcp", Map.of()));
-    run.put("ExposedPorts", exposed);
-    Map<String, Object> image = new LinkedHashMap<>();
-    image.put("architecture", architecture());
-    image.put("os", "linux");
-    image.put("created", "1970-01-01T00:00:00Z");
-    image.put("config", run);
-    image.put(
-        "rootfs",
-        Map.of(
-            "type",
-            "layers",
-            "diff_ids",
-            layers.stream().map(layer -> "sha256:" + layer.digest()).toList()));
-    image.put(
-        "history",
-        layers.stream()
-            .map(layer -> Map.of("created", "1970-01-01T00:00:00Z", "created_by", "ordeal"))
-            .toList());
+  /**
+   * Writes the archive that {@code docker load} reads.
+   *
+   * @return the id that an engine gives to the image
+   * @throws EnvironmentException if a file cannot be read or written
+   */
+  public String save(Path archive) {
     try {
-      return JSON.writeValueAsString(image);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
+      Containerizer writer =
+          Containerizer.to(TarImage.at(archive).named(name))
+              .setOfflineMode(true)
+              .setToolName("ordeal")
+              .setBaseImageLayersCache(cache)
+              .setApplicationLayersCache(cache);
+      content.setPlatforms(Set.of(PLATFORM)).addLabel(LABEL, "image");
+      return content.containerize(writer).getImageId().toString();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw failed(name, e);
+    } catch (IOException
+        | ExecutionException
+        | RegistryException
+        | InvalidImageReferenceException
+        | CacheDirectoryCreationException e) {
+      throw failed(name, e);
     }
   }
 
-  private static String architecture() {
-    return switch (System.getProperty("os.arch", "")) {
-      case "aarch64" -> "arm64";
-      default -> "amd64";
-    };
-  }
-
-  /** Writes the archive that {@code docker load} reads. */
-  public void writeArchive(OutputStream out) throws IOException {
-    byte[] configuration = configuration().getBytes(StandardCharsets.UTF_8);
-    String configurationName = id().substring("sha256:".length()) + ".json";
-    byte[] manifest =
-        JSON.writeValueAsBytes(
-            List.of(
-                Map.of(
-                    "Config",
-                    configurationName,
-                    "RepoTags",
-                    List.of(name),
-                    "Layers",
-                    layers.stream().map(layer -> layer.digest() + "/layer.tar").toList())));
-    try (TarArchiveOutputStream tar =
-        new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name())) {
-      tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-      put(tar, configurationName, configuration);
-      for (Layer layer : layers) {
-        TarArchiveEntry entry = new TarArchiveEntry(layer.digest() + "/layer.tar");
-        entry.setModTime(0);
-        entry.setSize(Files.size(layer.tar()));
-        tar.putArchiveEntry(entry);
-        Files.copy(layer.tar(), tar);
-        tar.closeArchiveEntry();
+  /**
+   * Loads the image, unless the engine has exactly this image under its name. Removes the image
+   * that had the name before, unless something still uses it.
+   *
+   * @return whether it was loaded now
+   * @throws EnvironmentException if it cannot be written, or the engine refuses it
+   */
+  public boolean load(DockerClient engine) {
+    Path archive = cache.resolve(UUID.randomUUID() + ".tar");
+    try {
+      String id = save(archive);
+      Optional<String> before = idIn(engine);
+      if (before.equals(Optional.of(id))) {
+        return false;
       }
-      put(tar, "manifest.json", manifest);
+      try (InputStream in = Files.newInputStream(archive)) {
+        // The plain command returns when it has sent the archive, not when the image is there.
+        engine.loadImageAsyncCmd(in).exec(new LoadImageCallback()).awaitMessage();
+      }
+      if (!idIn(engine).equals(Optional.of(id))) {
+        throw new IOException("the engine took the archive, but does not list the id " + id);
+      }
+      before.ifPresent(replaced -> remove(engine, replaced));
+      return true;
+    } catch (IOException | DockerClientException e) {
+      throw failed(name, e);
+    } finally {
+      boolean _ = archive.toFile().delete();
     }
   }
 
-  private static void put(TarArchiveOutputStream tar, String name, byte[] bytes)
-      throws IOException {
-    TarArchiveEntry entry = new TarArchiveEntry(name);
-    entry.setModTime(0);
-    entry.setSize(bytes.length);
-    tar.putArchiveEntry(entry);
-    tar.write(bytes);
-    tar.closeArchiveEntry();
+  private Optional<String> idIn(DockerClient engine) {
+    try {
+      return Optional.of(engine.inspectImageCmd(name).exec().getId());
+    } catch (NotFoundException absent) {
+      return Optional.empty();
+    }
+  }
+
+  private static void remove(DockerClient engine, String id) {
+    try {
+      engine.removeImageCmd(id).exec();
+    } catch (NotFoundException | ConflictException stays) {
+      // Gone, or it has another name or a container.
+    }
+  }
+
+  static EnvironmentException failed(String name, Exception cause) {
+    return new EnvironmentException(
+        "The image %s could not be made: %s.".formatted(name, cause), cause);
   }
 }

@@ -1,227 +1,211 @@
 package org.ordeal.cluster.image;
 
+import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.JibContainerBuilder;
+import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
+import com.google.cloud.tools.jib.api.buildplan.Port;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.ordeal.cluster.image.ContainerImage.Program;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.ordeal.cluster.image.RuntimeLayer.Extent;
+import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.faults.disk.daemon.DiskMain;
+import org.ordeal.model.failure.EnvironmentException;
 
 /**
- * The images that Ordeal makes, and what is in each.
+ * The images that Ordeal makes, and what is in each. Every method throws {@link
+ * EnvironmentException} if the machine lacks {@code jlink} or {@code ldd}, or the disk is full.
  *
- * <p>Images share the layers of their runtimes, so that a layer is stored once. Not safe for use by
- * several threads.
+ * @param cache directory in which runtimes and layers are kept between uses; need not exist
  */
-public final class Images {
-  /** Version that a locally built Toxiproxy image is tagged with. */
+public record Images(Path cache) {
+  /** Version of Toxiproxy's original server. */
   public static final String TOXIPROXY_VERSION = "2.12.0";
 
-  private static final String JAVA = "/" + RuntimeLayer.HOME + "/bin/java";
+  private static final String JAVA = RuntimeLayer.HOME + "/bin/java";
   private static final String DATA = "/data";
-  private static final String OWN_USER = RuntimeLayer.USER + ":" + RuntimeLayer.USER;
-  private static final Map<String, String> JAVA_ENVIRONMENT =
-      Map.of(
-          "PATH",
-          "/" + RuntimeLayer.HOME + "/bin",
-          "JAVA_HOME",
-          "/" + RuntimeLayer.HOME,
-          "LANG",
-          "C.UTF-8",
-          "HOME",
-          DATA);
   private static final List<String> ACCESS =
       List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
-  private final Path directory;
-  private final Map<Extent, Layer> runtimes = new EnumMap<>(Extent.class);
+  private interface Recipe {
+    JibContainerBuilder content() throws IOException;
+  }
 
-  /**
-   * Images whose layers are kept in a directory.
-   *
-   * @param directory need not exist
-   */
-  public Images(Path directory) {
-    this.directory = directory;
+  /** Returns the images that are kept in the user's cache. */
+  public static Images standard() {
+    return new Images(Machine.cache("images"));
   }
 
   /**
-   * An image that runs Java programs from a set of jars: {@code docker run IMAGE [JVM flags] CLASS
-   * ...}.
+   * Returns an image that runs Java programs: {@code docker run IMAGE [JVM flags] CLASS ...}.
    *
    * @param name repository and tag
-   * @param jars the class path, jars and directories of classes, which comes to lie under {@code
-   *     /app}; see {@link #classPath}
-   * @throws IOException if the machine lacks what it takes ({@code jlink}, {@code ldd}) or the disk
-   *     is full
+   * @param jars jars and directories of classes; see {@link #classPath}
    */
-  public ContainerImage java(String name, List<Path> jars) throws IOException {
-    return new ContainerImage(
-        name,
-        new Program(
-            List.of(JAVA), List.of(), JAVA_ENVIRONMENT, OWN_USER, "/", List.of(), List.of()),
-        List.of(runtime(Extent.FULL), application(jars).writeTo(directory)));
+  public ContainerImage java(String name, List<Path> jars) {
+    return image(name, () -> java(Jib.fromScratch(), Extent.FULL, jars).setEntrypoint(JAVA));
   }
 
   /**
-   * The reference broker and NameServer: {@code docker run IMAGE mqbroker|mqnamesrv ...}. Settings
-   * come from mounted files or the environment, see {@code docker run IMAGE --help}.
-   *
-   * @param name repository and tag
-   * @param jars the broker's class path
-   * @throws IOException as for {@link #java}
+   * Returns the reference broker and NameServer: {@code docker run IMAGE mqbroker|mqnamesrv ...}.
+   * Settings come from mounted files or the environment, see {@code docker run IMAGE --help}.
    */
-  public ContainerImage broker(String name, List<Path> jars) throws IOException {
+  public ContainerImage broker(String name, List<Path> jars) {
     String main = "org.ordeal.entry.ImageMain";
-    List<String> server = new ArrayList<>(List.of(JAVA, "-XX:+UseSerialGC", "-Xss512k"));
-    server.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData"));
-    server.add("-Duser.home=" + DATA);
-    server.addAll(ACCESS);
-    server.addAll(List.of("-cp", classPath(jars), main));
-    List<String> health = new ArrayList<>(List.of(JAVA, "-XX:+UseSerialGC", "-Xmx32m"));
-    health.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
-    health.addAll(List.of("-Duser.home=" + DATA, "-cp", classPath(jars), main, "health"));
-    // Heaps can be told by this variable, which the java command reads.
-    Map<String, String> environment = new HashMap<>(JAVA_ENVIRONMENT);
-    environment.put("JDK_JAVA_OPTIONS", "-Xmx256m -XX:MaxDirectMemorySize=512m");
-    return new ContainerImage(
+    String flags = "-XX:+UseSerialGC -XX:-UsePerfData -Duser.home=" + DATA;
+    List<String> server = command(flags + " -Xss512k -XX:+ExitOnOutOfMemoryError", jars, main);
+    List<String> health = command(flags + " -Xmx32m -XX:TieredStopAtLevel=1", jars, main);
+    health.add("health");
+    return image(
         name,
-        new Program(
-            server, List.of("mqbroker"), environment, OWN_USER, DATA, health, List.of(9876, 10911)),
-        List.of(runtime(Extent.SMALL), application(jars).writeTo(directory)));
+        () ->
+            java(ContainerImage.withHealthCheck(health, cache), Extent.SMALL, jars)
+                .setEntrypoint(server)
+                .setProgramArguments("mqbroker")
+                // The java command reads this variable, so users can set the heap.
+                .addEnvironmentVariable("JDK_JAVA_OPTIONS", "-Xmx256m -XX:MaxDirectMemorySize=512m")
+                .setWorkingDirectory(AbsoluteUnixPath.get(DATA))
+                .setExposedPorts(Port.tcp(9876), Port.tcp(10911)));
   }
 
   /**
-   * The harness with the reference broker: {@code docker run IMAGE run durability ...} runs
+   * Returns the harness with the reference broker: {@code docker run IMAGE run durability ...} runs
    * everything inside one container, by the process runtime.
    *
-   * @param name repository and tag
    * @param jars the harness's class path
    * @param broker the reference broker's class path: its own classes first, then its libraries
-   * @throws IOException as for {@link #java}
    */
-  public ContainerImage harness(String name, List<Path> jars, List<Path> broker)
-      throws IOException {
-    Layer.Builder layer = application(jars);
-    String target = "app/reference-broker/target/";
-    layer.directory(target + "classes", 0755, 0);
+  public ContainerImage harness(String name, List<Path> jars, List<Path> broker) {
+    String flags = "-Dordeal.home=/app -Dslf4j.internal.verbosity=ERROR -Duser.home=" + DATA;
+    return image(
+        name,
+        () ->
+            java(Jib.fromScratch(), Extent.FULL, jars)
+                .addFileEntriesLayer(systems(broker).entries())
+                .setEntrypoint(command(flags, jars, "org.ordeal.cli.Main"))
+                .setProgramArguments("--help")
+                .setWorkingDirectory(AbsoluteUnixPath.get(DATA)));
+  }
+
+  /** Returns the reference broker, and libraries for the systems that users bring along. */
+  private Layer systems(List<Path> broker) throws IOException {
+    String target = "/app/reference-broker/target/";
+    Layer layer = layerFor(broker, target).libraries(SharedLibraries.commonlyNeeded());
+    layer.directory(target + "classes", "755", "");
     for (Path entry : broker) {
-      if (Files.isDirectory(entry)) {
-        layer.tree(target + "classes", entry, file -> true);
-      } else {
-        boolean own = entry.equals(broker.getFirst());
-        layer.file(target + (own ? "" : "lib/") + entry.getFileName(), entry);
-      }
+      String jar = (entry.equals(broker.getFirst()) ? "" : "lib/") + entry.getFileName();
+      layer.tree(target + (Files.isDirectory(entry) ? "classes" : jar), entry);
     }
     // Whoever it is run as can keep runs and locks there.
-    layer.directory("data", 01777, RuntimeLayer.USER);
-    List<String> entrypoint = new ArrayList<>(List.of(JAVA));
-    entrypoint.addAll(ACCESS);
-    entrypoint.addAll(List.of("-Dordeal.home=/app", "-Duser.home=" + DATA));
-    entrypoint.add("-Dslf4j.internal.verbosity=ERROR");
-    entrypoint.addAll(List.of("-cp", classPath(jars), "org.ordeal.cli.Main"));
-    return new ContainerImage(
-        name,
-        new Program(
-            entrypoint, List.of("--help"), JAVA_ENVIRONMENT, OWN_USER, DATA, List.of(), List.of()),
-        List.of(runtime(Extent.FULL), layer.writeTo(directory)));
+    return layer.directory(DATA, "777", RuntimeLayer.USER);
   }
 
   /**
-   * The daemon of fault disks. It mounts, so it runs as root, and needs {@code --device /dev/fuse
-   * --cap-add SYS_ADMIN}; who is to see the disks must share their directory with it.
-   *
-   * @param name repository and tag
-   * @param jars its class path
-   * @throws IOException as for {@link #java}
+   * Returns the daemon of fault disks. It mounts, so it runs as root, and needs {@code --device
+   * /dev/fuse --cap-add SYS_ADMIN}; who is to see the disks must share their directory with it.
    */
-  public ContainerImage disk(String name, List<Path> jars) throws IOException {
-    List<String> entrypoint = new ArrayList<>(List.of(JAVA, "-Xmx160m", "-XX:+UseSerialGC"));
-    entrypoint.addAll(ACCESS);
-    entrypoint.addAll(List.of("-cp", classPath(jars), "org.ordeal.faults.disk.daemon.DiskMain"));
-    return new ContainerImage(
+  public ContainerImage disk(String name, List<Path> jars) {
+    List<String> daemon = command("-Xmx160m -XX:+UseSerialGC", jars, DiskMain.class.getName());
+    return image(
         name,
-        new Program(entrypoint, List.of(), JAVA_ENVIRONMENT, "0:0", "/", List.of(), List.of()),
-        List.of(runtime(Extent.SMALL), application(jars).writeTo(directory)));
+        () -> java(Jib.fromScratch(), Extent.SMALL, jars).setEntrypoint(daemon).setUser("0:0"));
   }
 
-  /** Programs that making an image takes and this machine lacks, each with how to get it. */
-  public static List<String> lacking() {
-    List<String> lacking = new ArrayList<>();
+  /**
+   * Returns Toxiproxy's original server.
+   *
+   * @param server the program, as {@code go install} leaves it
+   */
+  public ContainerImage toxiproxy(Path server) {
+    return image(
+        "ordeal/toxiproxy:" + TOXIPROXY_VERSION,
+        () ->
+            Jib.fromScratch()
+                .addFileEntriesLayer(
+                    new Layer(cache)
+                        .file("/toxiproxy-server", server)
+                        .libraries(SharedLibraries.neededBy(List.of(server)))
+                        .text("/etc/nsswitch.conf", "hosts: files dns\n")
+                        .text("/etc/passwd", "ordeal:x:1000:1000::/:/none\n")
+                        .entries())
+                .setEntrypoint("/toxiproxy-server", "-host=0.0.0.0")
+                .setUser(RuntimeLayer.USER)
+                .setExposedPorts(Port.tcp(8474)));
+  }
+
+  /** Returns why this machine cannot make images, as a sentence; empty if it can. */
+  public static Optional<String> missing() {
     if (!RuntimeLayer.linkable()) {
-      lacking.add("jlink (run Ordeal on a JDK, not on a runtime)");
+      return Optional.of("No image can be made without jlink: run Ordeal on a JDK, not a runtime.");
     }
-    if (!SharedLibraries.findable()) {
-      lacking.add("ldd (package libc-bin)");
-    }
-    return List.copyOf(lacking);
+    return Machine.program("ldd").isPresent()
+        ? Optional.empty()
+        : Optional.of("No image can be made without ldd: install the package libc-bin.");
   }
 
-  /** The class path of an image's jars, as a JVM in it is told. */
+  /** Returns the class path of an image's jars, as a JVM in the image is told. */
   public static String classPath(List<Path> jars) {
-    List<String> entries = new ArrayList<>();
-    for (int i = 0; i < jars.size(); i++) {
-      entries.add("/" + place(i, jars.get(i)));
-    }
-    return String.join(":", entries);
-  }
-
-  private static Layer.Builder application(List<Path> jars) throws IOException {
-    Layer.Builder builder = new Layer.Builder();
-    for (int i = 0; i < jars.size(); i++) {
-      Path entry = jars.get(i);
-      if (Files.isDirectory(entry)) {
-        builder.tree(place(i, entry), entry, file -> true);
-      } else {
-        builder.file(place(i, entry), entry);
-      }
-    }
-    return builder;
+    return IntStream.range(0, jars.size())
+        .mapToObj(index -> place(index, jars.get(index)))
+        .collect(Collectors.joining(":"));
   }
 
   private static String place(int index, Path entry) {
     return Files.isDirectory(entry)
-        ? "app/classes%d".formatted(index)
-        : "app/lib/%03d-%s".formatted(index, entry.getFileName());
+        ? "/app/classes%d".formatted(index)
+        : "/app/lib/%03d-%s".formatted(index, entry.getFileName());
+  }
+
+  private static List<String> command(String flags, List<Path> jars, String mainClass) {
+    List<String> command = new ArrayList<>(List.of(JAVA));
+    command.addAll(ACCESS);
+    command.addAll(List.of(flags.split(" ")));
+    command.addAll(List.of("-cp", classPath(jars), mainClass));
+    return command;
+  }
+
+  private JibContainerBuilder java(JibContainerBuilder base, Extent extent, List<Path> jars)
+      throws IOException {
+    Layer application = layerFor(jars, "/app/");
+    for (int i = 0; i < jars.size(); i++) {
+      application.tree(place(i, jars.get(i)), jars.get(i));
+    }
+    return base.addFileEntriesLayer(RuntimeLayer.of(extent, cache).entries())
+        .addFileEntriesLayer(application.entries())
+        .addEnvironmentVariable("PATH", RuntimeLayer.HOME + "/bin")
+        .addEnvironmentVariable("JAVA_HOME", RuntimeLayer.HOME)
+        .addEnvironmentVariable("LANG", "C.UTF-8")
+        .addEnvironmentVariable("HOME", DATA)
+        .setUser(RuntimeLayer.USER);
   }
 
   /**
-   * Toxiproxy's own server.
-   *
-   * @param server the program, as {@code go install} leaves it
+   * Begins the layer of a class path with the shared libraries that its jars need, and its digest.
+   * Jib reuses a layer whose files have the same paths and times, and reproducible builds keep
+   * both: without the digest, a run could test the build before.
    */
-  public ContainerImage toxiproxy(Path server) throws IOException {
-    Layer.Builder layer = new Layer.Builder();
-    layer.file("toxiproxy-server", server);
-    for (Path library : SharedLibraries.neededBy(List.of(server), Path.of("/nowhere"))) {
-      layer.file(library.toString().substring(1), library.toRealPath());
-    }
-    layer.text("etc/nsswitch.conf", "hosts: files dns\n");
-    layer.text("etc/passwd", "ordeal:x:1000:1000::/:/none\n");
-    return new ContainerImage(
-        "ordeal/toxiproxy:" + TOXIPROXY_VERSION,
-        new Program(
-            List.of("/toxiproxy-server", "-host=0.0.0.0"),
-            List.of(),
-            Map.of(),
-            OWN_USER,
-            "/",
-            List.of(),
-            List.of(8474)),
-        List.of(layer.writeTo(directory)));
+  private Layer layerFor(List<Path> jars, String directory) throws IOException {
+    return new Layer(cache)
+        .text(directory + "sha256", Digests.of(jars))
+        .libraries(SharedLibraries.neededByJars(jars, cache));
   }
 
-  private Layer runtime(Extent extent) throws IOException {
-    Layer made = runtimes.get(extent);
-    if (made == null) {
-      Files.createDirectories(directory);
-      made = RuntimeLayer.write(directory, extent);
-      runtimes.put(extent, made);
+  private ContainerImage image(String name, Recipe recipe) {
+    Optional<String> missing = missing();
+    if (missing.isPresent()) {
+      throw new EnvironmentException(missing.get());
     }
-    return made;
+    try {
+      return new ContainerImage(name, recipe.content(), cache);
+    } catch (IOException | UncheckedIOException e) {
+      throw ContainerImage.failed(name, e);
+    }
   }
 }

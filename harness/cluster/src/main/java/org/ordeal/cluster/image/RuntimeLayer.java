@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
+import java.nio.file.StandardCopyOption;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.model.store.FileTree;
@@ -16,10 +15,10 @@ import org.ordeal.model.store.FileTree;
 /** Makes the layer under all our images: a Java runtime by {@code jlink} and what it stands on. */
 final class RuntimeLayer {
   /** Directory of the runtime in an image. */
-  static final String HOME = "opt/jre";
+  static final String HOME = "/opt/jre";
 
-  /** The user that everything runs as. */
-  static final int USER = 1000;
+  /** User and group that everything runs as. */
+  static final String USER = "1000:1000";
 
   /** Share of the platform that a runtime has. */
   enum Extent {
@@ -89,54 +88,49 @@ final class RuntimeLayer {
   private RuntimeLayer() {}
 
   /**
-   * Runs {@code jlink} and writes the layer.
+   * Returns the layer.
    *
-   * @param directory where layers are kept
-   * @param extent which modules it has
-   * @throws IOException if this JVM has no {@code jlink} (it is a runtime, not a JDK) or it fails
+   * @param cache where linked runtimes are kept, since linking takes seconds
+   * @throws IOException if {@code jlink} fails
    */
-  static Layer write(Path directory, Extent extent) throws IOException {
-    Files.createDirectories(directory);
-    // Linking takes seconds; the same JDK gives the same bytes, so the digest is remembered. The
-    // name sets it apart from layers that were linked within the harness, whose bytes varied.
-    Path remembered =
-        directory.resolve(
-            "linked-%s-%08x-%s.digest"
-                .formatted(
-                    extent.name().toLowerCase(Locale.ROOT),
-                    extent.modules.hashCode(),
-                    Runtime.version().toString().replace('+', '-')));
-    if (Files.exists(remembered)) {
-      String digest = Files.readString(remembered).strip();
-      Path tar = directory.resolve(digest + ".tar");
-      if (Files.exists(tar)) {
-        return new Layer(tar, digest);
+  static Layer of(Extent extent, Path cache) throws IOException {
+    String origin = System.getProperty("java.home") + Runtime.version() + extent.modules;
+    Path runtime =
+        Files.createDirectories(cache)
+            .toRealPath()
+            .resolve("jre-%08x".formatted(origin.hashCode()));
+    if (!Files.exists(runtime)) {
+      Path scratch = Files.createTempDirectory(cache, "linking");
+      try {
+        jlink(scratch.resolve("jre"), extent);
+        for (String name : WINDOW_SYSTEM) {
+          Files.deleteIfExists(scratch.resolve("jre/lib").resolve(name));
+        }
+        Files.move(scratch.resolve("jre"), runtime, StandardCopyOption.ATOMIC_MOVE);
+      } catch (FileSystemException e) {
+        // Another harness may have been faster.
+        if (!Files.exists(runtime)) {
+          throw e;
+        }
+      } finally {
+        FileTree.delete(scratch);
       }
     }
-    Layer layer = link(directory, extent);
-    Files.writeString(remembered, layer.digest());
-    return layer;
-  }
-
-  private static Layer link(Path directory, Extent extent) throws IOException {
-    Path scratch = Files.createTempDirectory(directory, "runtime");
-    try {
-      Path runtime = scratch.resolve("jre");
-      jlink(runtime, extent);
-      Layer.Builder layer = new Layer.Builder();
-      layer.tree(HOME, runtime, file -> !WINDOW_SYSTEM.contains(file.getFileName().toString()));
-      for (Path library : SharedLibraries.neededBy(binaries(runtime), scratch)) {
-        layer.file(library.toString().substring(1), library.toRealPath());
-      }
-      layer.text("etc/passwd", "root:x:0:0::/:/none\nordeal:x:1000:1000::/data:/none\n");
-      layer.text("etc/group", "root:x:0:\nordeal:x:1000:\n");
-      layer.text("etc/nsswitch.conf", "hosts: files dns\n");
-      layer.directory("tmp", 01777, 0);
-      layer.directory("data", 0755, USER);
-      return layer.writeTo(directory);
-    } finally {
-      FileTree.delete(scratch);
+    Set<Path> libraries;
+    try (Stream<Path> files = Files.walk(runtime)) {
+      libraries =
+          SharedLibraries.neededBy(
+              files.filter(file -> file.toString().matches(".*(\\.so|/bin/java)")).toList());
     }
+    libraries.removeIf(library -> library.normalize().startsWith(runtime));
+    return new Layer(cache)
+        .tree(HOME, runtime)
+        .libraries(libraries)
+        .text("/etc/passwd", "root:x:0:0::/:/none\nordeal:x:1000:1000::/data:/none\n")
+        .text("/etc/group", "root:x:0:\nordeal:x:1000:\n")
+        .text("/etc/nsswitch.conf", "hosts: files dns\n")
+        .directory("/tmp", "777", "")
+        .directory("/data", "755", USER);
   }
 
   /** Returns whether this JVM belongs to a JDK, which has {@code jlink}. */
@@ -153,12 +147,6 @@ final class RuntimeLayer {
    * before, and a second run writes other bytes than the first.
    */
   private static void jlink(Path output, Extent extent) throws IOException {
-    if (!linkable()) {
-      throw new IOException(
-          "Images need jlink, which only a JDK has, but "
-              + System.getProperty("java.home")
-              + " is a runtime: run Ordeal on a JDK 25");
-    }
     Process process =
         new ProcessBuilder(
                 program().toString(),
@@ -187,17 +175,5 @@ final class RuntimeLayer {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("jlink was interrupted.");
     }
-  }
-
-  private static List<Path> binaries(Path runtime) throws IOException {
-    List<Path> binaries = new ArrayList<>(List.of(runtime.resolve("bin/java")));
-    try (Stream<Path> files = Files.walk(runtime.resolve("lib"))) {
-      files
-          .filter(file -> file.toString().endsWith(".so"))
-          .filter(file -> !WINDOW_SYSTEM.contains(file.getFileName().toString()))
-          .sorted()
-          .forEach(binaries::add);
-    }
-    return binaries;
   }
 }

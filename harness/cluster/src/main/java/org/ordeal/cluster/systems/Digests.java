@@ -27,7 +27,7 @@ public final class Digests {
    * SHA-256 over the SHA-256 and the name of each file, in order of name; files of one name in
    * order of the class path. A directory on a class path counts with all files below it.
    */
-  static String of(List<Path> classPath) {
+  public static String of(List<Path> classPath) {
     TreeMap<String, List<Path>> files = new TreeMap<>();
     try {
       for (Path entry : classPath) {

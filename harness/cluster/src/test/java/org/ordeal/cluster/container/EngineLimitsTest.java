@@ -47,4 +47,13 @@ class EngineLimitsTest {
   private static Info info(String json) throws IOException {
     return new ObjectMapper().readValue(json, Info.class);
   }
+
+  @Test
+  void shouldNotTakeAnotherEngineForTheOneThatWasAskedFor() {
+    assertThat(Engine.elsewhere(null, "unix:///var/run/docker.sock")).isEmpty();
+    assertThat(Engine.elsewhere("tcp://one:2375/", "tcp://one:2375")).isEmpty();
+    assertThat(Engine.elsewhere("tcp://one:2375", "unix:///var/run/docker.sock"))
+        .hasValueSatisfying(
+            said -> assertThat(said).contains("DOCKER_HOST=tcp://one:2375", "docker.sock"));
+  }
 }

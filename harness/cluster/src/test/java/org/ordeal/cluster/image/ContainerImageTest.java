@@ -3,14 +3,15 @@ package org.ordeal.cluster.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Test;
@@ -20,84 +21,86 @@ class ContainerImageTest {
   @TempDir Path directory;
 
   @Test
-  void shouldGiveTheSameDigestForTheSameContentWhateverItsAge() throws IOException {
-    Layer first = layerOf("hello", FileTime.fromMillis(1_000));
-    Layer second = layerOf("hello", FileTime.fromMillis(2_000_000));
-
-    assertThat(second.digest()).isEqualTo(first.digest());
-    assertThat(image(second).id()).isEqualTo(image(first).id());
+  void shouldGiveTheSameIdForTheSameContentWhateverItsAge() throws IOException {
+    assertThat(save("hello", 2_000_000)).isEqualTo(save("hello", 1_000));
   }
 
   @Test
-  void shouldGiveAnotherDigestForOtherContent() throws IOException {
-    Layer first = layerOf("hello", FileTime.fromMillis(1_000));
-    Layer second = layerOf("hullo", FileTime.fromMillis(1_000));
-
-    assertThat(second.digest()).isNotEqualTo(first.digest());
-    assertThat(image(second).id()).isNotEqualTo(image(first).id());
+  void shouldGiveAnotherIdForOtherContent() throws IOException {
+    assertThat(save("hullo", 1_000)).isNotEqualTo(save("hello", 1_000));
   }
 
   @Test
-  void shouldWriteAnArchiveWhoseManifestNamesEveryMember() throws IOException {
-    Layer layer = layerOf("hello", FileTime.fromMillis(1_000));
-    ByteArrayOutputStream archive = new ByteArrayOutputStream();
-    image(layer).writeArchive(archive);
+  void shouldWriteAnArchiveWithNameProgramAndHealthCheck() throws IOException {
+    save("hello", 1_000);
 
-    Map<String, String> members = new TreeMap<>();
-    try (TarArchiveInputStream tar =
-        new TarArchiveInputStream(new ByteArrayInputStream(archive.toByteArray()))) {
-      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        members.put(
-            entry.getName(),
-            new String(tar.readAllBytes(), java.nio.charset.StandardCharsets.UTF_8));
-      }
-    }
-    String configuration = image(layer).id().substring("sha256:".length()) + ".json";
-    assertThat(members)
-        .containsOnlyKeys("manifest.json", configuration, layer.digest() + "/layer.tar");
-    assertThat(members.get("manifest.json"))
-        .contains(configuration, layer.digest(), "ordeal/test:1");
-    assertThat(members.get(configuration))
+    assertThat(new String(member("manifest.json"), StandardCharsets.UTF_8))
+        .contains("config.json", "ordeal/test:1");
+    assertThat(new String(member("config.json"), StandardCharsets.UTF_8))
         .contains(
-            "sha256:" + layer.digest(),
-            "\"User\":\"1000\"",
             "\"Cmd\":[\"warmly\"]",
+            "\"org.ordeal\":\"image\"",
             "\"Test\":[\"CMD\",\"/opt/greeting\",\"--quietly\"]");
   }
 
   @Test
-  void shouldOwnNothingAndDateNothingInALayer() throws IOException {
-    Layer layer = layerOf("hello", FileTime.fromMillis(1_000));
-    try (TarArchiveInputStream tar = new TarArchiveInputStream(Files.newInputStream(layer.tar()))) {
+  void shouldKeepModesCopyLinksAndDateNothingInALayer() throws IOException {
+    save("hello", 2_000_000);
+
+    List<String> entries = new ArrayList<>();
+    try (TarArchiveInputStream tar =
+        new TarArchiveInputStream(
+            new GZIPInputStream(new ByteArrayInputStream(member(".tar.gz"))))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        assertThat(entry.getLastModifiedTime()).isEqualTo(FileTime.fromMillis(0));
-        assertThat(entry.getLongUserId()).isZero();
+        assertThat(entry.getLastModifiedTime()).isEqualTo(FileTime.fromMillis(1_000));
+        entries.add(
+            "%s %o %d %d"
+                .formatted(
+                    entry.getName(),
+                    entry.getMode() & 0777,
+                    entry.getLongUserId(),
+                    entry.getSize()));
       }
     }
+    assertThat(entries)
+        .containsExactly(
+            "data/ 777 1000 0",
+            "opt/ 755 0 0",
+            "opt/greeting 755 0 5",
+            "opt/link 755 0 5",
+            "opt/text 644 0 2");
   }
 
-  private Layer layerOf(String text, FileTime modified) throws IOException {
-    Path file = directory.resolve("source-" + modified.toMillis() + text);
-    Files.writeString(file, text);
-    Files.setLastModifiedTime(file, modified);
-    return new Layer.Builder()
-        .file("opt/greeting", file)
-        .link("opt/link", "greeting")
-        .directory("data", 0755, 0)
-        .writeTo(directory.resolve("layers"));
-  }
-
-  private static ContainerImage image(Layer layer) {
+  private String save(String text, long modifiedMillis) throws IOException {
+    Path source = Files.createDirectory(directory.resolve(text + modifiedMillis));
+    Path file = Files.writeString(source.resolve("greeting"), text);
+    Files.setLastModifiedTime(file, FileTime.fromMillis(modifiedMillis));
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    Files.createSymbolicLink(source.resolve("link"), file);
+    Path cache = directory.resolve("cache");
+    Layer layer =
+        new Layer(cache)
+            .tree("/opt", source)
+            .text("/opt/text", "hi")
+            .directory("/data", "777", "1000");
     return new ContainerImage(
-        "ordeal/test:1",
-        new ContainerImage.Program(
-            List.of("/opt/greeting"),
-            List.of("warmly"),
-            Map.of("A", "b"),
-            "1000",
-            "/",
-            List.of("/opt/greeting", "--quietly"),
-            List.of(1)),
-        List.of(layer));
+            "ordeal/test:1",
+            ContainerImage.withHealthCheck(List.of("/opt/greeting", "--quietly"), cache)
+                .addFileEntriesLayer(layer.entries())
+                .setProgramArguments("warmly"),
+            cache)
+        .save(directory.resolve("new/image.tar"));
+  }
+
+  private byte[] member(String ending) throws IOException {
+    try (TarArchiveInputStream tar =
+        new TarArchiveInputStream(Files.newInputStream(directory.resolve("new/image.tar")))) {
+      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        if (entry.getName().endsWith(ending)) {
+          return tar.readAllBytes();
+        }
+      }
+    }
+    throw new AssertionError("The archive has no " + ending);
   }
 }

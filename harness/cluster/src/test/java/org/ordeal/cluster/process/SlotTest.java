@@ -7,22 +7,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.runtime.Machine;
-import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 
-/** Slots are exclusive, and what is left in one is stopped by the next that comes. */
+/** Slots are exclusive, and a cluster that does not fit is refused. */
 class SlotTest {
 
   private static final ClusterSpec THREE =
@@ -41,75 +36,6 @@ class SlotTest {
     try (Slot first = Slot.reserve(one, line -> {});
         Slot second = Slot.reserve(other, line -> {})) {
       assertThat(second.number()).isNotEqualTo(first.number());
-    }
-  }
-
-  @Test
-  void shouldStopWhatAKilledHarnessLeftAndSaySo(@TempDir Path directory) throws Exception {
-    Process orphan = new ProcessBuilder("sleep", "600").start();
-    try {
-      ProcStat stat = ProcStat.read(orphan.pid()).orElseThrow();
-      Files.writeString(
-          directory.resolve("1.processes"),
-          "process %d %d n0\n".formatted(stat.pid(), stat.startTicks()));
-      List<String> said = new ArrayList<>();
-      Slot.sweep(directory, said::add);
-      assertThat(orphan.waitFor()).isEqualTo(137);
-      assertThat(said).singleElement().asString().contains("n0 (pid " + orphan.pid() + ")");
-      assertThat(directory.resolve("1.processes")).doesNotExist();
-    } finally {
-      orphan.destroyForcibly();
-    }
-  }
-
-  @Test
-  void shouldLeaveAProcessAloneThatOnlyHasThePidOfOneLeftBehind(@TempDir Path directory)
-      throws Exception {
-    Process stranger = new ProcessBuilder("sleep", "600").start();
-    try {
-      ProcStat stat = ProcStat.read(stranger.pid()).orElseThrow();
-      Files.writeString(
-          directory.resolve("1.processes"),
-          "process %d %d n0\n".formatted(stat.pid(), stat.startTicks() - 1));
-      List<String> said = new ArrayList<>();
-      Slot.sweep(directory, said::add);
-      assertThat(stranger.isAlive()).isTrue();
-      assertThat(said).isEmpty();
-    } finally {
-      stranger.destroyForcibly();
-    }
-  }
-
-  @Test
-  void shouldLeaveWhatALivingHarnessHolds(@TempDir Path directory) throws Exception {
-    Process node = new ProcessBuilder("sleep", "600").start();
-    try (Slot held = Slot.reserve(directory, line -> {})) {
-      held.register().process(ProcStat.read(node.pid()).orElseThrow(), "n0");
-      Slot.sweep(directory, line -> {});
-      assertThat(node.isAlive()).isTrue();
-    } finally {
-      node.destroyForcibly();
-    }
-  }
-
-  @Test
-  void shouldEndChildrenWithTheThreadThatStartedThem() throws Exception {
-    final Process child;
-    try (Spawner spawner = new Spawner()) {
-      child = spawner.start(new ProcessBuilder("sleep", "600"));
-      // Until then it is still on its way to being what it shall be.
-      assertThat(
-              Polling.until(
-                  Duration.ofSeconds(20),
-                  () -> child.info().command().orElse("").endsWith("sleep")))
-          .isTrue();
-    }
-    try {
-      assumeTrue(
-          Files.isExecutable(Path.of("/usr/bin/setpriv")), "setpriv (util-linux) is not installed");
-      assertThat(Polling.until(Duration.ofSeconds(20), () -> !child.isAlive())).isTrue();
-    } finally {
-      child.destroyForcibly();
     }
   }
 

@@ -8,63 +8,50 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.image.ContainerImage;
-import org.ordeal.cluster.image.ImageLoader;
-import org.ordeal.cluster.image.Layer;
+import org.ordeal.cluster.image.ToyImages;
 
 /** An engine keeps one image under a name, not one of every build. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ImageLoaderTest {
+class ImageLoadingIT {
   private static final String NAME = "ordeal/replaced:of-a-test";
 
   @TempDir Path directory;
 
   private ContainerImage image(String content) throws IOException {
-    return new ContainerImage(
-        NAME,
-        new ContainerImage.Program(
-            List.of("/nothing"), List.of(), Map.of(), "1000", "/", List.of(), List.of()),
-        List.of(new Layer.Builder().text("nothing", content).writeTo(directory)));
+    return ToyImages.of(NAME, directory, Map.of("/nothing", content));
   }
 
   @Test
   void shouldRemoveWhatANewerImageReplacesUnlessAContainerNeedsIt() throws IOException {
     assumeThat(Engine.unreachable()).as(Engine.unreachable().orElse("")).isEmpty();
     DockerClient client = Engine.connect().client();
-    ImageLoader loader = new ImageLoader(client, directory);
+
     ContainerImage first = image("first");
     ContainerImage second = image("second");
+    String firstId = first.save(directory.resolve("first.tar"));
+    String secondId = second.save(directory.resolve("second.tar"));
     String container = "";
     try {
-      assertThat(loader.load(first)).isTrue();
-      assertThat(loader.load(first)).isFalse();
-      assertThat(loader.load(second)).isTrue();
-      assertThatThrownBy(() -> client.inspectImageCmd(first.id()).exec())
+      assertThat(first.load(client)).isTrue();
+      assertThat(first.load(client)).isFalse();
+      assertThat(second.load(client)).isTrue();
+      assertThatThrownBy(() -> client.inspectImageCmd(firstId).exec())
           .isInstanceOf(NotFoundException.class);
 
       container = client.createContainerCmd(NAME).exec().getId();
-      assertThat(loader.load(image("third"))).isTrue();
-      assertThat(client.inspectImageCmd(second.id()).exec().getId()).isEqualTo(second.id());
+      assertThat(image("third").load(client)).isTrue();
+      assertThat(client.inspectImageCmd(secondId).exec().getId()).isEqualTo(secondId);
     } finally {
       if (!container.isEmpty()) {
         client.removeContainerCmd(container).withForce(true).exec();
-        client.removeImageCmd(second.id()).withForce(true).exec();
+        client.removeImageCmd(secondId).withForce(true).exec();
       }
       client.removeImageCmd(NAME).withForce(true).exec();
     }
-  }
-
-  @Test
-  void shouldNotTakeAnotherEngineForTheOneThatWasAskedFor() {
-    assertThat(Engine.elsewhere(null, "unix:///var/run/docker.sock")).isEmpty();
-    assertThat(Engine.elsewhere("tcp://one:2375/", "tcp://one:2375")).isEmpty();
-    assertThat(Engine.elsewhere("tcp://one:2375", "unix:///var/run/docker.sock"))
-        .hasValueSatisfying(
-            said -> assertThat(said).contains("DOCKER_HOST=tcp://one:2375", "docker.sock"));
   }
 }

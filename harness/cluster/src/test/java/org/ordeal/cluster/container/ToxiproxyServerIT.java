@@ -15,18 +15,17 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.UUID;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.cluster.image.Images;
 import org.ordeal.faults.toxiproxy.ToxiproxyMain;
-import org.ordeal.model.failure.UsageException;
 import org.testcontainers.containers.GenericContainer;
 
 /** Both servers, each as the proxy of its own API. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ToxiproxyServerTest {
+class ToxiproxyServerIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -38,25 +37,15 @@ class ToxiproxyServerTest {
     if (server == ToxiproxyServer.ORIGINAL) {
       assumeThat(NodeImages.hasToxiproxy(engine.client())).as(NodeImages.NO_SERVER).isTrue();
     }
-    NodeImages images = new NodeImages(engine.client(), ContainerRuntime.cache(), line -> {});
+    NodeImages images = new NodeImages(engine.client(), Images.standard(), line -> {});
     GenericContainer<?> container = server.container(images);
-    container.withImagePullPolicy(name -> false);
-    container.withLabels(engine.labels("toxiproxy"));
-    container.setExposedPorts(List.of());
-    container.setWaitStrategy(Waiting.NOT_AT_ALL);
+    engine.describe(container, "toxiproxy", "ordeal-of-a-test-" + UUID.randomUUID());
     try {
       container.start();
       cutAndHeal(address(container));
     } finally {
       engine.removeContainer(container.getContainerId());
     }
-  }
-
-  @Test
-  void shouldRefuseANameThatMeansNeither() {
-    assertThat(ToxiproxyServer.named("")).isEqualTo(ToxiproxyServer.EMBEDDED);
-    assertThat(ToxiproxyServer.named("original")).isEqualTo(ToxiproxyServer.ORIGINAL);
-    assertThatThrownBy(() -> ToxiproxyServer.named("real")).isInstanceOf(UsageException.class);
   }
 
   private static String address(GenericContainer<?> container) {

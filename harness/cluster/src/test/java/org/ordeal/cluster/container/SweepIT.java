@@ -15,12 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.image.ContainerImage;
-import org.ordeal.cluster.image.ImageLoader;
-import org.ordeal.cluster.image.Layer;
+import org.ordeal.cluster.image.ToyImages;
 
 /** Tests that the remains of a killed harness are removed, and nothing else. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class SweepTest {
+class SweepIT {
   private static final String IMAGE = "ordeal/nothing:of-a-test";
 
   @TempDir Path directory;
@@ -32,13 +31,7 @@ class SweepTest {
     assumeThat(Engine.unreachable()).as(Engine.unreachable().orElse("")).isEmpty();
     engine = Engine.connect();
     engine.sweep();
-    new ImageLoader(engine.client(), directory)
-        .load(
-            new ContainerImage(
-                IMAGE,
-                new ContainerImage.Program(
-                    List.of("/nothing"), List.of(), Map.of(), "1000", "/", List.of(), List.of()),
-                List.of(new Layer.Builder().text("nothing", "").writeTo(directory))));
+    ToyImages.of(IMAGE, directory, Map.of("/nothing", "")).load(engine.client());
   }
 
   @AfterEach

@@ -30,15 +30,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.cluster.image.ContainerImage;
-import org.ordeal.cluster.image.ImageLoader;
 import org.ordeal.cluster.image.Images;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.model.failure.EnvironmentException;
 
 /** The image of the reference broker, as one would use it by hand. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class BrokerImageTest {
+class BrokerImageIT {
   private static final String NAME = "ordeal/broker:of-a-test";
   private static final long LARGEST_BYTES = 80_000_000;
 
@@ -84,13 +82,31 @@ class BrokerImageTest {
       copies.add(copy);
     }
 
-    ContainerImage one = new Images(directory.resolve("one")).broker(NAME, jars);
-    ContainerImage two = new Images(directory.resolve("two")).broker(NAME, copies);
+    String one = id("one", jars);
 
-    assertThat(two.id()).isEqualTo(one.id());
+    assertThat(id("two", copies)).isEqualTo(one);
     copies.removeLast();
-    assertThat(new Images(directory.resolve("two")).broker(NAME, copies).id())
-        .isNotEqualTo(one.id());
+    assertThat(id("two", copies)).isNotEqualTo(one);
+  }
+
+  /** Reproducible builds give every build of a jar the same time. */
+  @Test
+  void shouldNotReuseTheLayerOfAnotherBuildWithTheSamePathsAndTimes() throws IOException {
+    Path classes = Files.createDirectory(directory.resolve("classes"));
+    List<String> ids = new ArrayList<>();
+    for (String build : List.of("first", "other")) {
+      Files.setLastModifiedTime(
+          Files.writeString(classes.resolve("Broker.class"), build), FileTime.fromMillis(0));
+      ids.add(Images.standard().broker(NAME, List.of(classes)).save(directory.resolve("a.tar")));
+    }
+
+    assertThat(ids).doesNotHaveDuplicates();
+  }
+
+  private String id(String cache, List<Path> classPath) {
+    return new Images(directory.resolve(cache))
+        .broker(NAME, classPath)
+        .save(directory.resolve("a.tar"));
   }
 
   @Test
@@ -98,8 +114,7 @@ class BrokerImageTest {
     assumeThat(Engine.missing()).as(Engine.missing().orElse("")).isEmpty();
     Engine engine = Engine.connect();
     DockerClient client = engine.client();
-    Path cache = ContainerRuntime.cache();
-    new ImageLoader(client, cache).load(new Images(cache).broker(NAME, jars));
+    Images.standard().broker(NAME, jars).load(client);
     assertThat(client.inspectImageCmd(NAME).exec().getSize()).isLessThan(LARGEST_BYTES);
     Path mounted = directory.resolve("broker.conf");
     Files.writeString(mounted, "brokerName=of-the-file\nlistenPort=12345\n");
@@ -149,8 +164,7 @@ class BrokerImageTest {
     assumeThat(Engine.missing()).as(Engine.missing().orElse("")).isEmpty();
     Engine engine = Engine.connect();
     DockerClient client = engine.client();
-    Path cache = ContainerRuntime.cache();
-    new ImageLoader(client, cache).load(new Images(cache).broker(NAME, jars));
+    Images.standard().broker(NAME, jars).load(client);
 
     String broker =
         start(engine, List.of("mqbroker"), List.of("ROCKETMQ_CONF_listenPort=many"), List.of());

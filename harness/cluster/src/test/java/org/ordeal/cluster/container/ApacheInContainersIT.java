@@ -1,0 +1,64 @@
+package org.ordeal.cluster.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.cluster.ClientPrograms;
+import org.ordeal.cluster.ClusterRuntime.Launch;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.runtime.NodeClock;
+import org.ordeal.faults.Link;
+import org.ordeal.faults.Link.Probe;
+import org.ordeal.faults.WallClock;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+
+/** Apache's newest release loads RocksDB at its start, which needs the C++ libraries. */
+@Timeout(value = 400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ApacheInContainersIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  @TempDir Path directory;
+
+  @Test
+  void shouldServeBehindProxiesAndReadAClockOfItsOwn() throws Exception {
+    assumeThat(Engine.missing()).as(Engine.missing().orElse("")).isEmpty();
+    assumeThat(NodeClock.available()).as("the clock's library is built").isTrue();
+    Launch launch =
+        new Launch(
+            Systems.resolve("rocketmq:5.5.0", line -> {}),
+            new ClusterSpec(Topology.SINGLE, Flush.ASYNC, 1, 1, 1, 0, Map.of(), Map.of()),
+            ClientPrograms.ofTheUser(),
+            directory,
+            System.nanoTime(),
+            null,
+            true,
+            null,
+            line -> {});
+
+    try (RunningCluster cluster = new ContainerRuntime().launch(launch)) {
+      await().atMost(PATIENCE).until(() -> cluster.leader("g0").equals(Optional.of("n0")));
+      Link link = cluster.links("n0", "ns0").getFirst();
+      assertThat(List.of(link.probe(0, PATIENCE), link.probeDirectly(PATIENCE)))
+          .allMatch(Probe::answered);
+      WallClock clock = cluster.node("n0").clock().orElseThrow();
+      clock.shift(1_000, 0);
+      await().atMost(PATIENCE).until(() -> clock.shiftedReadings() > 0);
+    }
+
+    String owner = Owner.current().label();
+    assertThat(Engine.connect().client().listContainersCmd().withShowAll(true).exec())
+        .noneMatch(container -> owner.equals(container.getLabels().get(Engine.OWNER_LABEL)));
+  }
+}
