@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -58,7 +59,7 @@ public final class LoopbackServer implements AutoCloseable {
     new SecureRandom().nextBytes(secret);
     prefix = "/" + HexFormat.of().formatHex(secret) + "/";
     try {
-      server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+      server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
     } catch (IOException taken) {
       throw new EnvironmentException(
           "Port %d on loopback is in use (%s); give another port, or 0 for any."
