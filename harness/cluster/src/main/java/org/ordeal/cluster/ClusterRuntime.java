@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 

@@ -15,8 +15,8 @@ import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.wire.Probes;
 import org.ordeal.faults.Link;
-import org.ordeal.faults.NodeKind;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 
 /** A Toxiproxy proxy on every directed link of a cluster. Immutable. */

@@ -59,7 +59,8 @@ public final class LoopbackServer implements AutoCloseable {
     new SecureRandom().nextBytes(secret);
     prefix = "/" + HexFormat.of().formatHex(secret) + "/";
     try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
+      server =
+          HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
     } catch (IOException taken) {
       throw new EnvironmentException(
           "Port %d on loopback is in use (%s); give another port, or 0 for any."
