@@ -2,9 +2,9 @@ package org.ordeal.cluster;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ordeal.history.BrokerRole;
 
 /**
  * Role of a broker, as it reported it.
@@ -15,7 +15,8 @@ import java.util.OptionalLong;
  * @param term its term or epoch, where it tells one
  * @param nanos when it answered, in nanoseconds since the start of the run
  */
-public record RoleReport(String node, String group, Role role, OptionalLong term, long nanos) {
+public record RoleReport(
+    String node, String group, BrokerRole role, OptionalLong term, long nanos) {
 
   /**
    * Returns the one that leads a group by these reports. Of several that claim to, all but one do
@@ -25,26 +26,11 @@ public record RoleReport(String node, String group, Role role, OptionalLong term
   public static Optional<RoleReport> leader(Collection<RoleReport> reports, String group) {
     List<RoleReport> claims =
         reports.stream()
-            .filter(report -> report.group().equals(group) && report.role() == Role.LEADER)
+            .filter(report -> report.group().equals(group) && report.role() == BrokerRole.LEADER)
             .toList();
     long latest = claims.stream().mapToLong(claim -> claim.term().orElse(-1)).max().orElse(-1);
     List<RoleReport> newest =
         claims.stream().filter(claim -> claim.term().orElse(-1) == latest).toList();
     return newest.size() == 1 ? Optional.of(newest.getFirst()) : Optional.empty();
-  }
-
-  /** Roles of a broker. */
-  public enum Role {
-    /** Takes writes. */
-    LEADER,
-    /** Copies another. */
-    FOLLOWER,
-    /** Did not answer. */
-    DOWN;
-
-    /** Name in a history. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 }

@@ -2,8 +2,11 @@ package org.ordeal.history;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent.FaultChanged;
 
 /**
  * The rules that every history obeys, checked one operation at a time.
@@ -14,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>A completion names the same {@code f} as its invocation and, where it names a key, the same
  *       key.
  *   <li>After {@code info} a process does nothing more, since its operation may still be running.
+ *   <li>An operation of {@link Operation#NEMESIS} is a {@link ClusterEvent}. While a fault is
+ *       active, an operation of its name has a stage, and ends only a fault that has begun.
  * </ul>
  *
- * The fault runner ({@link Operation#NEMESIS}) is bound by the first rule only. Memory: one
- * reference per client process. Not thread-safe.
+ * The nemesis is bound by the first and the last rule only. Memory: one reference per client
+ * process. Not thread-safe.
  */
 public final class WellFormedness {
 
@@ -29,6 +34,9 @@ public final class WellFormedness {
 
   /** By process: its open invocation, or the {@code info} with which it ended. */
   private @Nullable Operation[] open = new Operation[64];
+
+  /** By name: the numbers of the faults that have begun and are not over. */
+  private final Map<String, Set<Integer>> activeFaults = new HashMap<>();
 
   private long lastIndex = -1;
   private long lastTime = Long.MIN_VALUE;
@@ -59,6 +67,7 @@ public final class WellFormedness {
     lastTime = operation.time();
     int process = operation.process();
     if (process == Operation.NEMESIS) {
+      event(operation, line);
       return;
     }
     if (process < 0) {
@@ -69,6 +78,22 @@ public final class WellFormedness {
       invoke(operation, current, line);
     } else {
       complete(operation, current, line);
+    }
+  }
+
+  /** Refuses what may have been meant as the end of a fault, and would be skipped. */
+  private void event(Operation operation, long line) {
+    ClusterEvent event = new EventFormat(operation, source, line).read();
+    Set<Integer> active = activeFaults.computeIfAbsent(operation.f(), name -> new HashSet<>());
+    if (event instanceof FaultChanged change) {
+      int number = change.fault().number();
+      if (!change.stage().over()) {
+        active.add(number);
+      } else if (!active.remove(number) && !active.isEmpty()) {
+        throw broken(line, "the fault " + change.fault().id() + " ends, but has not begun");
+      }
+    } else if (event instanceof ClusterEvent.Foreign && !active.isEmpty()) {
+      throw broken(line, "the event of the active fault " + operation.f() + " has no 'stage'");
     }
   }
 

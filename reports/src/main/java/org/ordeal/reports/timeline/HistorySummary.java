@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.HistoryReader;
 import org.ordeal.history.Operation;
@@ -76,8 +78,8 @@ public final class HistorySummary {
   private void add(Operation operation) {
     endNanos = Math.max(endNanos, operation.time());
     if (operation.byNemesis()) {
-      if (operation.f().equals("role") && operation.value() instanceof Map<?, ?> value) {
-        role(operation, value);
+      if (ClusterEvent.of(operation) instanceof RoleChanged change) {
+        role(operation, change);
       }
       return;
     }
@@ -105,14 +107,14 @@ public final class HistorySummary {
     return f + "/" + type.name().toLowerCase(Locale.ROOT);
   }
 
-  private void role(Operation operation, Map<?, ?> value) {
-    String node = string(value.get("node"));
+  private void role(Operation operation, RoleChanged change) {
+    String node = change.node();
     RoleSpan begun =
         new RoleSpan(
             node,
-            string(value.get("group")),
-            string(value.get("role")),
-            string(value.get("term")),
+            change.group(),
+            change.role().label(),
+            change.term().isPresent() ? Long.toString(change.term().getAsLong()) : "",
             operation.time(),
             operation.time());
     RoleSpan before = open.get(node);
@@ -129,10 +131,6 @@ public final class HistorySummary {
     if (spans.size() < MOST_SPANS) {
       spans.add(new RoleSpan(span.node(), span.group(), span.role(), span.term(), span.from(), to));
     }
-  }
-
-  private static String string(@Nullable Object value) {
-    return value == null ? "" : String.valueOf(value);
   }
 
   /** Returns what each fault did to writes. */

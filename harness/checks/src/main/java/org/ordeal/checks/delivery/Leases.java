@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import org.ordeal.checks.explanation.FaultEffect;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 
@@ -41,19 +43,18 @@ final class Leases {
     this.anomalies = anomalies;
   }
 
-  /** Takes an event of the fault runner. */
-  void fault(Operation event) {
-    if (!disturbed && event.value() instanceof Map<?, ?> value && value.containsKey("stage")) {
+  void fault(FaultChanged change) {
+    if (!disturbed) {
       disturbed = true;
       contested = false;
     }
-    if (FaultEffect.of(event.f()).destroys() && event.value() instanceof Map<?, ?> value) {
+    if (FaultEffect.of(change.fault().name()).destroys()) {
       leases.clear();
-      String fault = event.f() + " " + value.get("number");
-      if ("healed".equals(value.get("stage")) || event.type() == OperationType.FAIL) {
-        forgetting.remove(fault);
-      } else if ("inject".equals(value.get("stage"))) {
-        forgetting.add(fault);
+      // After a failed attempt to heal the data is gone already: a later grant counts.
+      if (change.stage().over() || change.stage() == ClusterEvent.Stage.NOT_HEALED) {
+        forgetting.remove(change.fault().id());
+      } else if (change.stage() == ClusterEvent.Stage.BEGINNING) {
+        forgetting.add(change.fault().id());
       }
     }
   }

@@ -10,6 +10,9 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.MessagesAtRisk;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
@@ -21,31 +24,16 @@ import org.ordeal.history.OperationType;
  * {@code ledger}: whatever was acknowledged is there when it is read back later, in whichever queue
  * and at whatever offset: a restore or a copy to another cluster gives new ones.
  *
- * <p>The event {@link #EXPIRY} names the time before which brokers may have deleted a message by
- * their own rule. What is missing and older is expired, not lost, unless its queue still returns an
- * earlier message: brokers delete from the beginning. If another queue returns that one, it is
- * undecided. The event {@link #AT_RISK} names the time before which a fault was permitted to take
- * messages: those that are missing are left undecided.
+ * <p>The event {@link MessagesExpired} names the time before which brokers may have deleted a
+ * message by their own rule. What is missing and older is expired, not lost, unless its queue still
+ * returns an earlier message: brokers delete from the beginning. If another queue returns that one,
+ * it is undecided. The event {@link MessagesAtRisk} names the time before which a fault was
+ * permitted to take messages: those that are missing are left undecided.
  */
 public final class LedgerCheck implements HistoryCheck {
 
   /** Name of the check. */
   public static final String NAME = "ledger";
-
-  /** Event with the value {@code {beforeNanos: n}}, n since the start of the run. */
-  public static final String EXPIRY = "expiry";
-
-  /** Event with a value of the same form. */
-  public static final String AT_RISK = "at-risk";
-
-  /** Field of that value. */
-  public static final String BEFORE_NANOS = "beforeNanos";
-
-  /**
-   * Optional field of that value: the event holds only for the queues whose keys are this text, a
-   * hyphen and a number.
-   */
-  public static final String QUEUES = "queues";
 
   /** Name of the count of expired messages. */
   public static final String EXPIRED = "expired";
@@ -79,8 +67,12 @@ public final class LedgerCheck implements HistoryCheck {
       while (operations.hasNext() && doubt == null) {
         Operation operation = operations.next();
         if (operation.byNemesis()) {
-          noteTime(operation, EXPIRY, expiredBefore);
-          noteTime(operation, AT_RISK, atRiskBefore);
+          ClusterEvent event = ClusterEvent.of(operation);
+          if (event instanceof MessagesExpired old) {
+            expiredBefore.merge(old.queues(), old.beforeNanos(), Math::max);
+          } else if (event instanceof MessagesAtRisk risk) {
+            atRiskBefore.merge(risk.queues(), risk.beforeNanos(), Math::max);
+          }
         } else if (operation.f().equals(LogOperations.DRAIN_END)) {
           read |= operation.type() == OperationType.OK;
           unread = operation.type() == OperationType.FAIL ? why(operation) : unread;
@@ -187,14 +179,6 @@ public final class LedgerCheck implements HistoryCheck {
         Map.of("value", message.getKey()),
         send);
     return true;
-  }
-
-  private static void noteTime(Operation event, String f, Map<String, Long> byQueues) {
-    if (event.f().equals(f)
-        && event.value() instanceof Map<?, ?> value
-        && value.get(BEFORE_NANOS) instanceof Number nanos) {
-      byQueues.merge(Objects.toString(value.get(QUEUES), ""), nanos.longValue(), Math::max);
-    }
   }
 
   private static long timeFor(Operation send, Map<String, Long> byQueues) {

@@ -13,6 +13,8 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -81,7 +83,9 @@ public final class OrderedDeliveryCheck implements HistoryCheck {
 
     void take(Operation operation) {
       if (operation.byNemesis()) {
-        leases.fault(operation);
+        if (ClusterEvent.of(operation) instanceof FaultChanged change) {
+          leases.fault(change);
+        }
         return;
       }
       if (operation.type() == OperationType.INVOKE) {

@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -33,9 +38,6 @@ public final class ReadAvailabilityCheck implements HistoryCheck {
 
   /** Time for consumers to turn to another replica. */
   public static final Duration BOUND = Duration.ofSeconds(10);
-
-  /** Name of the fault runner's event that tells a broker's role. */
-  private static final String ROLE = "role";
 
   /** Time for which the harness may not know of a new master; reads in it prove nothing. */
   private static final Duration ROLE_LAG = Duration.ofSeconds(2);
@@ -65,7 +67,7 @@ public final class ReadAvailabilityCheck implements HistoryCheck {
   /** The brokers of one group and the reads of its queues. */
   private static final class Group {
     private final String name;
-    private final Map<String, String> roles = new HashMap<>();
+    private final Map<String, BrokerRole> roles = new HashMap<>();
 
     /** By queue from which a message was ever received: when the last one was. */
     private final Map<String, Long> served = new TreeMap<>();
@@ -87,7 +89,7 @@ public final class ReadAvailabilityCheck implements HistoryCheck {
     }
 
     boolean masterless() {
-      return !roles.containsValue("leader") && roles.containsValue("follower");
+      return !roles.containsValue(BrokerRole.LEADER) && roles.containsValue(BrokerRole.FOLLOWER);
     }
   }
 
@@ -114,23 +116,22 @@ public final class ReadAvailabilityCheck implements HistoryCheck {
     }
 
     private void event(Operation operation) {
-      if (!(operation.value() instanceof Map<?, ?> value)) {
+      ClusterEvent event = ClusterEvent.of(operation);
+      if (event instanceof RolesUnknown || event instanceof ClusterEvent.Foreign) {
         return;
       }
       groups.values().forEach(group -> gaps(group, operation.time()));
-      if (operation.f().equals(ROLE)) {
-        role(operation, value);
-      } else {
-        obstacles.take(operation, value);
+      if (event instanceof RoleChanged change) {
+        role(operation, change);
+      } else if (event instanceof FaultChanged change) {
+        obstacles.take(change, operation.time());
       }
     }
 
-    private void role(Operation operation, Map<?, ?> value) {
-      Group group =
-          groups.computeIfAbsent(String.valueOf(value.get("group")), name -> new Group(name));
-      String node = String.valueOf(value.get("node"));
-      obstacles.broker(node);
-      group.roles.put(node, String.valueOf(value.get("role")));
+    private void role(Operation operation, RoleChanged change) {
+      Group group = groups.computeIfAbsent(change.group(), Group::new);
+      obstacles.broker(change.node());
+      group.roles.put(change.node(), change.role());
       boolean masterless = group.masterless();
       if (masterless && group.masterlessNanos < 0) {
         group.masterlessNanos = operation.time();
@@ -139,7 +140,7 @@ public final class ReadAvailabilityCheck implements HistoryCheck {
       } else if (!masterless && group.masterlessNanos >= 0) {
         end(group, operation.time());
       }
-      group.survivors.removeIf(broker -> !"follower".equals(group.roles.get(broker)));
+      group.survivors.removeIf(broker -> group.roles.get(broker) != BrokerRole.FOLLOWER);
     }
 
     private void end(Group group, long nanos) {

@@ -3,12 +3,11 @@ package org.ordeal.checks.delivery;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.ordeal.checks.explanation.FaultEffect;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
 
 /**
  * Tracks the faults that may keep a consumer from reading a replica that is up: those of the
@@ -23,10 +22,10 @@ final class ReadObstacles {
   private static final Set<String> NETWORK_FAULTS =
       Set.of("partition", "latency", "bandwidth", "reset", "blackhole");
 
-  private record Fault(String name, List<?> nodes, long endNanos) {}
+  private record Obstacle(ClusterEvent.Fault fault, long endNanos) {}
 
   /** The faults by name and number. */
-  private final Map<String, Fault> faults = new HashMap<>();
+  private final Map<String, Obstacle> faults = new HashMap<>();
 
   private final Set<String> brokers = new HashSet<>();
 
@@ -35,20 +34,9 @@ final class ReadObstacles {
     brokers.add(node);
   }
 
-  /** Takes an event of the fault runner with its value. */
-  void take(Operation event, Map<?, ?> value) {
-    Object stage = value.get("stage");
-    if (stage == null) {
-      return;
-    }
-    boolean over =
-        stage.equals("healed") || (stage.equals("inject") && event.type() == OperationType.FAIL);
+  void take(FaultChanged change, long nanos) {
     faults.put(
-        event.f() + " " + value.get("number"),
-        new Fault(
-            event.f(),
-            value.get("nodes") instanceof List<?> nodes ? nodes : List.of(),
-            over ? event.time() : NEVER));
+        change.fault().id(), new Obstacle(change.fault(), change.stage().over() ? nanos : NEVER));
   }
 
   /** Returns whether any fault was begun. */
@@ -66,13 +54,14 @@ final class ReadObstacles {
 
   private long clearSince(String replica) {
     long since = 0;
-    for (Fault fault : faults.values()) {
-      boolean own = fault.nodes.contains(replica);
-      if (own && FaultEffect.of(fault.name).destroys()) {
+    for (Obstacle obstacle : faults.values()) {
+      ClusterEvent.Fault fault = obstacle.fault;
+      boolean own = fault.nodes().contains(replica);
+      if (own && FaultEffect.of(fault.name()).destroys()) {
         return NEVER;
       }
-      if (own || NETWORK_FAULTS.contains(fault.name) || !brokers.containsAll(fault.nodes)) {
-        since = Math.max(since, fault.endNanos);
+      if (own || NETWORK_FAULTS.contains(fault.name()) || !brokers.containsAll(fault.nodes())) {
+        since = Math.max(since, obstacle.endNanos);
       }
     }
     return since;

@@ -3,8 +3,9 @@ package org.ordeal.checks.delivery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 
 /**
  * Times in which the fault {@code clock} had set the wall clock of a node wrong. Brokers count by
@@ -29,24 +30,21 @@ final class WrongClocks {
 
   /** Takes the next event of the fault runner. */
   void take(Operation event) {
-    if (!event.f().equals(CLOCK)) {
+    if (!(ClusterEvent.of(event) instanceof FaultChanged change)
+        || !change.fault().name().equals(CLOCK)) {
       return;
     }
-    Map<?, ?> value = event.value() instanceof Map<?, ?> map ? map : Map.of();
-    Object stage = value.get("stage");
-    boolean over =
-        "healed".equals(stage) || ("inject".equals(stage) && event.type() == OperationType.FAIL);
-    if ("inject".equals(stage) && event.type() == OperationType.INVOKE) {
+    if (change.stage() == ClusterEvent.Stage.BEGINNING) {
       if (inForce == 0) {
         sinceNanos = event.time();
         offsetNanos = 0;
         drift = 0;
       }
       inForce++;
-      Map<?, ?> attributes = value.get("attributes") instanceof Map<?, ?> given ? given : Map.of();
+      Map<String, Object> attributes = change.fault().attributes();
       offsetNanos = Math.max(offsetNanos, offsetNanos(attributes));
       drift = Math.max(drift, drift(attributes));
-    } else if (over && inForce > 0) {
+    } else if (change.stage().over() && inForce > 0) {
       inForce--;
       if (inForce == 0) {
         long drifted = (long) ((event.time() - sinceNanos) * drift);

@@ -8,17 +8,21 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.RecoveryEnded;
+import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 
 /**
  * The faults of a history, and which of them explain that a message is gone.
@@ -46,9 +50,6 @@ public final class FaultTimeline {
    */
   public static final Duration FLUSH_INTERVAL = Duration.ofSeconds(10);
 
-  /** Key in the order to inject a fault: the brokers' own flush interval, where it is longer. */
-  public static final String FLUSH_INTERVAL_MILLIS = "flush_interval_ms";
-
   /** Age at which a kernel writes dirty pages back, where the fault does not name another. */
   public static final Duration WRITE_BACK_AGE = Duration.ofSeconds(30);
 
@@ -65,7 +66,7 @@ public final class FaultTimeline {
   private static final long RESOLUTION_NANOS = 10_000_000;
 
   private final List<FaultWindow> windows = new ArrayList<>();
-  private final Map<Object, FaultWindow> open = new HashMap<>();
+  private final Map<String, FaultWindow> open = new HashMap<>();
   private final List<FaultWindow> settling = new ArrayList<>();
 
   /** By name of a broker group: its nodes, as the fault runner tells their roles. */
@@ -96,78 +97,56 @@ public final class FaultTimeline {
           });
     }
     if (operation.byNemesis()) {
-      takeFault(operation, position);
+      take(ClusterEvent.of(operation), nanos, position);
     }
   }
 
-  private void takeFault(Operation operation, long position) {
-    if (operation.f().equals("recovery") && operation.type() == OperationType.INFO) {
-      settling.forEach(window -> window.settle(position, operation.time()));
+  private void take(ClusterEvent event, long nanos, long position) {
+    if (event instanceof FaultChanged change) {
+      takeFault(change, nanos, position);
+    } else if (event instanceof RoleChanged change) {
+      groups.computeIfAbsent(change.group(), name -> new HashSet<>()).add(change.node());
+      leaders.take(position, change);
+    } else if (event instanceof RolesUnknown) {
+      leaders.forget();
+    } else if (event instanceof RecoveryEnded recovery && recovery.recovered()) {
+      settling.forEach(window -> window.settle(position, nanos));
       settling.clear();
-      return;
-    }
-    if (operation.f().equals("role") && operation.type() == OperationType.FAIL) {
-      leaders.forget(); // Nobody watched the roles from here on.
-    }
-    if (!(operation.value() instanceof Map<?, ?> value)) {
-      return;
-    }
-    if (operation.f().equals("role")
-        && value.get("group") instanceof String group
-        && value.get("node") instanceof String node) {
-      groups.computeIfAbsent(group, name -> new HashSet<>()).add(node);
-      leaders.take(position, group, node, value.get("role"), value.get("term"));
-    }
-    if (!(value.get("stage") instanceof String stage)) {
-      return;
-    }
-    int number = value.get("number") instanceof Number told ? told.intValue() : 0;
-    Object fault = List.of(operation.f(), number);
-    if (stage.equals("inject") && operation.type() == OperationType.INVOKE) {
-      FaultWindow window = window(operation, number, position, value);
-      windows.add(window);
-      open.put(fault, window);
-      hits(window, value);
-    } else if (stage.equals("in force")) {
-      FaultWindow window = open.get(fault);
-      hits(window, value);
-      if (window != null) {
-        spares(window, value, position);
-      }
-    } else if (stage.equals("healed")
-        || (stage.equals("inject") && operation.type() == OperationType.FAIL)) {
-      FaultWindow window = open.remove(fault);
-      if (window != null) {
-        window.healedNanos = operation.time();
-        settling.add(window);
-      }
     }
   }
 
-  private static void hits(@Nullable FaultWindow window, Map<?, ?> value) {
-    if (window != null && value.get("nodes") instanceof List<?> nodes) {
-      window.nodes = nodes.stream().map(String::valueOf).collect(Collectors.toUnmodifiableSet());
+  private void takeFault(FaultChanged change, long nanos, long position) {
+    ClusterEvent.Fault fault = change.fault();
+    boolean begins = change.stage() == ClusterEvent.Stage.BEGINNING;
+    if (begins) {
+      FaultWindow begun = window(fault, nanos, position);
+      windows.add(begun);
+      open.put(fault.id(), begun);
     }
-  }
-
-  private void spares(FaultWindow window, Map<?, ?> value, long position) {
-    if (value.get("spared_until") instanceof Map<?, ?> times && !times.isEmpty()) {
+    FaultWindow window = open.get(fault.id());
+    if (window == null) {
+      return;
+    }
+    if (begins || (change.stage() == ClusterEvent.Stage.IN_FORCE && !fault.nodes().isEmpty())) {
+      window.nodes = Set.copyOf(fault.nodes());
+    }
+    Map<String, Long> spared = change.sparedUntilNanos();
+    if (!spared.isEmpty()) {
       Map<String, Long> since = new HashMap<>();
-      long earliest = Long.MAX_VALUE;
-      for (Map.Entry<?, ?> entry : times.entrySet()) {
-        if (entry.getValue() instanceof Number nanos) {
-          since.put(String.valueOf(entry.getKey()), firstSince(nanos.longValue(), position));
-          earliest = Math.min(earliest, nanos.longValue());
-        }
-      }
+      spared.forEach((node, until) -> since.put(node, firstSince(until, position)));
       window.damagedSince = since;
-      window.sparedUntilNanos = earliest;
+      window.sparedUntilNanos = Collections.min(spared.values());
+    }
+    if (change.stage().over()) {
+      open.remove(fault.id());
+      window.healedNanos = nanos;
+      settling.add(window);
     }
   }
 
-  private FaultWindow window(Operation operation, int number, long position, Map<?, ?> order) {
-    long age = flushNanos(order) + writeBackNanos(order.get("attributes"));
-    long from = Math.max(0, operation.time() - age);
+  private FaultWindow window(ClusterEvent.Fault fault, long nanos, long position) {
+    long age = flushNanos(fault) + writeBackNanos(fault.attributes());
+    long from = Math.max(0, nanos - age);
     for (int i = windows.size() - 1; i >= 0; i--) {
       FaultWindow earlier = windows.get(i);
       if (earlier.effect.holdsSyncs() && earlier.healedNanos >= from) {
@@ -175,7 +154,7 @@ public final class FaultTimeline {
       }
     }
     return new FaultWindow(
-        operation.f(), number, position, operation.time(), firstSince(from, position), from);
+        fault.name(), fault.number(), position, nanos, firstSince(from, position), from);
   }
 
   /** Returns the position of the first event since a time, to within the resolution. */
@@ -188,25 +167,21 @@ public final class FaultTimeline {
     return after == null ? now : after.getValue();
   }
 
-  private static long flushNanos(Map<?, ?> order) {
-    return order.get(FLUSH_INTERVAL_MILLIS) instanceof Number millis
-        ? Math.max(0, Math.min(millis.longValue(), Long.MAX_VALUE / 4_000_000)) * 1_000_000
-        : FLUSH_INTERVAL.toNanos();
+  private static long flushNanos(ClusterEvent.Fault fault) {
+    long millis = Objects.requireNonNullElse(fault.flushInterval(), FLUSH_INTERVAL).toMillis();
+    return Math.max(0, Math.min(millis, Long.MAX_VALUE / 4_000_000)) * 1_000_000;
   }
 
   /** Returns the age at which the disk writes data back; a quarter of all time for never. */
-  private static long writeBackNanos(@Nullable Object attributes) {
-    long writeBack = WRITE_BACK_AGE.toNanos();
-    if (attributes instanceof Map<?, ?> map) {
-      writeBack = map.get("data_age_ms") instanceof Number ? 0 : writeBack;
-      for (String name : List.of("data_age_ms", "metadata_age_ms")) {
-        if (map.get(name) instanceof Number millis) {
-          long nanos =
-              millis.longValue() < 0
-                  ? Long.MAX_VALUE / 4
-                  : Math.min(millis.longValue(), Long.MAX_VALUE / 4_000_000) * 1_000_000;
-          writeBack = Math.max(writeBack, nanos);
-        }
+  private static long writeBackNanos(Map<String, Object> attributes) {
+    long writeBack = attributes.get("data_age_ms") instanceof Number ? 0 : WRITE_BACK_AGE.toNanos();
+    for (String name : List.of("data_age_ms", "metadata_age_ms")) {
+      if (attributes.get(name) instanceof Number millis) {
+        long nanos =
+            millis.longValue() < 0
+                ? Long.MAX_VALUE / 4
+                : Math.min(millis.longValue(), Long.MAX_VALUE / 4_000_000) * 1_000_000;
+        writeBack = Math.max(writeBack, nanos);
       }
     }
     return writeBack;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.LossCause;
 
 /**
@@ -26,9 +26,8 @@ final class SparedLeaders {
   }
 
   /** Takes the next role that a node reported at a position of the history. */
-  void take(
-      long position, String group, String node, @Nullable Object role, @Nullable Object term) {
-    byGroup.computeIfAbsent(group, name -> new Tenure()).take(position, node, role, term);
+  void take(long position, RoleChanged change) {
+    byGroup.computeIfAbsent(change.group(), name -> new Tenure()).take(position, change);
   }
 
   /** Returns whether a node is the only one of its group that leads now. */

@@ -1,10 +1,12 @@
 package org.ordeal.checks.explanation;
 
 import java.util.HashSet;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.BrokerRole;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 
 /**
  * The last leader of one broker group, and since when it has led alone.
@@ -20,26 +22,27 @@ final class Tenure {
   /** The last node that led; null where there was none, or where it follows now. */
   private @Nullable String leader;
 
-  private @Nullable Object leaderTerm;
+  private OptionalLong leaderTerm = OptionalLong.empty();
 
   /** Position in the history since which no other node has claimed to lead. */
   private long aloneSince;
 
   /** Takes the next role that a node of the group reported at a position of the history. */
-  void take(long position, String node, @Nullable Object role, @Nullable Object term) {
+  void take(long position, RoleChanged change) {
+    String node = change.node();
     if (claimants.size() > 1) {
       aloneSince = position;
     }
-    if ("leader".equals(role)) {
-      if (!node.equals(leader) || !Objects.equals(leaderTerm, term)) {
+    if (change.role() == BrokerRole.LEADER) {
+      if (!node.equals(leader) || !leaderTerm.equals(change.term())) {
         aloneSince = position;
       }
       claimants.add(node);
       leader = node;
-      leaderTerm = term;
+      leaderTerm = change.term();
     } else {
       claimants.remove(node);
-      if (node.equals(leader) && "follower".equals(role)) {
+      if (node.equals(leader) && change.role() == BrokerRole.FOLLOWER) {
         leader = null;
       }
     }

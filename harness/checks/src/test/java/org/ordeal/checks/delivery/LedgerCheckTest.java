@@ -58,8 +58,8 @@ class LedgerCheckTest {
             history.size(),
             Operation.NEMESIS,
             OperationType.INFO,
-            LedgerCheck.AT_RISK,
-            Map.of(LedgerCheck.BEFORE_NANOS, 2L),
+            "at-risk",
+            Map.of("beforeNanos", 2L),
             null,
             null,
             null));
@@ -95,8 +95,8 @@ class LedgerCheckTest {
     add(0, OperationType.OK, "send", List.of(0L, "old"), "t-a-0");
     sent("a");
     read("queue", OperationType.OK, "a");
-    Map<String, Object> rule = Map.of(LedgerCheck.BEFORE_NANOS, 100, LedgerCheck.QUEUES, queues);
-    add(Operation.NEMESIS, OperationType.INFO, LedgerCheck.EXPIRY, rule, null);
+    Map<String, Object> rule = Map.of("beforeNanos", 100, "queues", queues);
+    add(Operation.NEMESIS, OperationType.INFO, "expiry", rule, null);
     assertThat(check().verdict()).isEqualTo(verdict);
   }
 
@@ -121,12 +121,7 @@ class LedgerCheckTest {
   }
 
   private void expireBefore(long nanos) {
-    add(
-        Operation.NEMESIS,
-        OperationType.INFO,
-        LedgerCheck.EXPIRY,
-        Map.of(LedgerCheck.BEFORE_NANOS, nanos),
-        null);
+    add(Operation.NEMESIS, OperationType.INFO, "expiry", Map.of("beforeNanos", nanos), null);
   }
 
   @Test

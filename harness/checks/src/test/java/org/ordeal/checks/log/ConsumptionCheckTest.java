@@ -3,6 +3,7 @@ package org.ordeal.checks.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,7 +109,7 @@ class ConsumptionCheckTest {
   @Test
   void shouldNotExplainAnOffsetThatWasCommittedAfterTheRecovery() {
     LogHistory history = killed(commit(new LogHistory().poll(0, "1.0", "1.1"), 1));
-    history.nemesis(OperationType.INFO, "recovery", "");
+    history.nemesis(OperationType.INFO, "recovery", Map.of());
 
     CheckResult result = check(asked(commit(history, 2), null));
 

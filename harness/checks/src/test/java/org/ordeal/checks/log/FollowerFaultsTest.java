@@ -52,7 +52,7 @@ class FollowerFaultsTest {
     fault("disk-error", "n1");
     history
         .nemesis(OperationType.INFO, "disk-error", Map.of("stage", "healed", "number", 0L))
-        .nemesis(OperationType.INFO, "recovery", "");
+        .nemesis(OperationType.INFO, "recovery", Map.of());
     fault("power-loss", "n0");
     assertThat(explaining()).containsExactly("power-loss");
   }
@@ -106,7 +106,7 @@ class FollowerFaultsTest {
   @Test
   void shouldExplainALossWhereNobodyWatchedTheRoles() {
     acknowledge();
-    history.nemesis(OperationType.FAIL, "role", "");
+    history.nemesis(OperationType.FAIL, "role", Map.of());
     fault("power-loss", "n1");
     assertThat(explaining()).containsExactly("power-loss");
   }

@@ -40,7 +40,7 @@ class LogExplanationsTest {
   }
 
   private static LogHistory recovered(LogHistory history) {
-    return history.nemesis(OperationType.INFO, "recovery", "");
+    return history.nemesis(OperationType.INFO, "recovery", Map.of());
   }
 
   @Test
@@ -163,7 +163,8 @@ class LogExplanationsTest {
   private static CheckResult damaged(String fault, Map<String, Long> sparedUntilMillis) {
     LogHistory history = new LogHistory();
     for (String node : List.of("n0", "n1", "n2")) {
-      history.nemesis(OperationType.INFO, "role", Map.of("group", "g", "node", node));
+      history.nemesis(
+          OperationType.INFO, "role", Map.of("group", "g", "node", node, "role", "follower"));
     }
     history.at(10_000).sent("a", 0).at(20_000).sent("b", 1).at(30_000).sent("c", 2).sent("d", 3);
     Map<String, Object> value = Map.of("stage", "inject", "number", 0L, "nodes", HIT);
@@ -320,8 +321,10 @@ class LogExplanationsTest {
   void shouldExplainNoLossByAFaultOfAnotherGroup(String hit, long explained) {
     CheckResult result =
         new LogHistory()
-            .nemesis(OperationType.INFO, "role", Map.of("group", "g0", "node", "n0"))
-            .nemesis(OperationType.INFO, "role", Map.of("group", "g1", "node", "n1"))
+            .nemesis(
+                OperationType.INFO, "role", Map.of("group", "g0", "node", "n0", "role", "follower"))
+            .nemesis(
+                OperationType.INFO, "role", Map.of("group", "g1", "node", "n1", "role", "follower"))
             .on("t0-g0-0")
             .sent("a", 0)
             .nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject", "nodes", List.of(hit)))
@@ -335,8 +338,12 @@ class LogExplanationsTest {
   void shouldTellGroupsWhoseNamesContainOneAnother(String queue, long explained) {
     CheckResult result =
         new LogHistory()
-            .nemesis(OperationType.INFO, "role", Map.of("group", "a", "node", "n0"))
-            .nemesis(OperationType.INFO, "role", Map.of("group", "a-2", "node", "n1"))
+            .nemesis(
+                OperationType.INFO, "role", Map.of("group", "a", "node", "n0", "role", "follower"))
+            .nemesis(
+                OperationType.INFO,
+                "role",
+                Map.of("group", "a-2", "node", "n1", "role", "follower"))
             .on(queue)
             .sent("a", 0)
             .nemesis(

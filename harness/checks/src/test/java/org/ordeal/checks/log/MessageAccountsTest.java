@@ -169,7 +169,7 @@ class MessageAccountsTest {
             .drain("n0", "1.0", "1.1")
             .drain("n1", "1.0")
             .foundInFiles("n1", "1.2")
-            .nemesis(OperationType.INFO, "recovery", "");
+            .nemesis(OperationType.INFO, "recovery", Map.of());
     MessageCounts counts = MessageCounts.of(history.durability().counts());
 
     assertThat(counts.acknowledged()).isEqualTo(4);

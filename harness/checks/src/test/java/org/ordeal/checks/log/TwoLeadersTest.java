@@ -25,7 +25,7 @@ class TwoLeadersTest {
   private static LogHistory healed(LogHistory history) {
     return history
         .nemesis(OperationType.INFO, "partition", "healed")
-        .nemesis(OperationType.INFO, "recovery", "");
+        .nemesis(OperationType.INFO, "recovery", Map.of());
   }
 
   private static List<AnomalyKind> explained(CheckResult result) {

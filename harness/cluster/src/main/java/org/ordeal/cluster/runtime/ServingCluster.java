@@ -39,6 +39,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
 
 /** A running cluster of either runtime, which asks its nodes over the wire. */
@@ -252,7 +253,7 @@ public final class ServingCluster implements RunningCluster {
     }
     Set<String> claimants =
         reports.stream()
-            .filter(report -> report.role() == RoleReport.Role.LEADER)
+            .filter(report -> report.role() == BrokerRole.LEADER)
             .map(RoleReport::node)
             .collect(Collectors.toSet());
     return namedLeader(group).filter(claimants::contains);
@@ -312,7 +313,7 @@ public final class ServingCluster implements RunningCluster {
     RoleObserver.Claim claim =
         node(broker.name()).state() == NodeState.RUNNING
             ? RoleObserver.ask(address, ROLE_BOUND)
-            : new RoleObserver.Claim(RoleReport.Role.DOWN, OptionalLong.empty());
+            : new RoleObserver.Claim(BrokerRole.DOWN, OptionalLong.empty());
     return new RoleReport(broker.name(), broker.group(), claim.role(), claim.term(), nanos());
   }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import org.ordeal.cluster.RoleReport;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.workloads.control.Leadership;
 
 /**
@@ -30,12 +31,12 @@ public final class RoleObserver {
    * @param role its role
    * @param term its term, where it tells one
    */
-  public record Claim(RoleReport.Role role, OptionalLong term) {
+  public record Claim(BrokerRole role, OptionalLong term) {
 
-    static final Claim DOWN = new Claim(RoleReport.Role.DOWN, OptionalLong.empty());
+    static final Claim DOWN = new Claim(BrokerRole.DOWN, OptionalLong.empty());
   }
 
-  /** Asks a broker for its role; {@link RoleReport.Role#DOWN} where it does not answer in time. */
+  /** Asks a broker for its role; {@link BrokerRole#DOWN} where it does not answer in time. */
   public static Claim ask(InetSocketAddress broker, Duration atMost) {
     try {
       WireAnswer answer = WireConnection.call(broker, GET_BROKER_CONFIG, atMost);
@@ -45,7 +46,7 @@ public final class RoleObserver {
       Properties properties = new Properties();
       properties.load(new StringReader(answer.text()));
       return new Claim(
-          Leadership.claimedIn(properties) ? RoleReport.Role.LEADER : RoleReport.Role.FOLLOWER,
+          Leadership.claimedIn(properties) ? BrokerRole.LEADER : BrokerRole.FOLLOWER,
           term(properties.getProperty("term", "")));
     } catch (IOException e) {
       return Claim.DOWN;

@@ -28,6 +28,7 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Order;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Flush;
@@ -134,10 +135,7 @@ class ProcessClusterIT {
             () ->
                 assertThat(cluster.roles())
                     .extracting(RoleReport::role)
-                    .containsExactly(
-                        RoleReport.Role.LEADER,
-                        RoleReport.Role.FOLLOWER,
-                        RoleReport.Role.FOLLOWER));
+                    .containsExactly(BrokerRole.LEADER, BrokerRole.FOLLOWER, BrokerRole.FOLLOWER));
   }
 
   @Test

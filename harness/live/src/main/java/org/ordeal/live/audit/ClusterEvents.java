@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 
 /**
  * Writes what happened to a cluster as events of a history, in the words of the fault runner: the
@@ -40,28 +41,22 @@ final class ClusterEvents {
         continue;
       }
       long start = fault.startNanos();
-      Map<String, Object> value = new TreeMap<>();
-      value.put("target", fault.target().toString());
-      value.put("nodes", fault.nodes());
-      value.put("number", (long) number);
-      flushInterval
-          .apply(fault)
-          .ifPresent(longer -> value.put(FaultTimeline.FLUSH_INTERVAL_MILLIS, longer.toMillis()));
-      events.add(event(start, OperationType.INVOKE, fault, value, "inject"));
-      events.add(event(start, OperationType.INFO, fault, value, "in force"));
+      ClusterEvent.Fault seen =
+          new ClusterEvent.Fault(
+              fault.fault(),
+              number,
+              fault.target(),
+              fault.nodes(),
+              Map.of(),
+              flushInterval.apply(fault).orElse(null));
+      events.add(new FaultChanged(seen, Stage.BEGINNING, null).at(0, start));
+      events.add(new FaultChanged(seen, Stage.IN_FORCE, null).at(0, start));
       Long end = fault.endNanos();
       if (end != null) {
-        events.add(event(end, OperationType.INFO, fault, value, "healed"));
+        events.add(new FaultChanged(seen, Stage.HEALED, null).at(0, end));
       }
     }
     events.sort(Comparator.comparingLong(Operation::time)); // stable: what is equal keeps its order
     return events;
-  }
-
-  private static Operation event(
-      long nanos, OperationType type, FaultRecord fault, Map<String, Object> value, String stage) {
-    Map<String, Object> staged = new TreeMap<>(value);
-    staged.put("stage", stage);
-    return Disturbances.event(nanos, type, fault.fault(), staged, null);
   }
 }

@@ -8,15 +8,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.BrokerRole;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.live.audit.ClusterLook.Broker;
 
 /**
@@ -63,7 +65,7 @@ final class Disturbances {
   private final Map<String, Set<String>> members = new HashMap<>();
   private final Map<String, Set<String>> named = new HashMap<>();
   private final Map<String, String> leaders = new HashMap<>();
-  private final Map<String, String> roles = new HashMap<>();
+  private final Map<String, BrokerRole> roles = new HashMap<>();
   private final List<Operation> events = new ArrayList<>();
   private @Nullable ClusterLook last;
   private long quietSinceNanos;
@@ -207,18 +209,14 @@ final class Disturbances {
   /** Records a change of role, as a run does: the report shows who led when. */
   private void role(long nanos, Broker broker) {
     named.computeIfAbsent(broker.group(), _ -> new HashSet<>()).add(broker.name());
-    String role = broker.leads() ? "leader" : broker.answers() ? "follower" : "down";
-    if (role.equals(roles.put(broker.name(), role))) {
-      return;
+    BrokerRole role =
+        broker.leads()
+            ? BrokerRole.LEADER
+            : broker.answers() ? BrokerRole.FOLLOWER : BrokerRole.DOWN;
+    if (roles.put(broker.name(), role) != role) {
+      events.add(
+          new RoleChanged(broker.name(), broker.group(), role, OptionalLong.empty()).at(0, nanos));
     }
-    Map<String, Object> value =
-        Map.of("node", broker.name(), "group", broker.group(), "role", role);
-    events.add(event(nanos, OperationType.INFO, "role", value, broker.name()));
-  }
-
-  static Operation event(
-      long nanos, OperationType type, String f, Object value, @Nullable String node) {
-    return new Operation(0, nanos, Operation.NEMESIS, type, f, value, null, node, null);
   }
 
   /** Returns whether the cluster is whole. */

@@ -15,6 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.checks.delivery.LedgerCheck;
+import org.ordeal.history.ClusterEvent.MessagesAtRisk;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -118,13 +120,7 @@ public final class Resume {
       Thread.interrupted(); // files cannot be written by a thread that is interrupted
       List<Operation> after = new ArrayList<>(absences(look, topic));
       ledger.members().keySet().forEach(group -> after.add(expiry(group, now)));
-      after.add(
-          Disturbances.event(
-              sinceStart(),
-              OperationType.INFO,
-              LedgerCheck.AT_RISK,
-              Map.of(LedgerCheck.BEFORE_NANOS, ledger.atRiskBeforeNanos()),
-              null));
+      after.add(new MessagesAtRisk(ledger.atRiskBeforeNanos(), "").at(0, sinceStart()));
       return new LiveVerdict(
               new LiveVerdict.Load(List.of(run.node(CLIENT)), ledger.startMillis(), start, 0),
               () -> sendsAnd(after),
@@ -266,16 +262,8 @@ public final class Resume {
     Duration kept = present.reservedByGroup().getOrDefault(group, present.reserved());
     Duration reserved = Collections.min(List.of(kept, ledger.reserved(group)));
     long now = sinceStart();
-    return Disturbances.event(
-        now,
-        OperationType.INFO,
-        LedgerCheck.EXPIRY,
-        Map.of(
-            LedgerCheck.BEFORE_NANOS,
-            now - reserved.toNanos(),
-            LedgerCheck.QUEUES,
-            ledger.sentTopic() + "-" + group),
-        null);
+    return new MessagesExpired(now - reserved.toNanos(), ledger.sentTopic() + "-" + group)
+        .at(0, now);
   }
 
   private Iterator<Operation> sendsAnd(List<Operation> after) {

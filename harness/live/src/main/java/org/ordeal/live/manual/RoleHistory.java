@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RoleReport;
+import org.ordeal.history.BrokerRole;
 
 /** Remembers who led which group when. Thread-safe. */
 final class RoleHistory {
@@ -43,7 +44,7 @@ final class RoleHistory {
     roles.forEach(report -> byNode.put(report.node(), report));
     reports = byNode;
     for (RoleReport report : roles) {
-      if (report.role() == RoleReport.Role.DOWN) {
+      if (report.role() == BrokerRole.DOWN) {
         silentSince.putIfAbsent(report.node(), now);
       } else {
         silentSince.remove(report.node());

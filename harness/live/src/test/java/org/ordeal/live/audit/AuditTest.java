@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
@@ -193,9 +192,7 @@ class AuditTest extends AuditFixture {
             "ASYNC_FLUSH",
             "flushIntervalCommitLog",
             "60000"));
-    assertThat(audit(() -> {}).directory().history())
-        .content()
-        .contains(FaultTimeline.FLUSH_INTERVAL_MILLIS);
+    assertThat(audit(() -> {}).directory().history()).content().contains("flush_interval_ms");
   }
 
   @Test

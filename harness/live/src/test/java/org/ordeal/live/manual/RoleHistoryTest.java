@@ -8,14 +8,15 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.RoleReport;
-import org.ordeal.cluster.RoleReport.Role;
+import org.ordeal.history.BrokerRole;
 
 class RoleHistoryTest {
 
   private final Set<String> running = new HashSet<>(Set.of("n0", "n1"));
   private final RoleHistory history = new RoleHistory(running::contains);
 
-  private void note(long now, Role first, long firstTerm, Role second, long secondTerm) {
+  private void note(
+      long now, BrokerRole first, long firstTerm, BrokerRole second, long secondTerm) {
     history.note(
         List.of(
             new RoleReport("n0", "g0", first, OptionalLong.of(firstTerm), now),
@@ -26,11 +27,11 @@ class RoleHistoryTest {
 
   @Test
   void shouldRememberWhoLedWhen() {
-    note(100, Role.LEADER, 1, Role.FOLLOWER, 1);
-    note(300, Role.FOLLOWER, 1, Role.FOLLOWER, 1);
+    note(100, BrokerRole.LEADER, 1, BrokerRole.FOLLOWER, 1);
+    note(300, BrokerRole.FOLLOWER, 1, BrokerRole.FOLLOWER, 1);
     assertThat(history.leader("g0")).isNull();
     // One that was cut off claims to lead still: the later term counts.
-    note(700, Role.LEADER, 1, Role.LEADER, 2);
+    note(700, BrokerRole.LEADER, 1, BrokerRole.LEADER, 2);
     assertThat(history.leader("g0")).isEqualTo("n1");
     assertThat(history.reigns())
         .containsExactly(
@@ -40,20 +41,20 @@ class RoleHistoryTest {
 
   @Test
   void shouldTellABusyLeaderFromADeadOne() {
-    note(100, Role.LEADER, 1, Role.FOLLOWER, 1);
-    note(300, Role.DOWN, 1, Role.FOLLOWER, 1);
+    note(100, BrokerRole.LEADER, 1, BrokerRole.FOLLOWER, 1);
+    note(300, BrokerRole.DOWN, 1, BrokerRole.FOLLOWER, 1);
     assertThat(history.leader("g0")).isEqualTo("n0");
     running.remove("n0");
-    note(500, Role.DOWN, 1, Role.FOLLOWER, 1);
+    note(500, BrokerRole.DOWN, 1, BrokerRole.FOLLOWER, 1);
     assertThat(history.leader("g0")).isNull();
     assertThat(history.reigns()).containsExactly(new ClusterState.Reign("g0", "n0", 1L, 100, 300L));
   }
 
   @Test
   void shouldGiveUpALeaderThatStaysSilent() {
-    note(100, Role.LEADER, 1, Role.FOLLOWER, 1);
-    note(300, Role.DOWN, 1, Role.FOLLOWER, 1);
-    note(3_300, Role.DOWN, 1, Role.FOLLOWER, 1);
+    note(100, BrokerRole.LEADER, 1, BrokerRole.FOLLOWER, 1);
+    note(300, BrokerRole.DOWN, 1, BrokerRole.FOLLOWER, 1);
+    note(3_300, BrokerRole.DOWN, 1, BrokerRole.FOLLOWER, 1);
     assertThat(history.leader("g0")).isNull();
   }
 }

@@ -12,6 +12,8 @@ import java.util.TreeMap;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.Injection;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -22,14 +24,11 @@ import org.ordeal.workloads.control.Request;
  * Tells which messages a damage to a log has spared: those acknowledged before the last message in
  * front of the first damaged byte was sent, since a log is written in one direction.
  *
- * <p>The fault runner notes that message, whose value it finds in the file, under {@link #SPARED}.
- * The history has the time of its send in its place, in nanoseconds since the start of the run: the
- * sends are with the clients until the histories are merged.
+ * <p>The fault runner notes that message, whose value it finds in the file, in {@link
+ * FaultChanged#lastIntact}. The history has the time of its send in its place, in nanoseconds since
+ * the start of the run: the sends are with the clients until the histories are merged.
  */
 public final class IntactMessages {
-
-  /** Key in an event of the fault runner: a map by node. */
-  static final String SPARED = "spared_until";
 
   private final Set<String> wanted = new HashSet<>();
   private final Map<String, Long> sentNanos = new HashMap<>();
@@ -38,9 +37,8 @@ public final class IntactMessages {
   public IntactMessages(Iterable<Operation> nemesis) {
     nemesis.forEach(
         operation -> {
-          if (operation.value() instanceof Map<?, ?> value
-              && value.get(SPARED) instanceof Map<?, ?> last) {
-            last.values().forEach(message -> wanted.add(String.valueOf(message)));
+          if (operation.byNemesis() && ClusterEvent.of(operation) instanceof FaultChanged change) {
+            wanted.addAll(change.lastIntact().values());
           }
         });
   }
@@ -87,20 +85,14 @@ public final class IntactMessages {
       }
       return operation;
     }
-    if (operation.value() instanceof Map<?, ?> value
-        && value.get(SPARED) instanceof Map<?, ?> last) {
-      Map<String, Object> times = new TreeMap<>();
-      last.forEach(
-          (node, message) -> {
-            Long nanos = sentNanos.get(String.valueOf(message));
-            if (nanos != null) {
-              times.put(String.valueOf(node), nanos);
-            }
-          });
-      Map<String, Object> replaced = new TreeMap<>();
-      value.forEach((key, part) -> replaced.put(String.valueOf(key), part));
-      replaced.put(SPARED, times);
-      return operation.withValue(replaced);
+    if (ClusterEvent.of(operation) instanceof FaultChanged change
+        && !change.lastIntact().isEmpty()) {
+      Map<String, Long> times = new TreeMap<>();
+      change
+          .lastIntact()
+          .forEach((node, message) -> times.compute(node, (_, _) -> sentNanos.get(message)));
+      return new FaultChanged(change.fault(), change.stage(), Map.of(), times, change.error())
+          .at(operation.index(), operation.time());
     }
     return operation;
   }

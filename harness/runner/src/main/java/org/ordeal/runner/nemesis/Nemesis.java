@@ -12,17 +12,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
@@ -281,7 +282,7 @@ public final class Nemesis {
     Schedule.Entry entry = action.entry;
     action.begun = true;
     action.begunNanos = environment.nanos();
-    journal.write(OperationType.INVOKE, entry.fault(), value(action, "inject"), null, null);
+    record(action, Stage.BEGINNING, null);
     say.accept("inject " + action.words());
     try {
       Fault fault = catalogue.named(entry.fault());
@@ -300,18 +301,14 @@ public final class Nemesis {
       action.injection = injection;
       action.roles = binding.roles(entry, injection.nodes(), leaders);
       events.entry(Event.IN_FORCE, action.number, injection.startNanos());
-      Map<String, Object> inForce = value(action, "in force");
-      if (!injection.damaged().isEmpty()) {
-        inForce.put(IntactMessages.SPARED, IntactMessages.before(environment, injection));
-      }
-      journal.write(OperationType.INFO, entry.fault(), inForce, null, null);
+      Map<String, String> intact = IntactMessages.before(environment, injection);
+      journal.write(new FaultChanged(described(action), Stage.IN_FORCE, intact, Map.of(), null));
     } catch (FaultException | RuntimeException failed) {
       action.brokeSystem =
           failed instanceof NotRecoveredException
               || failed.getCause() instanceof NotRecoveredException;
       action.trouble = String.valueOf(failed.getMessage());
-      journal.write(
-          OperationType.FAIL, entry.fault(), value(action, "inject"), null, action.trouble);
+      record(action, Stage.REFUSED, action.trouble);
       say.accept("%s was not injected: %s".formatted(action.words(), action.trouble));
     }
   }
@@ -353,18 +350,17 @@ public final class Nemesis {
       action.healBegunNanos = environment.nanos();
       say.accept("heal " + action.words());
     }
-    journal.write(OperationType.INVOKE, action.entry.fault(), value(action, "heal"), null, null);
+    record(action, Stage.HEALING, null);
     try {
       injection.heal();
       long end = environment.nanos();
       action.endNanos = end;
       events.entry(Event.HEALED, action.number, end);
-      journal.write(OperationType.INFO, action.entry.fault(), value(action, "healed"), null, null);
+      record(action, Stage.HEALED, null);
     } catch (FaultException | RuntimeException failed) {
       action.lifted = failed instanceof NotRecoveredException;
       action.trouble = String.valueOf(failed.getMessage());
-      journal.write(
-          OperationType.FAIL, action.entry.fault(), value(action, "heal"), null, action.trouble);
+      record(action, Stage.NOT_HEALED, action.trouble);
     }
   }
 
@@ -373,19 +369,18 @@ public final class Nemesis {
     flushInterval = interval;
   }
 
-  private Map<String, Object> value(FaultAction action, String stage) {
-    Map<String, Object> value = new TreeMap<>();
-    value.put("stage", stage);
-    value.put("target", action.entry.target().toString());
-    value.put("nodes", action.nodes());
-    value.put("number", (long) action.number);
-    Duration interval = flushInterval;
-    if (interval != null) {
-      value.put(FaultTimeline.FLUSH_INTERVAL_MILLIS, interval.toMillis());
-    }
-    if (!action.entry.attributes().isEmpty()) {
-      value.put("attributes", action.entry.attributes());
-    }
-    return value;
+  private void record(FaultAction action, Stage stage, @Nullable String error) {
+    journal.write(new FaultChanged(described(action), stage, error));
+  }
+
+  private ClusterEvent.Fault described(FaultAction action) {
+    Schedule.Entry entry = action.entry;
+    return new ClusterEvent.Fault(
+        entry.fault(),
+        action.number,
+        entry.target(),
+        action.nodes(),
+        entry.attributes(),
+        flushInterval);
   }
 }

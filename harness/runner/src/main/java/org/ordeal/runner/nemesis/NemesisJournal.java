@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.HistoryWriter;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -37,25 +37,12 @@ public final class NemesisJournal implements Closeable {
   }
 
   /** Writes one event; its time is now. */
-  public synchronized void write(
-      OperationType type,
-      String f,
-      @Nullable Object value,
-      @Nullable String node,
-      @Nullable String error) {
-    long last = operations.isEmpty() ? 0 : operations.getLast().time();
-    Operation operation =
-        new Operation(
-            operations.size(),
-            Math.max(last, nanos.getAsLong()),
-            Operation.NEMESIS,
-            type,
-            f,
-            value,
-            null,
-            node,
-            error);
-    keep(operation);
+  public synchronized void write(ClusterEvent event) {
+    keep(event.at(operations.size(), now()));
+  }
+
+  private long now() {
+    return Math.max(operations.isEmpty() ? 0 : operations.getLast().time(), nanos.getAsLong());
   }
 
   /**
@@ -66,11 +53,11 @@ public final class NemesisJournal implements Closeable {
    */
   public synchronized void found(String key, String node, Set<String> values) {
     for (OperationType type : List.of(OperationType.INVOKE, OperationType.OK)) {
-      long last = operations.isEmpty() ? 0 : operations.getLast().time();
+
       keep(
           new Operation(
               operations.size(),
-              Math.max(last, nanos.getAsLong()),
+              now(),
               SEARCHER,
               type,
               LogOperations.FOUND_IN_FILES,

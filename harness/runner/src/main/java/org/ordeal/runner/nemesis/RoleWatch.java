@@ -3,13 +3,14 @@ package org.ordeal.runner.nemesis;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
-import org.ordeal.history.OperationType;
+import org.ordeal.history.BrokerRole;
+import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.ClusterEvent.RolesUnknown;
 
 /**
  * Asks every broker for its role, again and again, and writes down each change: who led when. Ends
@@ -47,8 +48,7 @@ public final class RoleWatch implements AutoCloseable {
         try {
           views = cluster.roles();
         } catch (RuntimeException failed) {
-          journal.write(
-              OperationType.FAIL, "role", null, null, String.valueOf(failed.getMessage()));
+          journal.write(new RolesUnknown(String.valueOf(failed.getMessage())));
           return;
         }
         views.forEach(this::note);
@@ -72,13 +72,8 @@ public final class RoleWatch implements AutoCloseable {
     if (seen.equals(last.put(view.node(), seen))) {
       return;
     }
-    Map<String, Object> value = new TreeMap<>();
-    value.put("node", view.node());
-    value.put("group", view.group());
-    value.put("role", role);
-    view.term().ifPresent(term -> value.put("term", term));
-    journal.write(OperationType.INFO, "role", value, view.node(), null);
-    if (view.role() == RoleReport.Role.LEADER) {
+    journal.write(new RoleChanged(view.node(), view.group(), view.role(), view.term()));
+    if (view.role() == BrokerRole.LEADER) {
       String before = leaders.put(view.group(), view.node());
       if (before != null && !before.equals(view.node())) {
         leaderChanges.incrementAndGet();

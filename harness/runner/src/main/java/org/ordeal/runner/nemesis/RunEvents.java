@@ -13,12 +13,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
-import org.ordeal.runner.run.Run;
 
 /**
  * The events of a run that a fault can be bound to, with their times. Thread-safe.
  *
- * <p>Elections and acknowledgements are polled by others ({@link RoleWatch}, {@link Run}), who poll
+ * <p>Elections and acknowledgements are polled by others ({@link RoleWatch}, the run), who poll
  * faster while {@link #awaited} says that a fault waits for one.
  */
 public final class RunEvents {

@@ -13,7 +13,8 @@ import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
-import org.ordeal.history.OperationType;
+import org.ordeal.history.ClusterEvent.LinksProbed;
+import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.runner.nemesis.NemesisJournal;
 
 /**
@@ -55,8 +56,7 @@ final class FailureAnalysis {
         names.add(node.name());
       }
       if (node.dumpThreads()) {
-        journal.write(
-            OperationType.INFO, "dump-threads", Map.of("node", node.name()), node.name(), null);
+        journal.write(new ThreadsDumped(node.name()));
       }
     }
     List<String> blamed = new ArrayList<>();
@@ -75,7 +75,7 @@ final class FailureAnalysis {
       }
     }
     if (!seen.isEmpty()) {
-      journal.write(OperationType.INFO, "probe-links", seen, String.join(",", names), null);
+      journal.write(new LinksProbed(String.join(",", names), seen));
     }
     return blamed;
   }

@@ -13,8 +13,10 @@ import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
+import org.ordeal.history.ClusterEvent.BrokersRestarted;
+import org.ordeal.history.ClusterEvent.NodeStarted;
+import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.NodeKind;
-import org.ordeal.history.OperationType;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.workloads.control.Reply;
@@ -117,11 +119,8 @@ final class Recovery {
       harness = "The client nodes could not ask whether the cluster is back: " + ours.getMessage();
     }
     journal.write(
-        unrecovered.isEmpty() ? OperationType.INFO : OperationType.FAIL,
-        "recovery",
-        Map.of("unrecovered", List.copyOf(unrecovered)),
-        null,
-        reasons.isEmpty() ? null : reasons.getFirst());
+        new RecoveryEnded(
+            unrecovered.isEmpty(), unrecovered, reasons.isEmpty() ? null : reasons.getFirst()));
     return new Outcome(unrecovered, reasons, ended, harness);
   }
 
@@ -145,7 +144,7 @@ final class Recovery {
    * are stopped side by side, since Apache's broker takes ten seconds to leave.
    */
   void restartBrokers() throws InterruptedException {
-    journal.write(OperationType.INVOKE, "restart-brokers", null, null, null);
+    journal.write(new BrokersRestarted(false));
     List<ClusterNode> brokers =
         cluster.nodes().stream().filter(n -> n.member().kind() == NodeKind.BROKER).toList();
     List<Callable<Void>> stops = brokers.stream().map(this::stopping).toList();
@@ -153,7 +152,7 @@ final class Recovery {
       side.invokeAll(stops);
     }
     brokers.forEach(this::startQuietly);
-    journal.write(OperationType.INFO, "restart-brokers", null, null, null);
+    journal.write(new BrokersRestarted(true));
   }
 
   private Callable<Void> stopping(ClusterNode broker) {
@@ -178,14 +177,9 @@ final class Recovery {
   private void start(ClusterNode node) throws InterruptedException {
     try {
       node.start();
-      journal.write(OperationType.INFO, "start", Map.of("node", node.name()), node.name(), null);
+      journal.write(new NodeStarted(node.name(), null));
     } catch (FaultException refused) {
-      journal.write(
-          OperationType.FAIL,
-          "start",
-          Map.of("node", node.name()),
-          node.name(),
-          String.valueOf(refused.getMessage()));
+      journal.write(new NodeStarted(node.name(), String.valueOf(refused.getMessage())));
     }
   }
 

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 
@@ -17,8 +19,7 @@ class IntactMessagesTest {
           Operation.NEMESIS,
           OperationType.INFO,
           "truncate",
-          Map.of(
-              "stage", "in force", IntactMessages.SPARED, Map.of("n0", "c1-7", "n1", "warm-up")));
+          Map.of("stage", "in force", "spared_until", Map.of("n0", "c1-7", "n1", "warm-up")));
 
   private static Operation event(
       long time, int process, OperationType type, String f, @Nullable Object value) {
@@ -32,8 +33,9 @@ class IntactMessagesTest {
     intact.take(event(2_000, 0, OperationType.INVOKE, "send", List.of("c1-7", "c1-8")));
     intact.take(event(3_000, 0, OperationType.OK, "send", List.of(List.of(0L, "c1-7"))));
     intact.take(event(4_000, 1, OperationType.INVOKE, "poll", null));
-    assertThat(intact.take(DAMAGE).value())
-        .isEqualTo(Map.of("stage", "in force", IntactMessages.SPARED, Map.of("n0", 2_000L)));
+    FaultChanged merged = (FaultChanged) ClusterEvent.of(intact.take(DAMAGE));
+    assertThat(merged.sparedUntilNanos()).isEqualTo(Map.of("n0", 2_000L));
+    assertThat(merged.lastIntact()).isEmpty();
   }
 
   @Test

@@ -25,6 +25,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
 
 /** A cluster that is nothing but its answers. */
@@ -90,10 +91,9 @@ final class FakeCluster implements RunningCluster {
     boolean changed =
         world.flaw == FakeWorld.Flaw.CHANGES_ITS_LEADER && world.rolesAsked.getAndIncrement() > 0;
     return List.of(
+        new RoleReport(changed ? "n1" : "n0", "g0", BrokerRole.LEADER, OptionalLong.of(1), nanos()),
         new RoleReport(
-            changed ? "n1" : "n0", "g0", RoleReport.Role.LEADER, OptionalLong.of(1), nanos()),
-        new RoleReport(
-            changed ? "n0" : "n1", "g0", RoleReport.Role.FOLLOWER, OptionalLong.of(1), nanos()));
+            changed ? "n0" : "n1", "g0", BrokerRole.FOLLOWER, OptionalLong.of(1), nanos()));
   }
 
   @Override

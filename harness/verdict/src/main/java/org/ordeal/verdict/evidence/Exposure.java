@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.HistorySource;
@@ -110,11 +112,8 @@ public final class Exposure {
   }
 
   private void takeEvent(Operation event) {
-    if (event.f().equals("role")
-        && event.value() instanceof Map<?, ?> role
-        && role.get("node") instanceof String node
-        && role.get("group") instanceof String group) {
-      groups.put(node, group);
+    if (ClusterEvent.of(event) instanceof RoleChanged change) {
+      groups.put(change.node(), change.group());
     }
   }
 

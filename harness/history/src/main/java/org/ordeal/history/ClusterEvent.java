@@ -1,0 +1,152 @@
+package org.ordeal.history;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of a history that no client wrote: a fault, a change of role, a step of the run. Files
+ * have it as an operation of the process {@link Operation#NEMESIS}. Immutable.
+ */
+public sealed interface ClusterEvent {
+
+  /**
+   * Returns the event that an operation of the process {@link Operation#NEMESIS} stands for.
+   *
+   * @throws HistoryFormatException if it is malformed; {@link WellFormedness} refuses a history
+   *     with such an event, since a fault whose end is skipped would excuse every later loss
+   */
+  static ClusterEvent of(Operation operation) {
+    return new EventFormat(operation, "the history", operation.index() + 1).read();
+  }
+
+  /** Returns this event as an operation at a time, in nanoseconds since the start of the run. */
+  default Operation at(long index, long nanos) {
+    return EventFormat.write(this, index, nanos);
+  }
+
+  /**
+   * One injection of a fault.
+   *
+   * @param number unique among the faults of a history
+   * @param nodes the nodes that it hits; empty while they are not known
+   * @param attributes the settings that were asked for, without defaults
+   * @param flushInterval of the brokers, if it is longer than RocketMQ's default
+   */
+  record Fault(
+      String name,
+      int number,
+      String target,
+      List<String> nodes,
+      Map<String, Object> attributes,
+      @Nullable Duration flushInterval) {
+
+    public Fault {
+      nodes = List.copyOf(nodes);
+      attributes = Map.copyOf(attributes);
+    }
+
+    /** Returns a text that all events of this injection share, and no others. */
+    public String id() {
+      return name + " " + number;
+    }
+  }
+
+  /** Stages of a fault. */
+  enum Stage {
+    /** The injection has begun: the fault may act from now on. */
+    BEGINNING,
+    IN_FORCE,
+    /** The injection failed. */
+    REFUSED,
+    HEALING,
+    HEALED,
+    /** An attempt to heal failed: the fault may still act. */
+    NOT_HEALED;
+
+    /** Returns whether the fault has stopped acting. */
+    public boolean over() {
+      return this == REFUSED || this == HEALED;
+    }
+  }
+
+  /**
+   * A fault has reached a stage.
+   *
+   * @param lastIntact by node whose log the fault damaged: the value of the last message in front
+   *     of the damage. Only a run's journal has it
+   * @param sparedUntilNanos by such a node: the time at which that message was sent. Replaces
+   *     {@code lastIntact} in the merged history
+   * @param error why the injection or the healing failed
+   */
+  record FaultChanged(
+      Fault fault,
+      Stage stage,
+      Map<String, String> lastIntact,
+      Map<String, Long> sparedUntilNanos,
+      @Nullable String error)
+      implements ClusterEvent {
+
+    public FaultChanged {
+      lastIntact = Map.copyOf(lastIntact);
+      sparedUntilNanos = Map.copyOf(sparedUntilNanos);
+    }
+
+    /** Creates an event that says nothing about damaged logs. */
+    public FaultChanged(Fault fault, Stage stage, @Nullable String error) {
+      this(fault, stage, Map.of(), Map.of(), error);
+    }
+  }
+
+  /**
+   * A broker reported its role for the first time, or another role or term than before.
+   *
+   * @param term its term or epoch, if it reports one
+   */
+  record RoleChanged(String node, String group, BrokerRole role, OptionalLong term)
+      implements ClusterEvent {}
+
+  /** The brokers could not be asked: the roles reported so far may be out of date. */
+  record RolesUnknown(@Nullable String error) implements ClusterEvent {}
+
+  /**
+   * The wait for the cluster after its faults has ended.
+   *
+   * @param unrecovered the nodes and groups that did not come back
+   */
+  record RecoveryEnded(boolean recovered, List<String> unrecovered, @Nullable String error)
+      implements ClusterEvent {}
+
+  /** The run started a node that was down; with an error, it tried to. */
+  record NodeStarted(String node, @Nullable String error) implements ClusterEvent {}
+
+  /** The run has begun, or completed, the restart of all brokers before a second drain. */
+  record BrokersRestarted(boolean complete) implements ClusterEvent {}
+
+  /** A node wrote the stacks of its threads to its console. */
+  record ThreadsDumped(String node) implements ClusterEvent {}
+
+  /**
+   * The links of nodes that did not recover were probed.
+   *
+   * @param nodes their names, separated by commas
+   * @param outcomes by label of the link
+   */
+  record LinksProbed(String nodes, Map<String, Object> outcomes) implements ClusterEvent {}
+
+  /**
+   * Brokers may have deleted, by their own rule, the messages acknowledged before a time.
+   *
+   * @param queues limits the event to the queues whose keys are this text, a hyphen and a number;
+   *     empty for all queues
+   */
+  record MessagesExpired(long beforeNanos, String queues) implements ClusterEvent {}
+
+  /** A fault was permitted to take the messages acknowledged before a time, in these queues. */
+  record MessagesAtRisk(long beforeNanos, String queues) implements ClusterEvent {}
+
+  /** An operation of another tool's nemesis, such as Jepsen's. It excuses nothing. */
+  record Foreign(Operation operation) implements ClusterEvent {}
+}

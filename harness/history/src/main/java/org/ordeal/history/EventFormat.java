@@ -1,0 +1,262 @@
+package org.ordeal.history;
+
+import static org.ordeal.history.OperationType.FAIL;
+import static org.ordeal.history.OperationType.INFO;
+import static org.ordeal.history.OperationType.INVOKE;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.ordeal.history.ClusterEvent.BrokersRestarted;
+import org.ordeal.history.ClusterEvent.Fault;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.Foreign;
+import org.ordeal.history.ClusterEvent.LinksProbed;
+import org.ordeal.history.ClusterEvent.MessagesAtRisk;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
+import org.ordeal.history.ClusterEvent.NodeStarted;
+import org.ordeal.history.ClusterEvent.RecoveryEnded;
+import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.ClusterEvent.RolesUnknown;
+import org.ordeal.history.ClusterEvent.Stage;
+import org.ordeal.history.ClusterEvent.ThreadsDumped;
+
+/**
+ * The form of a {@link ClusterEvent} in a history. An optional field may be absent, but a field of
+ * the wrong type is an error.
+ *
+ * @param source name of the history, for messages
+ */
+record EventFormat(Operation operation, String source, long line) {
+
+  static Operation write(ClusterEvent event, long index, long nanos) {
+    Map<String, Object> value = new TreeMap<>();
+    OperationType type = INFO;
+    String f;
+    String node = null;
+    String error = null;
+    if (event instanceof FaultChanged change) {
+      f = change.fault().name();
+      type = write(change, value);
+      error = change.error();
+    } else if (event instanceof RoleChanged change) {
+      f = "role";
+      node = change.node();
+      value.putAll(Map.of("node", node, "group", change.group(), "role", change.role().label()));
+      change.term().ifPresent(term -> value.put("term", term));
+    } else if (event instanceof RolesUnknown unknown) {
+      f = "role";
+      type = FAIL;
+      error = unknown.error();
+    } else if (event instanceof RecoveryEnded recovery) {
+      f = "recovery";
+      type = recovery.recovered() ? INFO : FAIL;
+      error = recovery.error();
+      value.put("unrecovered", List.copyOf(recovery.unrecovered()));
+    } else if (event instanceof NodeStarted start) {
+      f = "start";
+      node = start.node();
+      error = start.error();
+      type = error == null ? INFO : FAIL;
+      value.put("node", node);
+    } else if (event instanceof BrokersRestarted restart) {
+      f = "restart-brokers";
+      type = restart.complete() ? INFO : INVOKE;
+    } else if (event instanceof ThreadsDumped dump) {
+      f = "dump-threads";
+      node = dump.node();
+      value.put("node", node);
+    } else if (event instanceof LinksProbed probe) {
+      f = "probe-links";
+      node = probe.nodes();
+      value.putAll(probe.outcomes());
+    } else if (event instanceof MessagesExpired expired) {
+      f = "expiry";
+      value.putAll(before(expired.beforeNanos(), expired.queues()));
+    } else if (event instanceof MessagesAtRisk risk) {
+      f = "at-risk";
+      value.putAll(before(risk.beforeNanos(), risk.queues()));
+    } else {
+      throw new IllegalArgumentException("Ordeal does not write this event: " + event);
+    }
+    return new Operation(
+        index,
+        nanos,
+        Operation.NEMESIS,
+        type,
+        f,
+        value.isEmpty() ? null : value,
+        null,
+        node,
+        error);
+  }
+
+  private static Map<String, Object> before(long nanos, String queues) {
+    return queues.isEmpty()
+        ? Map.of("beforeNanos", nanos)
+        : Map.of("beforeNanos", nanos, "queues", queues);
+  }
+
+  /** Fills the value of a fault's event, and returns the type of its operation. */
+  private static OperationType write(FaultChanged change, Map<String, Object> value) {
+    Fault fault = change.fault();
+    value.put("target", fault.target());
+    value.put("nodes", fault.nodes());
+    value.put("number", (long) fault.number());
+    if (!fault.attributes().isEmpty()) {
+      value.put("attributes", new TreeMap<>(fault.attributes()));
+    }
+    if (fault.flushInterval() != null) {
+      value.put("flush_interval_ms", fault.flushInterval().toMillis());
+    }
+    Map<String, Object> spared = new TreeMap<>(change.lastIntact());
+    spared.putAll(change.sparedUntilNanos());
+    if (!spared.isEmpty()) {
+      value.put("spared_until", spared);
+    }
+    value.put(
+        "stage",
+        switch (change.stage()) {
+          case BEGINNING, REFUSED -> "inject";
+          case IN_FORCE -> "in force";
+          case HEALING, NOT_HEALED -> "heal";
+          case HEALED -> "healed";
+        });
+    return switch (change.stage()) {
+      case BEGINNING, HEALING -> INVOKE;
+      case IN_FORCE, HEALED -> INFO;
+      case REFUSED, NOT_HEALED -> FAIL;
+    };
+  }
+
+  ClusterEvent read() {
+    if (value().containsKey("stage")) {
+      return faultChanged();
+    }
+    String node = operation.node();
+    String error = operation.error();
+    boolean failed = operation.type() == FAIL;
+    return switch (operation.f()) {
+      case "role" -> failed ? new RolesUnknown(error) : roleChanged();
+      case "recovery" -> new RecoveryEnded(operation.type() == INFO, names("unrecovered"), error);
+      // Jepsen's nemesis has a "start" too, without a node.
+      case "start" -> node == null ? new Foreign(operation) : new NodeStarted(node, error);
+      case "restart-brokers" -> new BrokersRestarted(operation.type() != INVOKE);
+      case "dump-threads" -> new ThreadsDumped(required("node", String.class));
+      case "probe-links" -> new LinksProbed(String.valueOf(node), byName(value()));
+      case "expiry" ->
+          new MessagesExpired(required("beforeNanos", Number.class).longValue(), text("queues"));
+      case "at-risk" ->
+          new MessagesAtRisk(required("beforeNanos", Number.class).longValue(), text("queues"));
+      default -> new Foreign(operation);
+    };
+  }
+
+  private RoleChanged roleChanged() {
+    String label = required("role", String.class);
+    return new RoleChanged(
+        required("node", String.class),
+        required("group", String.class),
+        Stream.of(BrokerRole.values())
+            .filter(role -> role.label().equals(label))
+            .findFirst()
+            .orElseThrow(() -> malformed("the unknown role '" + label + "'")),
+        number("term").map(OptionalLong::of).orElse(OptionalLong.empty()));
+  }
+
+  private FaultChanged faultChanged() {
+    Fault fault =
+        new Fault(
+            operation.f(),
+            number("number").orElse(0L).intValue(),
+            text("target"),
+            names("nodes"),
+            map("attributes"),
+            number("flush_interval_ms").map(Duration::ofMillis).orElse(null));
+    Map<String, String> lastIntact = new HashMap<>();
+    Map<String, Long> sparedUntil = new HashMap<>();
+    map("spared_until")
+        .forEach(
+            (node, spared) -> {
+              if (spared instanceof Number nanos) {
+                sparedUntil.put(node, nanos.longValue());
+              } else if (spared instanceof String message) {
+                lastIntact.put(node, message);
+              } else {
+                throw malformed("no time for " + node + " in 'spared_until'");
+              }
+            });
+    return new FaultChanged(fault, stage(), lastIntact, sparedUntil, operation.error());
+  }
+
+  private Stage stage() {
+    String stage = text("stage") + "/" + operation.type().name().toLowerCase(Locale.ROOT);
+    return switch (stage) {
+      case "inject/invoke" -> Stage.BEGINNING;
+      case "in force/info", "inject/info" -> Stage.IN_FORCE;
+      case "inject/fail" -> Stage.REFUSED;
+      case "heal/invoke" -> Stage.HEALING;
+      case "healed/info" -> Stage.HEALED;
+      case "heal/fail" -> Stage.NOT_HEALED;
+      default -> throw malformed("the unknown stage and type '" + stage + "'");
+    };
+  }
+
+  private Map<?, ?> value() {
+    return operation.value() instanceof Map<?, ?> map ? map : Map.of();
+  }
+
+  private <T> Optional<T> field(String key, Class<T> type) {
+    Object found = value().get(key);
+    if (found != null && !type.isInstance(found)) {
+      throw malformed(
+          "a '" + key + "' that is no " + type.getSimpleName().toLowerCase(Locale.ROOT));
+    }
+    return Optional.ofNullable(type.cast(found));
+  }
+
+  private <T> T required(String key, Class<T> type) {
+    return field(key, type).orElseThrow(() -> malformed("no '" + key + "'"));
+  }
+
+  private String text(String key) {
+    return field(key, String.class).orElse("");
+  }
+
+  private Optional<Long> number(String key) {
+    return field(key, Number.class).map(Number::longValue);
+  }
+
+  private List<String> names(String key) {
+    List<?> names = field(key, List.class).orElse(List.of());
+    return names.stream().map(String::valueOf).toList();
+  }
+
+  private Map<String, Object> map(String key) {
+    Map<?, ?> map = field(key, Map.class).orElse(Map.of());
+    return byName(map);
+  }
+
+  private Map<String, Object> byName(Map<?, ?> map) {
+    Map<String, Object> named = new TreeMap<>();
+    map.forEach(
+        (name, part) -> {
+          if (part == null) {
+            throw malformed("no value for '" + name + "'");
+          }
+          named.put(String.valueOf(name), part);
+        });
+    return named;
+  }
+
+  private HistoryFormatException malformed(String what) {
+    return new HistoryFormatException(
+        source, line, "the event " + operation.f() + " of the nemesis has " + what);
+  }
+}
