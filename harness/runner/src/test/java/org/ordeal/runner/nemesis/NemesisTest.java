@@ -36,7 +36,6 @@ import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FakeFault.Conduct;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.runner.run.Brokers;
 
 /** The order in which the entries of a schedule are carried out. */
 @Timeout(60)

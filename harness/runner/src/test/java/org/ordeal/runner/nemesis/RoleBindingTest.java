@@ -11,7 +11,6 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Role;
-import org.ordeal.runner.run.Brokers;
 
 /** A schedule recorded when n0 led, carried out on a cluster that another broker leads. */
 class RoleBindingTest {

@@ -1,4 +1,4 @@
-package org.ordeal.runner.run;
+package org.ordeal.runner.nemesis;
 
 import java.lang.reflect.Proxy;
 import java.util.EnumSet;

@@ -9,7 +9,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.FaultRecord;
 
-class ClusterWatchTest {
+class DisturbancesTest {
 
   private static final long SECOND = 1_000_000_000L;
 
