@@ -103,9 +103,9 @@
     if (node.state !== "running") { return ["broken", node.state === "gone" ? "down" : node.state]; }
     if (node.kind !== "broker") { return ["serves", node.kind === "client" ? "sends" : "serves"]; }
     const term = node.term === null ? "" : ", term " + node.term;
-    const reign = state.leaders.find(l => l.group === node.group && l.to === null);
+    const period = state.leaders.find(l => l.group === node.group && l.to === null);
     if (node.role === "leader") {
-      return reign && reign.node === node.name ? ["leader", "leads" + term] : ["doubtful", "claims to lead" + term];
+      return period && period.node === node.name ? ["leader", "leads" + term] : ["doubtful", "claims to lead" + term];
     }
     return node.role === "follower" ? ["follower", "follows" + term] : ["doubtful", node.role === "" ? "starting" : "no answer"];
   }
@@ -174,11 +174,11 @@
       if (fault.to !== null) { all.push([fault.to, "good", words(fault) + " was healed"]); }
     }
     const last = {};
-    for (const reign of state.leaders) {
-      const gap = last[reign.group];
-      const text = reign.node + " leads " + reign.group + (reign.term === null ? "" : " in term " + reign.term);
-      all.push([reign.from, "", gap === undefined || reign.from - gap < 50 ? text : text + ", after " + span(reign.from - gap) + " without a leader"]);
-      if (reign.to !== null) { last[reign.group] = reign.to; }
+    for (const period of state.leaders) {
+      const gap = last[period.group];
+      const text = period.node + " leads " + period.group + (period.term === null ? "" : " in term " + period.term);
+      all.push([period.from, "", gap === undefined || period.from - gap < 50 ? text : text + ", after " + span(period.from - gap) + " without a leader"]);
+      if (period.to !== null) { last[period.group] = period.to; }
     }
     for (const outage of state.messages ? state.messages.outages : []) {
       if (outage.to !== null) {

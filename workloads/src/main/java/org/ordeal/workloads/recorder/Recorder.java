@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.OperationType;
 
@@ -40,7 +41,7 @@ public final class Recorder implements AutoCloseable {
   private final Path directory;
   private final int incarnation;
   private final int segmentBytes;
-  private final long originNanos;
+  private final LongSupplier nanos;
   private final int endProcess;
   private final AtomicInteger nextProcess;
   private final Object rollLock = new Object();
@@ -54,14 +55,14 @@ public final class Recorder implements AutoCloseable {
       Path directory,
       int incarnation,
       int segmentBytes,
-      long originNanos,
+      LongSupplier nanos,
       int firstProcess,
       int endProcess)
       throws IOException {
     this.directory = directory;
     this.incarnation = incarnation;
     this.segmentBytes = segmentBytes;
-    this.originNanos = originNanos;
+    this.nanos = nanos;
     this.endProcess = endProcess;
     this.nextProcess = new AtomicInteger(firstProcess);
     this.current = create(0);
@@ -81,6 +82,14 @@ public final class Recorder implements AutoCloseable {
   public static Recorder open(
       Path directory, int firstProcess, int endProcess, long originNanos, int segmentBytes)
       throws IOException {
+    return open(
+        directory, firstProcess, endProcess, () -> System.nanoTime() - originNanos, segmentBytes);
+  }
+
+  /** Opens a log whose times, in nanoseconds since the start of the run, come from a clock. */
+  public static Recorder open(
+      Path directory, int firstProcess, int endProcess, LongSupplier nanos, int segmentBytes)
+      throws IOException {
     if (segmentBytes < 4096 || segmentBytes % 8 != 0) {
       throw new IllegalArgumentException(
           "A segment must have at least 4096 bytes, in steps of 8, not " + segmentBytes + ".");
@@ -95,7 +104,7 @@ public final class Recorder implements AutoCloseable {
         first = Math.max(first, event.operation().process() + 1);
       }
     }
-    return new Recorder(directory, incarnation, segmentBytes, originNanos, first, endProcess);
+    return new Recorder(directory, incarnation, segmentBytes, nanos, first, endProcess);
   }
 
   /** A fresh process. */
@@ -121,7 +130,7 @@ public final class Recorder implements AutoCloseable {
 
   /** Nanoseconds since the start of the run. */
   public long now() {
-    return System.nanoTime() - originNanos;
+    return nanos.getAsLong();
   }
 
   /** Appends one event; on return it survives a kill of this JVM. */

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
-import org.ordeal.cluster.RoleReport;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.workloads.control.Leadership;
 

@@ -1,6 +1,7 @@
 package org.ordeal.live.audit;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,9 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.apache.rocketmq.client.exception.MQBrokerException;
@@ -27,6 +26,7 @@ import org.apache.rocketmq.remoting.protocol.route.QueueData;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.control.Layout;
@@ -41,41 +41,38 @@ final class ApacheCluster implements LiveCluster {
 
   private static final long ASK_MILLIS = 3_000;
   private static final long CHANGE_MILLIS = 10_000;
-  private static final long OPEN_MILLIS = 60_000;
-  private static final long PAUSE_MILLIS = 250;
+  private static final Duration OPEN_BOUND = Duration.ofSeconds(60);
 
   private final BrokerWire wire;
   private final List<String> nameServers;
   private final String name;
-  private final LongSupplier nanos;
+  private final RunClock clock;
 
   /** By group: the brokers that answered when most of them did. */
   private final Map<String, Set<String>> members = new TreeMap<>();
 
   private boolean sharedHosts;
 
-  private ApacheCluster(
-      BrokerWire wire, List<String> nameServers, String name, LongSupplier nanos) {
+  private ApacheCluster(BrokerWire wire, List<String> nameServers, String name, RunClock clock) {
     this.wire = wire;
     this.nameServers = nameServers;
     this.name = name;
-    this.nanos = nanos;
+    this.clock = clock;
   }
 
   /**
    * Finds a cluster.
    *
    * @param wire is closed with the cluster
-   * @param nanos nanoseconds since the start of the audit
    * @throws EnvironmentException where no NameServer answers, or none knows a broker
    * @throws UsageException where the cluster has to be named, or the NameServers are of several
    */
-  static ApacheCluster open(BrokerWire wire, AuditRequest.Target target, LongSupplier nanos)
+  static ApacheCluster open(BrokerWire wire, AuditRequest.Target target, RunClock clock)
       throws InterruptedException {
     Map<String, Set<String>> found = new LinkedHashMap<>();
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(OPEN_MILLIS);
+
     for (String nameServer : target.nameServers()) {
-      found.put(nameServer, clusters(wire, nameServer, deadline));
+      found.put(nameServer, clusters(wire, nameServer, clock));
     }
     Set<Set<String>> views = Set.copyOf(found.values());
     if (views.size() > 1) {
@@ -93,14 +90,14 @@ final class ApacheCluster implements LiveCluster {
       throw UsageException.unknownName("cluster", wanted, List.copyOf(names));
     }
     return new ApacheCluster(
-        wire, target.nameServers(), wanted == null ? names.iterator().next() : wanted, nanos);
+        wire, target.nameServers(), wanted == null ? names.iterator().next() : wanted, clock);
   }
 
   /**
    * Asks a NameServer for the names of its clusters until it knows one: the first request of a cold
    * client on a busy machine is slow, and a cluster that was just started registers in its time.
    */
-  private static Set<String> clusters(BrokerWire wire, String nameServer, long deadline)
+  private static Set<String> clusters(BrokerWire wire, String nameServer, RunClock clock)
       throws InterruptedException {
     while (true) {
       String amiss;
@@ -116,12 +113,12 @@ final class ApacheCluster implements LiveCluster {
       } catch (RemotingException unanswered) {
         amiss = text(unanswered) + "; if it requires TLS, add --tls";
       }
-      if (System.nanoTime() > deadline) {
+      if (clock.nanos() > OPEN_BOUND.toNanos()) {
         throw new EnvironmentException(
             "An audit begins with a cluster that works, and the NameServer %s tells of none: %s."
                 .formatted(nameServer, amiss));
       }
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      clock.sleep(Duration.ofMillis(250));
     }
   }
 
@@ -132,7 +129,7 @@ final class ApacheCluster implements LiveCluster {
 
   @Override
   public synchronized ClusterLook look() throws InterruptedException {
-    long now = nanos.getAsLong();
+    long now = clock.nanos();
     Map<String, String> servers = new TreeMap<>();
     Map<String, Set<String>> candidates = new TreeMap<>();
     members.forEach((group, known) -> candidates.put(group, new TreeSet<>(known)));

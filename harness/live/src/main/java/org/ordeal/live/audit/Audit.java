@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Doubt;
@@ -22,6 +20,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.run.LiveVerdict;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
@@ -45,6 +44,7 @@ public final class Audit {
   private static final List<String> CHECKS = List.of("durability", "availability");
 
   private static final Duration WHOLE_BOUND = Duration.ofSeconds(60);
+  private static final Duration LOOK_INTERVAL = Duration.ofMillis(500);
   private static final Duration STOP_GRACE = Duration.ofSeconds(5);
   private static final Duration LONGEST_DRAIN = Duration.ofMinutes(2);
 
@@ -59,7 +59,7 @@ public final class Audit {
   private final AuditContext context;
   private final LiveCluster cluster;
   private final Progress progress;
-  private final long originNanos;
+  private final RunClock clock;
   private final long startMillis;
   private final Disturbances watch = new Disturbances();
   private final List<Doubt> doubts = new ArrayList<>();
@@ -70,19 +70,13 @@ public final class Audit {
 
   private long atRiskBeforeNanos;
 
-  /**
-   * Makes an audit.
-   *
-   * @param originNanos {@link System#nanoTime} at the start, from which the cluster counts too
-   */
-  Audit(AuditRequest request, AuditContext context, long originNanos) {
+  Audit(AuditRequest request, AuditContext context) {
     this.request = request;
     this.context = context;
     this.cluster = context.cluster();
     this.progress = context.progress();
-    this.originNanos = originNanos;
-    // The same moment by the clock on the wall: a resumption goes on from there.
-    this.startMillis = System.currentTimeMillis() - (System.nanoTime() - originNanos) / 1_000_000;
+    this.clock = context.clock();
+    this.startMillis = clock.startMillis();
   }
 
   /**
@@ -104,8 +98,7 @@ public final class Audit {
           "The brokers delete messages after %d h (fileReservedTime), and an audit reads them at its end: give a shorter --time."
               .formatted(promise.reserved().toHours()));
     }
-    TopicPlan topics =
-        TopicPlan.prepare(cluster, first, request.load(), Instant.ofEpochMilli(startMillis));
+    TopicPlan topics = TopicPlan.prepare(cluster, first, request.load(), clock);
     RunDirectory run = RunDirectory.create(request.store(), "audit");
     AuditDescription description =
         new AuditDescription(request, cluster.name(), topics, promise, startMillis);
@@ -122,23 +115,16 @@ public final class Audit {
   }
 
   private ClusterLook awaitWhole() throws InterruptedException {
-    long deadline = System.nanoTime() + WHOLE_BOUND.toNanos();
-    while (true) {
-      ClusterLook look = cluster.look();
-      look.requireAccess();
-      if (look.amiss().isEmpty() && !look.brokers().isEmpty()) {
-        return look;
-      }
-      if (System.nanoTime() > deadline) {
-        throw new EnvironmentException(
-            "An audit begins with a cluster that works: %s"
-                .formatted(
-                    look.brokers().isEmpty()
-                        ? "no broker is registered."
-                        : String.join(" ", look.amiss())));
-      }
-      TimeUnit.MILLISECONDS.sleep(context.tickMillis());
+    ClusterLook look = context.awaitWhole(WHOLE_BOUND);
+    if (!look.whole()) {
+      throw new EnvironmentException(
+          "An audit begins with a cluster that works: %s"
+              .formatted(
+                  look.brokers().isEmpty()
+                      ? "no broker is registered."
+                      : String.join(" ", look.amiss())));
     }
+    return look;
   }
 
   private RunOutcome onCluster(
@@ -148,10 +134,12 @@ public final class Audit {
     long endNanos = Long.MAX_VALUE;
     Path directory = run.node("c0");
     try (AuditClient client =
-        context.clients().open(directory, topics.access(request.target()), 0, originNanos)) {
+        context
+            .clients()
+            .open(directory, topics.access(request.target()), 0, clock.originNanos())) {
       try {
         acknowledged = load(run, client, description);
-        endNanos = System.nanoTime() - originNanos;
+        endNanos = clock.nanos();
         drain(run, client, topics);
       } catch (InterruptedException ended) {
         doubts.add(
@@ -213,7 +201,7 @@ public final class Audit {
             load.ratePerSecond(),
             "a" + Long.toString(startMillis, 36) + "-",
             load.time().plus(load.recovery())));
-    long start = System.nanoTime();
+    long start = clock.nanos();
     BreakerCommand breaker = null;
     boolean wasQuiet = true;
     long settledAt = 0;
@@ -223,7 +211,7 @@ public final class Audit {
         tellDisturbances();
         noteRisk(run, description);
         Reply.Progress now = client.progress();
-        Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+        Duration elapsed = Duration.ofNanos(clock.nanos() - start);
         tick(elapsed, now);
         boolean quiet = watch.quiet();
         // Some of the acknowledgements at the first quiet look are from before it.
@@ -244,7 +232,7 @@ public final class Audit {
           breakerFailure = breaker == null ? "" : breaker.failure().orElse("");
           return client.stop(STOP_GRACE).acknowledged();
         }
-        TimeUnit.MILLISECONDS.sleep(context.tickMillis());
+        clock.sleep(LOOK_INTERVAL);
       }
     } finally {
       progress.end();

@@ -1,7 +1,9 @@
 package org.ordeal.live.audit;
 
+import java.time.Duration;
 import java.util.Map;
 import org.ordeal.history.FaultTraits;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 
@@ -13,7 +15,7 @@ import org.ordeal.runner.run.Progress;
  * @param faultTraits of the faults that a log of faults may name, by name
  * @param progress hears how far the audit is
  * @param interruption ends it early
- * @param tickMillis pause between two looks at the cluster
+ * @param clock counts from the start of the audit, as the cluster does
  */
 record AuditContext(
     LiveCluster cluster,
@@ -21,12 +23,14 @@ record AuditContext(
     Map<String, FaultTraits> faultTraits,
     Progress progress,
     Interruption interruption,
-    long tickMillis) {
-
-  /** The usual pause. */
-  static final long TICK_MILLIS = 500;
+    RunClock clock) {
 
   AuditContext {
     faultTraits = Map.copyOf(faultTraits);
+  }
+
+  /** Looks at the cluster until it is whole or the bound is over, and returns the last look. */
+  ClusterLook awaitWhole(Duration bound) throws InterruptedException {
+    return clock.poll(bound, () -> cluster.look().requireAccess(), ClusterLook::whole);
   }
 }

@@ -3,6 +3,7 @@ package org.ordeal.live.audit;
 import java.io.IOException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
@@ -24,10 +25,9 @@ public final class Audits {
    */
   public static RunOutcome audit(AuditRequest request, Progress progress, Interruption interruption)
       throws InterruptedException {
-    long originNanos = System.nanoTime();
-    try (LiveCluster cluster = open(request, originNanos)) {
-      return new Audit(request, context(cluster, request, progress, interruption), originNanos)
-          .execute();
+    RunClock clock = RunClock.startingNow();
+    try (LiveCluster cluster = open(request, clock)) {
+      return new Audit(request, context(cluster, request, progress, interruption, clock)).execute();
     }
   }
 
@@ -60,31 +60,36 @@ public final class Audits {
         request.target().nameServers().isEmpty()
             ? request.at(ledger.nameServers(), ledger.cluster())
             : request;
-    try (LiveCluster cluster = open(there, System.nanoTime())) {
-      return new Resume(there, ledger, copy, context(cluster, there, progress, interruption))
+    RunClock clock = RunClock.startingNow();
+    try (LiveCluster cluster = open(there, clock)) {
+      return new Resume(there, ledger, copy, context(cluster, there, progress, interruption, clock))
           .execute();
     }
   }
 
   private static AuditContext context(
-      LiveCluster cluster, AuditRequest request, Progress progress, Interruption interruption) {
+      LiveCluster cluster,
+      AuditRequest request,
+      Progress progress,
+      Interruption interruption,
+      RunClock clock) {
     return new AuditContext(
         cluster,
         NodeClient.of(request.target().nameServers()),
         FaultCatalogue.ofClassPath().traits(),
         progress,
         interruption,
-        AuditContext.TICK_MILLIS);
+        clock);
   }
 
-  private static LiveCluster open(AuditRequest request, long originNanos)
+  private static LiveCluster open(AuditRequest request, RunClock clock)
       throws InterruptedException {
     AuditRequest.Target target = request.target();
     ClusterAccess access =
         new ClusterAccess(target.tls(), target.credentials(), TopicPlan.GROUP, "", 0);
     BrokerWire wire = new BrokerWire(access);
     try {
-      return ApacheCluster.open(wire, target, () -> System.nanoTime() - originNanos);
+      return ApacheCluster.open(wire, target, clock);
     } catch (InterruptedException | RuntimeException refused) {
       wire.close();
       throw refused;

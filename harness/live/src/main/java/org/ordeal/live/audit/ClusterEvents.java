@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
@@ -45,7 +44,7 @@ final class ClusterEvents {
           new ClusterEvent.Fault(
               fault.fault(),
               number,
-              fault.target(),
+              fault.target().toString(),
               fault.nodes(),
               Map.of(),
               flushInterval.apply(fault).orElse(null));

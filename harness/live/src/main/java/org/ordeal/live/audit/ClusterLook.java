@@ -121,7 +121,7 @@ record ClusterLook(long nanos, Map<String, String> nameServers, List<Broker> bro
    *
    * @throws EnvironmentException if they all do
    */
-  void requireAccess() {
+  ClusterLook requireAccess() {
     // ACL 2.0 answers NO_PERMISSION, ACL 1.0 a system error that names its exception.
     if (!brokers.isEmpty()
         && brokers.stream()
@@ -131,6 +131,12 @@ record ClusterLook(long nanos, Map<String, String> nameServers, List<Broker> bro
           "The brokers deny access (%s): set ORDEAL_ACCESS_KEY and ORDEAL_SECRET_KEY to an account that may read their configuration."
               .formatted(brokers.getFirst().silence()));
     }
+    return this;
+  }
+
+  /** Returns whether there are brokers, every member answers, and every group has a master. */
+  boolean whole() {
+    return !brokers.isEmpty() && amiss().isEmpty();
   }
 
   /** Returns what is missing for the cluster to be whole, a sentence each; empty for nothing. */

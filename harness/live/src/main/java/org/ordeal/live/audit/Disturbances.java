@@ -12,14 +12,15 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.RoleReport;
 import org.ordeal.history.BrokerRole;
-import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Operation;
 import org.ordeal.live.audit.ClusterLook.Broker;
+import org.ordeal.runner.nemesis.Roles;
 
 /**
  * Tells from one look at a cluster after the other what happened to it: brokers that did not
@@ -65,7 +66,7 @@ final class Disturbances {
   private final Map<String, Set<String>> members = new HashMap<>();
   private final Map<String, Set<String>> named = new HashMap<>();
   private final Map<String, String> leaders = new HashMap<>();
-  private final Map<String, BrokerRole> roles = new HashMap<>();
+  private final Roles roles = new Roles();
   private final List<Operation> events = new ArrayList<>();
   private @Nullable ClusterLook last;
   private long quietSinceNanos;
@@ -213,10 +214,11 @@ final class Disturbances {
         broker.leads()
             ? BrokerRole.LEADER
             : broker.answers() ? BrokerRole.FOLLOWER : BrokerRole.DOWN;
-    if (roles.put(broker.name(), role) != role) {
-      events.add(
-          new RoleChanged(broker.name(), broker.group(), role, OptionalLong.empty()).at(0, nanos));
-    }
+    roles
+        .update(
+            List.of(
+                new RoleReport(broker.name(), broker.group(), role, OptionalLong.empty(), nanos)))
+        .forEach(change -> events.add(change.at(0, nanos)));
   }
 
   /** Returns whether the cluster is whole. */

@@ -13,7 +13,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.ordeal.checks.delivery.LedgerCheck;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
@@ -25,6 +24,7 @@ import org.ordeal.history.RunInfo;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.run.LiveVerdict;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunDescription;
@@ -151,21 +151,13 @@ public final class Resume {
   private ClusterLook awaitWhole() throws InterruptedException {
     Duration recovery = request.load().recovery();
     Duration bound = recovery.compareTo(WHOLE_BOUND) < 0 ? recovery : WHOLE_BOUND;
-    long deadline = System.nanoTime() + bound.toNanos();
-    while (true) {
-      ClusterLook look = cluster.look();
-      look.requireAccess();
-      boolean some = look.brokers().stream().anyMatch(ClusterLook.Broker::answers);
-      if (some && (look.amiss().isEmpty() || System.nanoTime() > deadline)) {
-        return look;
-      }
-      if (System.nanoTime() > deadline) {
-        throw new EnvironmentException(
-            "No broker of the cluster %s answers. %s"
-                .formatted(cluster.name(), String.join(" ", look.amiss())));
-      }
-      TimeUnit.MILLISECONDS.sleep(context.tickMillis());
+    ClusterLook look = context.awaitWhole(bound);
+    if (look.brokers().stream().noneMatch(ClusterLook.Broker::answers)) {
+      throw new EnvironmentException(
+          "No broker of the cluster %s answers. %s"
+              .formatted(cluster.name(), String.join(" ", look.amiss())));
     }
+    return look;
   }
 
   private void drain(Path directory, ClusterLook look, String topic)
@@ -185,7 +177,7 @@ public final class Resume {
     ClusterAccess access =
         new ClusterAccess(
             request.target().tls(), request.target().credentials(), group, topic, PROBE_QUEUE);
-    long originNanos = System.nanoTime() - sinceStart();
+    long originNanos = context.clock().originNanos() + context.clock().nanos() - sinceStart();
     try (AuditClient client =
         context.clients().open(directory, access, AuditClient.PROCESSES, originNanos)) {
       for (Map.Entry<String, Integer> there : queues.entrySet()) {
@@ -205,7 +197,8 @@ public final class Resume {
 
   /** Returns the time since the start of the audit, in nanoseconds. */
   private long sinceStart() {
-    return aheadNanos + (System.currentTimeMillis() - ledger.startMillis()) * 1_000_000;
+    RunClock clock = context.clock();
+    return aheadNanos + (clock.startMillis() - ledger.startMillis()) * 1_000_000 + clock.nanos();
   }
 
   private void notRead(String sentence) {

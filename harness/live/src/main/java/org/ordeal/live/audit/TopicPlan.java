@@ -1,6 +1,7 @@
 package org.ordeal.live.audit;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -8,9 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
 
@@ -29,12 +30,10 @@ record TopicPlan(Layout layout, String group) {
   private static final int QUEUES = 5;
 
   /** Apache's brokers register a new topic at once, or at the latest every 30 s. */
-  private static final long ROUTE_MILLIS = 60_000;
+  private static final Duration ROUTE_BOUND = Duration.ofSeconds(60);
 
   /** Apache's slaves ask for topics every 10 s, and those of a fixed master every 60 s. */
-  private static final long REPLICAS_MILLIS = 75_000;
-
-  private static final long PAUSE_MILLIS = 250;
+  private static final Duration REPLICAS_BOUND = Duration.ofSeconds(75);
 
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -47,10 +46,13 @@ record TopicPlan(Layout layout, String group) {
    * @throws EnvironmentException where the cluster refuses
    */
   static TopicPlan prepare(
-      LiveCluster cluster, ClusterLook look, AuditRequest.Load load, Instant now)
+      LiveCluster cluster, ClusterLook look, AuditRequest.Load load, RunClock clock)
       throws InterruptedException {
     String named = load.topic();
-    String topic = named == null ? "ordeal-audit-" + STAMP.format(now) : named;
+    String topic =
+        named == null
+            ? "ordeal-audit-" + STAMP.format(Instant.ofEpochMilli(clock.startMillis()))
+            : named;
     String wanted = load.group();
     String group = wanted == null ? GROUP : wanted;
     List<String> writable = look.writableGroups();
@@ -65,7 +67,7 @@ record TopicPlan(Layout layout, String group) {
         // First: a replica that has copied the topic has then copied the group too.
         cluster.createGroup(group, writable);
         cluster.createTopic(topic, QUEUES, writable);
-        queues = awaitTopic(cluster, writable, topic);
+        queues = awaitTopic(cluster, writable, topic, clock);
       } else if (!look.groups().containsAll(queues.keySet())) {
         throw new UsageException(
             "The topic %s is on %s, and the cluster %s has only %s. An audit writes to no other cluster: name another topic, or none."
@@ -111,23 +113,20 @@ record TopicPlan(Layout layout, String group) {
    * master knows is gone with it, and no user's topic is that young.
    */
   private static Map<String, Integer> awaitTopic(
-      LiveCluster cluster, List<String> groups, String topic)
+      LiveCluster cluster, List<String> groups, String topic, RunClock clock)
       throws IOException, InterruptedException {
-    long start = System.nanoTime();
-    while (true) {
-      Map<String, Integer> queues = cluster.queues(topic);
-      boolean routed = queues.keySet().containsAll(groups);
-      long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-      if (routed && (waited > REPLICAS_MILLIS || cluster.unawareOf(topic, groups).isEmpty())) {
-        return queues;
-      }
-      if (!routed && waited > ROUTE_MILLIS) {
-        throw new IOException(
-            "The topic %s was created, and after %d s the NameServers know it in %s only."
-                .formatted(topic, ROUTE_MILLIS / 1_000, queues.keySet()));
-      }
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    Map<String, Integer> queues =
+        clock.poll(
+            ROUTE_BOUND,
+            () -> cluster.queues(topic),
+            routed -> routed.keySet().containsAll(groups));
+    if (!queues.keySet().containsAll(groups)) {
+      throw new IOException(
+          "The topic %s was created, and after %d s the NameServers know it in %s only."
+              .formatted(topic, ROUTE_BOUND.toSeconds(), queues.keySet()));
     }
+    clock.poll(REPLICAS_BOUND, () -> cluster.unawareOf(topic, groups), List::isEmpty);
+    return queues;
   }
 
   /** Returns the access of a client that uses these names and no others. */

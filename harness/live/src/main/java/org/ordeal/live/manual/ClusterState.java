@@ -30,7 +30,7 @@ public record ClusterState(
     String nameServer,
     List<Node> nodes,
     List<Wire> links,
-    List<Reign> leaders,
+    List<LeaderPeriod> leaders,
     List<Fault> faults,
     List<Sample> samples,
     List<Topic> topics,
@@ -96,7 +96,7 @@ public record ClusterState(
    *
    * @param to its end; null while it lasts
    */
-  public record Reign(
+  public record LeaderPeriod(
       String group, String node, @Nullable Long term, long from, @Nullable Long to) {}
 
   /** A fault; see {@link FaultStatus}. */

@@ -1,10 +1,10 @@
 package org.ordeal.live.manual;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.rocketmq.client.exception.MQBrokerException;
@@ -12,6 +12,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.QueueReader;
 import org.ordeal.workloads.control.Layout;
@@ -20,8 +21,7 @@ import org.ordeal.workloads.control.Layout;
 final class LeaderReader {
 
   private static final long TIMEOUT_MILLIS = 3_000;
-  private static final long LOOK_MILLIS = 500;
-  private static final long LEADERS_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final Duration ELECTION_BOUND = Duration.ofSeconds(20);
   private static final int READ_AT_ONCE = 1_024;
 
   private final BrokerWire wire;
@@ -40,13 +40,8 @@ final class LeaderReader {
 
   /** Returns the leaders, after the moment that a group needs to elect one after a fault. */
   Map<String, String> awaitLeaders() throws InterruptedException {
-    long begun = System.nanoTime();
-    Map<String, String> found = leaders.get();
-    while (found.size() < groups.size() && System.nanoTime() - begun < LEADERS_NANOS) {
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-      found = leaders.get();
-    }
-    return found;
+    return RunClock.startingNow()
+        .poll(ELECTION_BOUND, leaders::get, found -> found.size() >= groups.size());
   }
 
   /** Reads a queue from its first message to its last. */

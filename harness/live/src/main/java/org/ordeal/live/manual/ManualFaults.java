@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +20,12 @@ import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.nemesis.FaultAction;
 import org.ordeal.runner.nemesis.FaultStatus;
-import org.ordeal.runner.nemesis.FaultStatus.Stage;
 import org.ordeal.runner.plan.FaultCatalogue;
 
 /** Faults that people inject into a cluster for manual tests, and heal. Thread-safe. */
@@ -35,58 +37,16 @@ final class ManualFaults {
   private final FaultCatalogue catalogue;
   private final Random random = new Random();
   private final AtomicInteger next = new AtomicInteger();
-  private final List<Entry> entries = new CopyOnWriteArrayList<>();
+  private final List<FaultAction> actions = new CopyOnWriteArrayList<>();
 
   ManualFaults(RunningCluster cluster, FaultCatalogue catalogue) {
     this.cluster = cluster;
     this.catalogue = catalogue;
   }
 
-  /** One fault and what became of it. */
-  private static final class Entry {
-    private final int number;
-    private final String fault;
-    private final String target;
-    private final List<String> planned;
-    private final long orderedNanos;
-    private volatile @Nullable Injection injection;
-    private volatile boolean healing;
-    private volatile @Nullable Long endNanos;
-    private volatile @Nullable String trouble;
-
-    Entry(int number, String fault, String target, List<String> planned, long orderedNanos) {
-      this.number = number;
-      this.fault = fault;
-      this.target = target;
-      this.planned = planned;
-      this.orderedNanos = orderedNanos;
-    }
-
-    FaultStatus status() {
-      Injection present = injection;
-      Stage stage;
-      if (present == null) {
-        stage = trouble == null ? Stage.BEGINNING : Stage.REFUSED;
-      } else if (present.healed()) {
-        stage = Stage.HEALED;
-      } else {
-        stage = healing ? Stage.HEALING : Stage.IN_FORCE;
-      }
-      return new FaultStatus(
-          number,
-          fault,
-          target,
-          present == null ? planned : present.nodes(),
-          stage,
-          present == null ? orderedNanos : present.startNanos(),
-          endNanos,
-          trouble);
-    }
-  }
-
   /** Progress of every fault that is remembered, oldest first. */
   List<FaultStatus> progress() {
-    return entries.stream().map(Entry::status).toList();
+    return actions.stream().flatMap(action -> action.status().stream()).toList();
   }
 
   /**
@@ -106,19 +66,22 @@ final class ManualFaults {
     FaultTarget target = target(fault, words, nodes, settings);
     check(fault, nodes.isEmpty() ? target : null, settings);
     int number = next.getAndIncrement();
-    Entry entry = new Entry(number, name, String.join(" ", nodes), nodes, cluster.nanos());
-    if (nodes.isEmpty()) {
-      entry = new Entry(number, name, target.toString(), nodes, cluster.nanos());
-    }
-    List<String> others = hitByOthers();
-    remember(entry);
+
+    long seed = random.nextLong();
+    FaultAction action =
+        new FaultAction(number, new Schedule.Entry(0, 0, name, target, nodes, settings), seed);
+    List<String> others = FaultAction.displacedBy(actions);
+    action.begin(cluster.nanos());
+    remember(action);
     try {
       Injection injection =
-          fault.inject(
-              cluster, new Order("m" + number, target, nodes, settings, random.nextLong(), others));
-      entry.injection = injection;
+          fault.inject(cluster, new Order("m" + number, target, nodes, settings, seed, others));
+      action.injected(injection);
       if (fault.momentary()) {
-        heal(entry);
+        Optional<String> failure = action.heal(cluster);
+        if (failure.isPresent()) {
+          throw new FaultException(failure.get());
+        }
         return "%s of %s is done.".formatted(name, String.join(", ", injection.nodes()));
       }
       return "%s of %s is in force%s. 'ordeal cluster heal' ends it."
@@ -127,8 +90,7 @@ final class ManualFaults {
               String.join(", ", injection.nodes()),
               injection.took() ? "" : ", but nothing shows it yet");
     } catch (FaultException | RuntimeException failed) {
-      entry.trouble = String.valueOf(failed.getMessage());
-      entry.endNanos = cluster.nanos();
+      action.refused(failed);
       if (failed instanceof IllegalArgumentException) {
         throw new UsageException(String.valueOf(failed.getMessage()), failed);
       }
@@ -141,8 +103,7 @@ final class ManualFaults {
       Fault fault, List<String> words, List<String> nodes, Map<String, Object> settings) {
     FaultTarget target = fault.targets().getFirst();
     Set<String> names =
-        new java.util.TreeSet<>(
-            Selection.members(cluster).stream().map(PlannedNode::name).toList());
+        new TreeSet<>(Selection.members(cluster).stream().map(PlannedNode::name).toList());
     List<String> targets = fault.targets().stream().map(FaultTarget::toString).toList();
     boolean aimed = false;
     for (String word : words) {
@@ -203,19 +164,13 @@ final class ManualFaults {
     return Optional.empty();
   }
 
-  private List<String> hitByOthers() {
-    List<FaultStatus> all = progress();
-    List<FaultStatus> present = all.stream().filter(FaultStatus::active).toList();
-    if (present.isEmpty() && !all.isEmpty()) {
-      present = List.of(all.getLast());
-    }
-    return present.stream().flatMap(status -> status.nodes().stream()).distinct().toList();
-  }
-
-  private void remember(Entry entry) {
-    entries.add(entry);
-    if (entries.size() > MOST_REMEMBERED) {
-      entries.stream().filter(old -> !old.status().active()).findFirst().ifPresent(entries::remove);
+  private void remember(FaultAction action) {
+    actions.add(action);
+    if (actions.size() > MOST_REMEMBERED) {
+      actions.stream()
+          .filter(old -> !old.status().orElseThrow().active())
+          .findFirst()
+          .ifPresent(actions::remove);
     }
   }
 
@@ -229,18 +184,14 @@ final class ManualFaults {
   String heal(@Nullable Integer number) throws InterruptedException {
     List<String> healed = new ArrayList<>();
     List<String> troubles = new ArrayList<>();
-    for (Entry entry : entries.reversed()) {
-      if (entry.injection == null
-          || !entry.status().active()
-          || (number != null && entry.number != number)) {
-        continue;
-      }
-      try {
-        heal(entry);
-        healed.add(entry.fault + " of " + String.join(", ", entry.status().nodes()));
-      } catch (FaultException | RuntimeException failed) {
-        entry.trouble = String.valueOf(failed.getMessage());
-        troubles.add(entry.fault + " could not be healed: " + failed.getMessage());
+    for (FaultAction action : actions.reversed()) {
+      if (action.inForce() && (number == null || action.number == number)) {
+        String name = action.entry.fault();
+        action
+            .heal(cluster)
+            .ifPresentOrElse(
+                failure -> troubles.add(name + " could not be healed: " + failure),
+                () -> healed.add(name + " of " + String.join(", ", action.nodes())));
       }
     }
     if (!troubles.isEmpty()) {
@@ -249,21 +200,5 @@ final class ManualFaults {
     return healed.isEmpty()
         ? "No fault is in force."
         : "Healed: " + String.join("; ", healed) + ".";
-  }
-
-  private void heal(Entry entry) throws FaultException, InterruptedException {
-    Injection injection = entry.injection;
-    if (injection == null) {
-      return;
-    }
-    synchronized (injection) {
-      if (injection.healed()) {
-        return;
-      }
-      entry.healing = true;
-      injection.heal();
-      entry.endNanos = cluster.nanos();
-      entry.trouble = null;
-    }
   }
 }

@@ -1,7 +1,6 @@
 package org.ordeal.live.manual;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -9,23 +8,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.history.BrokerRole;
+import org.ordeal.live.manual.ClusterState.LeaderPeriod;
+import org.ordeal.runner.nemesis.Roles;
 
 /** Remembers who led which group when. Thread-safe. */
 final class RoleHistory {
 
-  private static final int MOST_REIGNS = 200;
+  private static final int MOST_PERIODS = 200;
 
   /** Time that a running leader may take to answer and still count as one. */
   private static final long SILENT_MILLIS = 3_000;
 
-  private final Deque<ClusterState.Reign> over = new ArrayDeque<>();
-  private final Map<String, ClusterState.Reign> present = new HashMap<>();
-  private final Map<String, Long> silentSince = new HashMap<>();
+  private final Deque<LeaderPeriod> over = new ArrayDeque<>();
+  private final Map<String, LeaderPeriod> present = new HashMap<>();
   private final Predicate<String> running;
-  private Map<String, RoleReport> reports = Map.of();
 
   /**
    * @param running tells whether a node's process runs
@@ -34,75 +33,46 @@ final class RoleHistory {
     this.running = running;
   }
 
-  /**
-   * Notes what the brokers said.
-   *
-   * @param now the moment, in milliseconds
-   */
-  synchronized void note(List<RoleReport> roles, List<String> groups, long now) {
-    Map<String, RoleReport> byNode = new HashMap<>();
-    roles.forEach(report -> byNode.put(report.node(), report));
-    reports = byNode;
-    for (RoleReport report : roles) {
-      if (report.role() == BrokerRole.DOWN) {
-        silentSince.putIfAbsent(report.node(), now);
-      } else {
-        silentSince.remove(report.node());
-      }
-    }
-    for (String group : groups) {
-      note(group, RoleReport.leader(roles, group), now);
-    }
-  }
-
-  private void note(String group, Optional<RoleReport> leader, long now) {
-    ClusterState.Reign before = present.get(group);
+  /** Notes who leads a group at a moment, in milliseconds. */
+  synchronized void note(Roles roles, String group, long now) {
+    RoleReport leader = roles.leader(group).orElse(null);
     Long term =
-        leader.isPresent() && leader.get().term().isPresent()
-            ? (Long) leader.get().term().getAsLong()
-            : null;
-    if (before != null && leader.isEmpty() && isOnlySilent(before.node(), now)) {
-      return;
-    }
-    if (before != null
-        && leader.isPresent()
-        && leader.get().node().equals(before.node())
-        && Objects.equals(term, before.term())) {
-      return;
-    }
+        leader != null && leader.term().isPresent() ? (Long) leader.term().getAsLong() : null;
+    LeaderPeriod before = present.get(group);
     if (before != null) {
-      long end = Math.min(now, silentSince.getOrDefault(before.node(), now));
-      over.add(new ClusterState.Reign(group, before.node(), before.term(), before.from(), end));
+      Optional<Long> silentSince =
+          roles
+              .of(before.node())
+              .filter(report -> report.role() == BrokerRole.DOWN)
+              .map(report -> report.nanos() / 1_000_000);
+      // A busy leader that misses one question leads still.
+      boolean busy =
+          running.test(before.node())
+              && silentSince.filter(since -> now - since < SILENT_MILLIS).isPresent();
+      if (leader == null
+          ? busy
+          : leader.node().equals(before.node()) && Objects.equals(term, before.term())) {
+        return;
+      }
+      over.add(
+          new LeaderPeriod(
+              group, before.node(), before.term(), before.from(), silentSince.orElse(now)));
       present.remove(group);
-      if (over.size() > MOST_REIGNS) {
+      if (over.size() > MOST_PERIODS) {
         over.removeFirst();
       }
     }
-    leader.ifPresent(
-        found -> present.put(group, new ClusterState.Reign(group, found.node(), term, now, null)));
+    if (leader != null) {
+      present.put(group, new LeaderPeriod(group, leader.node(), term, now, null));
+    }
   }
 
-  /** A busy leader that misses one question leads still. */
-  private boolean isOnlySilent(String node, long now) {
-    Long since = silentSince.get(node);
-    return since != null && running.test(node) && now - since < SILENT_MILLIS;
+  synchronized Optional<String> leader(String group) {
+    return Optional.ofNullable(present.get(group)).map(LeaderPeriod::node);
   }
 
-  /** The node that leads a group; null where none does. */
-  synchronized @Nullable String leader(String group) {
-    ClusterState.Reign reign = present.get(group);
-    return reign == null ? null : reign.node();
-  }
-
-  /** Returns the last report of a node; null before it was asked. */
-  synchronized @Nullable RoleReport report(String node) {
-    return reports.get(node);
-  }
-
-  /** Every time in which a node led a group, oldest first. */
-  synchronized List<ClusterState.Reign> reigns() {
-    List<ClusterState.Reign> all = new ArrayList<>(over);
-    all.addAll(present.values());
-    return all;
+  /** Returns every time in which a node led a group, oldest first. */
+  synchronized List<LeaderPeriod> periods() {
+    return Stream.concat(over.stream(), present.values().stream()).toList();
   }
 }

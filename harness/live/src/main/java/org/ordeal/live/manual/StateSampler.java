@@ -1,19 +1,19 @@
 package org.ordeal.live.manual;
 
 import eu.rekawek.toxiproxy.model.toxic.SlowClose;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
@@ -22,7 +22,9 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeState;
 import org.ordeal.history.NodeKind;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.nemesis.FaultStatus;
+import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.workloads.client.BrokerWire;
 
 /**
@@ -31,8 +33,8 @@ import org.ordeal.workloads.client.BrokerWire;
  */
 final class StateSampler implements AutoCloseable {
 
-  private static final long ROLES_MILLIS = 200;
-  private static final long SAMPLE_MILLIS = 500;
+  private static final Duration ROLES_INTERVAL = Duration.ofMillis(200);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
 
   /** Two minutes. */
   private static final int MOST_SAMPLES = 240;
@@ -40,20 +42,18 @@ final class StateSampler implements AutoCloseable {
   private final RunningCluster cluster;
   private final Supplier<List<FaultStatus>> faults;
   private final BrokerWire wire = new BrokerWire();
-  private final RoleHistory roles;
+  private final RoleHistory history;
+  private final RoleWatch roles;
   private final StoredQueues queues = new StoredQueues(wire);
   private final Deque<ClusterState.Sample> samples = new ArrayDeque<>();
   private final List<Pair> pairs;
-  private final CountDownLatch stop = new CountDownLatch(1);
-  private final List<Thread> threads = new ArrayList<>();
+  private final RunClock clock = RunClock.startingNow();
+  private volatile boolean closed;
+  private long sampledMillis;
   private volatile Map<Pair, String> harms = Map.of();
   private volatile @Nullable TestTraffic traffic;
 
   private record Pair(String from, String to) {}
-
-  private interface Look {
-    void once() throws InterruptedException;
-  }
 
   /**
    * Begins.
@@ -64,10 +64,16 @@ final class StateSampler implements AutoCloseable {
     this.cluster = cluster;
     this.faults = faults;
     this.pairs = pairs(cluster);
-    this.roles = new RoleHistory(node -> cluster.node(node).state() == NodeState.RUNNING);
-    watch("watch-roles", ROLES_MILLIS, this::lookAtRoles);
-    watch("watch-queues", SAMPLE_MILLIS, new Sampling());
-    watch("watch-links", SAMPLE_MILLIS, this::lookAtLinks);
+    this.sampledMillis = now();
+    this.history = new RoleHistory(node -> cluster.node(node).state() == NodeState.RUNNING);
+    this.roles =
+        new RoleWatch(
+            cluster,
+            clock,
+            () -> ROLES_INTERVAL,
+            (_, known) -> cluster.groups().forEach(group -> history.note(known, group, now())));
+    repeat("sample-queues", this::sample);
+    repeat("sample-links", this::lookAtLinks);
   }
 
   private static List<Pair> pairs(RunningCluster cluster) {
@@ -89,24 +95,18 @@ final class StateSampler implements AutoCloseable {
     return both;
   }
 
-  private void watch(String name, long intervalMillis, Look look) {
-    threads.add(
-        Thread.ofVirtual()
-            .name(name)
-            .start(
-                () -> {
-                  try {
-                    do {
-                      try {
-                        look.once();
-                      } catch (RuntimeException unanswered) {
-                        // A fault can have anything: the next look may see more.
-                      }
-                    } while (!stop.await(intervalMillis, TimeUnit.MILLISECONDS));
-                  } catch (InterruptedException over) {
-                    Thread.currentThread().interrupt();
-                  }
-                }));
+  private void repeat(String name, RunClock.Task task) {
+    clock.start(
+        name,
+        () -> {
+          do {
+            try {
+              task.run();
+            } catch (RuntimeException unanswered) {
+              // Probably because of a fault: the next attempt may succeed.
+            }
+          } while (!clock.await(() -> closed, clock.nanos() + SAMPLE_INTERVAL.toNanos()));
+        });
   }
 
   /** Takes the numbers of a client's traffic into the samples from now on. */
@@ -122,10 +122,10 @@ final class StateSampler implements AutoCloseable {
   Map<String, String> leaders() {
     Map<String, String> leaders = new HashMap<>();
     for (String group : cluster.groups()) {
-      String leader = roles.leader(group);
-      if (leader != null) {
-        cluster.node(leader).address().ifPresent(address -> leaders.put(group, text(address)));
-      }
+      history
+          .leader(group)
+          .flatMap(leader -> cluster.node(leader).address())
+          .ifPresent(address -> leaders.put(group, text(address)));
     }
     return leaders;
   }
@@ -134,17 +134,12 @@ final class StateSampler implements AutoCloseable {
     return cluster.nanos() / 1_000_000;
   }
 
-  private void lookAtRoles() throws InterruptedException {
-    List<RoleReport> reports = cluster.roles();
-    roles.note(reports, cluster.groups(), now());
-  }
-
   /** Toxics change only while a fault begins, lasts or ends: proxies are asked only then. */
   private void lookAtLinks() {
     if (harms.isEmpty() && faults.get().stream().noneMatch(FaultStatus::active)) {
       return;
     }
-    Map<Pair, String> found = new LinkedHashMap<>();
+    Map<Pair, String> found = new ConcurrentHashMap<>();
     pairs.parallelStream()
         .forEach(
             pair -> {
@@ -153,9 +148,7 @@ final class StateSampler implements AutoCloseable {
                 toxics.addAll(toxics(link));
               }
               if (!toxics.isEmpty()) {
-                synchronized (found) {
-                  found.put(pair, String.join(", ", toxics));
-                }
+                found.put(pair, String.join(", ", toxics));
               }
             });
     harms = found;
@@ -167,30 +160,24 @@ final class StateSampler implements AutoCloseable {
           .filter(toxic -> !(toxic instanceof SlowClose)) // part of every cut
           .map(toxic -> toxic.getClass().getSimpleName().toLowerCase(Locale.ROOT))
           .toList();
-    } catch (java.io.IOException | RuntimeException unanswered) {
+    } catch (IOException | RuntimeException unanswered) {
       return List.of();
     }
   }
 
-  /** Takes a sample every half second. */
-  private final class Sampling implements Look {
-    private long before = now();
-
-    @Override
-    public void once() throws InterruptedException {
-      long stored = queues.look(leaders(), now());
-      long now = now();
-      double seconds = Math.max(1, now - before) / 1e3;
-      before = now;
-      TestTraffic sent = traffic;
-      TestTraffic.Tally tally = sent == null ? new TestTraffic.Tally(0, null, null) : sent.take();
-      synchronized (samples) {
-        samples.add(
-            new ClusterState.Sample(
-                now, stored / seconds, tally.refused() / seconds, tally.median(), tally.worst()));
-        if (samples.size() > MOST_SAMPLES) {
-          samples.removeFirst();
-        }
+  private void sample() throws InterruptedException {
+    long stored = queues.look(leaders(), now());
+    long now = now();
+    double seconds = Math.max(1, now - sampledMillis) / 1e3;
+    sampledMillis = now;
+    TestTraffic sent = traffic;
+    TestTraffic.Tally tally = sent == null ? new TestTraffic.Tally(0, null, null) : sent.take();
+    synchronized (samples) {
+      samples.add(
+          new ClusterState.Sample(
+              now, stored / seconds, tally.refused() / seconds, tally.median(), tally.worst()));
+      if (samples.size() > MOST_SAMPLES) {
+        samples.removeFirst();
       }
     }
   }
@@ -220,7 +207,7 @@ final class StateSampler implements AutoCloseable {
                 pair ->
                     new ClusterState.Wire(pair.from(), pair.to(), harmed.getOrDefault(pair, "")))
             .toList(),
-        roles.reigns(),
+        history.periods(),
         faults.get().stream().map(ClusterState.Fault::of).toList(),
         taken,
         queues.topics(),
@@ -229,7 +216,7 @@ final class StateSampler implements AutoCloseable {
   }
 
   private ClusterState.Node node(ClusterNode node) {
-    RoleReport report = roles.report(node.name());
+    RoleReport report = roles.roles().of(node.name()).orElse(null);
     boolean broker = node.member().kind() == NodeKind.BROKER;
     return new ClusterState.Node(
         node.name(),
@@ -247,8 +234,9 @@ final class StateSampler implements AutoCloseable {
 
   @Override
   public void close() {
-    stop.countDown();
-    threads.forEach(Thread::interrupt);
+    closed = true;
+    clock.signal();
+    roles.close();
     wire.close();
   }
 }

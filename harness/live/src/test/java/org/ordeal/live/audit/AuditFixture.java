@@ -15,6 +15,8 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Results;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.clock.SimulatedClock;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
@@ -26,9 +28,22 @@ abstract class AuditFixture {
 
   @TempDir Path store;
 
-  final long originNanos = System.nanoTime();
-  final FakeLiveCluster cluster = new FakeLiveCluster(originNanos);
+  final RunClock clock;
+  final FakeLiveCluster cluster;
   boolean copy;
+
+  AuditFixture(RunClock clock) {
+    this.clock = clock;
+    this.cluster = new FakeLiveCluster(clock);
+  }
+
+  AuditFixture() {
+    this(new SimulatedClock());
+  }
+
+  Instant now() {
+    return Instant.ofEpochMilli(clock.startMillis()).plusNanos(clock.nanos());
+  }
 
   RunOutcome auditALossAtAPowerLossOf(int broker) throws Exception {
     cluster.victim = broker;
@@ -40,7 +55,7 @@ abstract class AuditFixture {
     Runnable loseTheTail =
         () -> {
           cluster.log.values().forEach(List::removeLast);
-          write(log, Instant.now() + " power-loss b0 b1 b2\n");
+          write(log, now() + " power-loss b0 b1 b2\n");
         };
     return audit(loseTheTail, request(Duration.ZERO, log));
   }
@@ -66,7 +81,7 @@ abstract class AuditFixture {
     return new AuditRequest(
         List.of("ordeal", "audit"),
         target(),
-        new AuditRequest.Load(null, null, time, 50, Duration.ofMillis(200)),
+        new AuditRequest.Load(null, null, time, 50, Duration.ofSeconds(4)),
         new AuditRequest.Breaker(null, log),
         "documented",
         store);
@@ -92,7 +107,7 @@ abstract class AuditFixture {
 
   RunOutcome audit(Runnable beforeTheDrain, AuditRequest request) throws Exception {
     cluster.beforeTheDrain = beforeTheDrain;
-    return new Audit(request, context(), originNanos).execute();
+    return new Audit(request, context()).execute();
   }
 
   Results resume(RunDirectory ledger) throws Exception {
@@ -109,7 +124,7 @@ abstract class AuditFixture {
         FaultCatalogue.ofClassPath().traits(),
         Progress.silent(),
         new Interruption(),
-        1);
+        clock);
   }
 
   /** Returns the results, which a second look at the directory must confirm. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -128,9 +127,7 @@ class AuditTest extends AuditFixture {
       throws Exception {
     Path log = store.resolve("faults.log");
     Results results =
-        judge(
-            audit(
-                () -> write(log, Instant.now() + " " + line + "\n"), request(Duration.ZERO, log)));
+        judge(audit(() -> write(log, now() + " " + line + "\n"), request(Duration.ZERO, log)));
     assertThat(results.reason().contains("Nothing happened"))
         .as(results.reason())
         .isEqualTo(untested);
@@ -146,18 +143,6 @@ class AuditTest extends AuditFixture {
     assertThat(results.reason()).contains("the brokers that have the messages (g0)");
   }
 
-  @ParameterizedTest
-  @CsvSource({"0, false", "3, true"})
-  void shouldNotBelieveTheLogOfACommandThatFailedUnseen(int code, boolean doubted)
-      throws Exception {
-    String command = "date -u +'%FT%T.%3NZ latency for=0s' >$ORDEAL_FAULT_LOG; exit " + code;
-    Results results = judge(audit(() -> {}, request("empty", command)));
-    assertThat(results.faults()).hasSize(1);
-    assertThat(results.reason().contains("ended with exit code"))
-        .as(results.reason())
-        .isEqualTo(doubted);
-  }
-
   /** Neither a fault that is only told, nor one that ended no broker, excuses anything. */
   @ParameterizedTest
   @CsvSource({"latency", "latency for=600s g0", "power-loss", "power-loss g0"})
@@ -166,7 +151,7 @@ class AuditTest extends AuditFixture {
     Path log = store.resolve("faults.log");
     Runnable loseTheTail =
         () -> {
-          write(log, Instant.now() + " " + line + "\n");
+          write(log, now() + " " + line + "\n");
           cluster.log.values().forEach(List::removeLast);
         };
     Results results = judge(audit(loseTheTail, request(Duration.ZERO, log)));

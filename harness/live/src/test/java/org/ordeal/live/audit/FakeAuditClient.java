@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
@@ -39,7 +40,8 @@ final class FakeAuditClient implements AuditClient {
       throws IOException {
     this.cluster = cluster;
     this.directory = directory;
-    recorder = Recorder.open(directory, processes, processes + 1_000, originNanos, 1 << 16);
+    LongSupplier nanos = () -> cluster.clock.originNanos() + cluster.clock.nanos() - originNanos;
+    recorder = Recorder.open(directory, processes, processes + 1_000, nanos, 1 << 16);
     process = recorder.newProcess();
   }
 

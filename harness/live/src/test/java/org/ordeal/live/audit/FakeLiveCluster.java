@@ -11,6 +11,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.runner.clock.RunClock;
 
 /**
  * One group of three brokers that does what a test says. What happens, happens from the second look
@@ -77,11 +78,11 @@ final class FakeLiveCluster implements LiveCluster {
   /** Done when the load has ended. */
   Runnable beforeTheDrain = () -> {};
 
-  private final long originNanos;
+  final RunClock clock;
   private int looks;
 
-  FakeLiveCluster(long originNanos) {
-    this.originNanos = originNanos;
+  FakeLiveCluster(RunClock clock) {
+    this.clock = clock;
     settings.putAll(
         Map.of("enableDLegerCommitLog", "true", "flushDiskType", "SYNC_FLUSH", "brokerId", "1"));
   }
@@ -125,7 +126,7 @@ final class FakeLiveCluster implements LiveCluster {
       brokers.add(new ClusterLook.Broker("s0", "new", "s0:10911", null, "refused"));
     }
     String silence = looks >= 2 && events.contains(Event.SILENT_NAMESERVER) ? "refused" : "";
-    return new ClusterLook(System.nanoTime() - originNanos, Map.of("ns:9876", silence), brokers);
+    return new ClusterLook(clock.nanos(), Map.of("ns:9876", silence), brokers);
   }
 
   private boolean restarts() {

@@ -32,7 +32,7 @@ final class FakeView implements LiveView, LiveView.Control {
         List.of(
             new ClusterState.Node("n0", "broker", "g0", "running", "leader", 3L, "127.1.0.10:1")),
         List.of(),
-        List.of(new ClusterState.Reign("g0", "n0", 3L, 10, null)),
+        List.of(new ClusterState.LeaderPeriod("g0", "n0", 3L, 10, null)),
         List.of(),
         List.of(),
         List.of(),

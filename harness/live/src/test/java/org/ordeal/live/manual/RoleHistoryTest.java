@@ -9,45 +9,47 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.history.BrokerRole;
+import org.ordeal.runner.nemesis.Roles;
 
 class RoleHistoryTest {
 
   private final Set<String> running = new HashSet<>(Set.of("n0", "n1"));
+  private final Roles roles = new Roles();
   private final RoleHistory history = new RoleHistory(running::contains);
 
   private void note(
       long now, BrokerRole first, long firstTerm, BrokerRole second, long secondTerm) {
-    history.note(
+    roles.update(
         List.of(
-            new RoleReport("n0", "g0", first, OptionalLong.of(firstTerm), now),
-            new RoleReport("n1", "g0", second, OptionalLong.of(secondTerm), now)),
-        List.of("g0"),
-        now);
+            new RoleReport("n0", "g0", first, OptionalLong.of(firstTerm), now * 1_000_000),
+            new RoleReport("n1", "g0", second, OptionalLong.of(secondTerm), now * 1_000_000)));
+    history.note(roles, "g0", now);
   }
 
   @Test
   void shouldRememberWhoLedWhen() {
     note(100, BrokerRole.LEADER, 1, BrokerRole.FOLLOWER, 1);
     note(300, BrokerRole.FOLLOWER, 1, BrokerRole.FOLLOWER, 1);
-    assertThat(history.leader("g0")).isNull();
+    assertThat(history.leader("g0")).isEmpty();
     // One that was cut off claims to lead still: the later term counts.
     note(700, BrokerRole.LEADER, 1, BrokerRole.LEADER, 2);
-    assertThat(history.leader("g0")).isEqualTo("n1");
-    assertThat(history.reigns())
+    assertThat(history.leader("g0")).hasValue("n1");
+    assertThat(history.periods())
         .containsExactly(
-            new ClusterState.Reign("g0", "n0", 1L, 100, 300L),
-            new ClusterState.Reign("g0", "n1", 2L, 700, null));
+            new ClusterState.LeaderPeriod("g0", "n0", 1L, 100, 300L),
+            new ClusterState.LeaderPeriod("g0", "n1", 2L, 700, null));
   }
 
   @Test
   void shouldTellABusyLeaderFromADeadOne() {
     note(100, BrokerRole.LEADER, 1, BrokerRole.FOLLOWER, 1);
     note(300, BrokerRole.DOWN, 1, BrokerRole.FOLLOWER, 1);
-    assertThat(history.leader("g0")).isEqualTo("n0");
+    assertThat(history.leader("g0")).hasValue("n0");
     running.remove("n0");
     note(500, BrokerRole.DOWN, 1, BrokerRole.FOLLOWER, 1);
-    assertThat(history.leader("g0")).isNull();
-    assertThat(history.reigns()).containsExactly(new ClusterState.Reign("g0", "n0", 1L, 100, 300L));
+    assertThat(history.leader("g0")).isEmpty();
+    assertThat(history.periods())
+        .containsExactly(new ClusterState.LeaderPeriod("g0", "n0", 1L, 100, 300L));
   }
 
   @Test
@@ -55,6 +57,6 @@ class RoleHistoryTest {
     note(100, BrokerRole.LEADER, 1, BrokerRole.FOLLOWER, 1);
     note(300, BrokerRole.DOWN, 1, BrokerRole.FOLLOWER, 1);
     note(3_300, BrokerRole.DOWN, 1, BrokerRole.FOLLOWER, 1);
-    assertThat(history.leader("g0")).isNull();
+    assertThat(history.leader("g0")).isEmpty();
   }
 }

@@ -1,27 +1,31 @@
 package org.ordeal.runner.nemesis;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.Schedule;
 
-/** One entry of a schedule and what became of it. Written by its own thread, read by any. */
-final class FaultAction {
-  final int number;
-  final Schedule.Entry entry;
+/** One fault of a schedule, or one that a user ordered, and what became of it. Thread-safe. */
+public final class FaultAction {
+  public final int number;
+  public final Schedule.Entry entry;
   final long seed;
 
-  /** Open until it is in force, or was found not to be possible, or will not be begun. */
-  final CountDownLatch tried = new CountDownLatch(1);
+  /** True once it is in force, was refused, or will not be begun. */
+  volatile boolean tried;
 
-  /** Open until its own thread has nothing more to do. */
-  final CountDownLatch finished = new CountDownLatch(1);
+  /** True once its own thread has nothing more to do. */
+  volatile boolean finished;
 
   volatile boolean begun;
   volatile long begunNanos;
@@ -39,17 +43,69 @@ final class FaultAction {
   /** True where the system failed under it before the injection was complete. */
   volatile boolean brokeSystem;
 
-  FaultAction(int number, Schedule.Entry entry, long seed) {
+  public FaultAction(int number, Schedule.Entry entry, long seed) {
     this.number = number;
     this.entry = entry;
     this.seed = seed;
   }
 
-  boolean isFinished() {
-    return finished.getCount() == 0;
+  /** Notes that its injection begins, at a time since the start of the run. */
+  public void begin(long nanos) {
+    begunNanos = nanos;
+    begun = true;
   }
 
-  boolean inForce() {
+  /** Notes that it is in force. */
+  public void injected(Injection result) {
+    injection = result;
+  }
+
+  /** Notes that it could not be injected. */
+  public void refused(Exception failure) {
+    brokeSystem =
+        failure instanceof NotRecoveredException
+            || failure.getCause() instanceof NotRecoveredException;
+    trouble = String.valueOf(failure.getMessage());
+  }
+
+  /** Tries once to heal it, after it was injected; returns why that failed, if it did. */
+  public synchronized Optional<String> heal(FaultEnvironment environment)
+      throws InterruptedException {
+    if (healBegunNanos == 0) {
+      healBegunNanos = environment.nanos();
+    }
+    try {
+      Objects.requireNonNull(injection).heal();
+      endNanos = environment.nanos();
+      trouble = null;
+    } catch (FaultException | RuntimeException failed) {
+      lifted = failed instanceof NotRecoveredException;
+      trouble = String.valueOf(failed.getMessage());
+    }
+    return Optional.ofNullable(trouble);
+  }
+
+  /**
+   * Returns the nodes that a target such as {@code others} leaves out: those of the faults in
+   * force, or else those of the fault that was injected last.
+   */
+  public static List<String> displacedBy(List<FaultAction> actions) {
+    List<FaultAction> injected =
+        actions.stream()
+            .filter(action -> action.startNanos().isPresent())
+            .sorted(Comparator.comparingLong(action -> action.startNanos().orElseThrow()))
+            .toList();
+    List<FaultAction> present = injected.stream().filter(FaultAction::inForce).toList();
+    if (present.isEmpty() && !injected.isEmpty()) {
+      present = List.of(injected.getLast());
+    }
+    return present.stream()
+        .flatMap(action -> Objects.requireNonNull(action.injection).displaced().stream())
+        .distinct()
+        .toList();
+  }
+
+  public boolean inForce() {
     Injection present = injection;
     return present != null && !present.healed();
   }
@@ -66,15 +122,9 @@ final class FaultAction {
   }
 
   /** The nodes that it hits, or is planned to hit. */
-  List<String> nodes() {
+  public List<String> nodes() {
     Injection present = injection;
     return present == null ? entry.nodes() : present.nodes();
-  }
-
-  /** See {@link Injection#displaced}. */
-  List<String> displaced() {
-    Injection present = injection;
-    return present == null ? entry.nodes() : present.displaced();
   }
 
   String words() {
@@ -87,7 +137,7 @@ final class FaultAction {
   }
 
   /** Returns how far it is; empty before it was begun. */
-  Optional<FaultStatus> status() {
+  public Optional<FaultStatus> status() {
     if (!begun) {
       return Optional.empty();
     }

@@ -2,13 +2,11 @@ package org.ordeal.runner.nemesis;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +14,6 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
@@ -27,6 +24,7 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.SeededRandom;
 
@@ -54,8 +52,8 @@ public final class Nemesis {
   private final RunEvents events;
   private final RoleBinding binding;
   private final List<FaultAction> actions = new ArrayList<>();
-  private final List<Thread> threads = new ArrayList<>();
-  private final CountDownLatch stop = new CountDownLatch(1);
+  private final RunClock clock;
+  private volatile boolean started;
   private volatile long loadStartNanos;
   private volatile @Nullable Duration flushInterval;
 
@@ -71,6 +69,7 @@ public final class Nemesis {
     this.schedule = schedule;
     this.journal = journal;
     this.events = events;
+    this.clock = events.clock();
     this.binding = new RoleBinding(environment, events);
     this.say = say;
     SeededRandom seeds = new SeededRandom(schedule.seed()).split("injections");
@@ -86,26 +85,23 @@ public final class Nemesis {
    * @param startNanos when the load starts, in nanoseconds since the start of the run
    */
   public void start(long startNanos) {
+    started = true;
     loadStartNanos = startNanos;
     events.loadStarted(startNanos);
     for (FaultAction action : actions) {
-      threads.add(
-          Thread.ofVirtual()
-              .name("fault-%d-%s".formatted(action.number, action.entry.fault()))
-              .start(() -> carryOut(action)));
+      clock.start(
+          "fault-%d-%s".formatted(action.number, action.entry.fault()), () -> carryOut(action));
     }
   }
 
   /** Waits until every entry was carried out or {@link #stop} was called. */
   public void await() throws InterruptedException {
-    for (Thread thread : threads) {
-      thread.join();
-    }
+    clock.await(() -> !started || actions.stream().allMatch(action -> action.finished));
   }
 
   /** Heals what is in force and begins nothing more; entries that were not begun stay undone. */
   public void stop() {
-    stop.countDown();
+
     events.stop();
   }
 
@@ -117,7 +113,7 @@ public final class Nemesis {
   public List<String> healAll(long boundNanos) throws InterruptedException {
     stop();
     await();
-    long deadline = System.nanoTime() + boundNanos;
+    long deadline = clock.nanos() + boundNanos;
     List<String> unhealed = new ArrayList<>();
     for (FaultAction action : actions.reversed()) {
       while (action.inForce()) {
@@ -125,11 +121,11 @@ public final class Nemesis {
         if (!action.inForce()) {
           break;
         }
-        if (System.nanoTime() >= deadline) {
+        if (clock.nanos() >= deadline) {
           unhealed.add("%s could not be healed: %s".formatted(action.words(), action.trouble));
           break;
         }
-        TimeUnit.MILLISECONDS.sleep(250);
+        clock.sleep(Duration.ofMillis(250));
       }
     }
     return unhealed;
@@ -144,7 +140,7 @@ public final class Nemesis {
 
   /** Returns whether the load must go on for the faults that are left, see {@link Overtime}. */
   public boolean needsOvertime(Duration recovery) {
-    return Overtime.needed(actions, environment.nanos(), recovery);
+    return Overtime.needed(actions, clock.nanos(), recovery);
   }
 
   /** Faults in force now, in words. */
@@ -173,19 +169,20 @@ public final class Nemesis {
    * with the role of each node that it hit.
    */
   public Schedule executed() {
-    return new ExecutedSchedule(events, loadStartNanos, environment.nanos()).of(schedule, actions);
+    return new ExecutedSchedule(events, loadStartNanos, clock.nanos()).of(schedule, actions);
   }
 
   // ---- one entry ------------------------------------------------------------------------------
 
-  private void carryOut(FaultAction action) {
+  private void carryOut(FaultAction action) throws InterruptedException {
     try {
       try {
         if (awaitStart(action)) {
           inject(action);
         }
       } finally {
-        action.tried.countDown();
+        action.tried = true;
+        clock.signal();
       }
       Injection injection = action.injection;
       if (injection != null) {
@@ -193,10 +190,9 @@ public final class Nemesis {
         awaitTried(other -> within(other, action));
         heal(action);
       }
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
     } finally {
-      action.finished.countDown();
+      action.finished = true;
+      clock.signal();
     }
   }
 
@@ -205,29 +201,26 @@ public final class Nemesis {
     Trigger when = action.entry.when();
     if (when != null && when.inferred()) {
       awaitRecordedElection(action, when);
-      return stop.getCount() > 0;
+      return !events.stopped();
     }
     if (when != null) {
       long longest = schedule.durationMillis() + Overtime.mostMillis(schedule);
       boolean came = events.await(when, loadStartNanos + longest * 1_000_000);
       if (came && when.followsRecovery()) {
-        for (FaultAction other : actions) {
-          if (other.healBegunNanos != 0) {
-            other.finished.await();
-          }
-        }
+        clock.await(
+            () -> actions.stream().allMatch(other -> other.healBegunNanos == 0 || other.finished));
       }
-      if (!came && stop.getCount() > 0) {
+      if (!came && !events.stopped()) {
         action.trouble = "%s did not happen before the load ended.".formatted(when.words());
       }
-      return came && stop.getCount() > 0;
+      return came && !events.stopped();
     }
     if (awaitStop(loadStartNanos + action.entry.atMillis() * 1_000_000)) {
       return false;
     }
     awaitTried(
         other -> other.entry.when() == null && other.entry.atMillis() < action.entry.atMillis());
-    return stop.getCount() > 0;
+    return !events.stopped();
   }
 
   /**
@@ -238,7 +231,7 @@ public final class Nemesis {
     awaitTried(other -> other.number < action.number);
     long before = action.number == 0 ? 0 : actions.get(action.number - 1).entry.atMillis();
     long millis = Math.max(0, action.entry.atMillis() - before) + ELECTION_GRACE_MILLIS;
-    if (!events.await(when, environment.nanos() + millis * 1_000_000) && stop.getCount() > 0) {
+    if (!events.await(when, clock.nanos() + millis * 1_000_000) && !events.stopped()) {
       say.accept("%s did not happen again: going on without it".formatted(when.words()));
     }
   }
@@ -268,20 +261,19 @@ public final class Nemesis {
   private void awaitTried(Predicate<FaultAction> which) throws InterruptedException {
     for (FaultAction action : actions) {
       if (which.test(action)) {
-        action.tried.await();
+        clock.await(() -> action.tried);
       }
     }
   }
 
   /** Waits for a moment of the run; true where the run was stopped before. */
   private boolean awaitStop(long atNanos) throws InterruptedException {
-    return stop.await(Math.max(0, atNanos - environment.nanos()), TimeUnit.NANOSECONDS);
+    return clock.await(events::stopped, atNanos);
   }
 
   private void inject(FaultAction action) throws InterruptedException {
     Schedule.Entry entry = action.entry;
-    action.begun = true;
-    action.begunNanos = environment.nanos();
+    action.begin(clock.nanos());
     record(action, Stage.BEGINNING, null);
     say.accept("inject " + action.words());
     try {
@@ -298,16 +290,13 @@ public final class Nemesis {
       // Asked now: a restart or a transfer returns only when another node leads.
       Set<String> leaders = binding.leaders();
       Injection injection = fault.inject(environment, order);
-      action.injection = injection;
+      action.injected(injection);
       action.roles = binding.roles(entry, injection.nodes(), leaders);
       events.entry(Event.IN_FORCE, action.number, injection.startNanos());
       Map<String, String> intact = IntactMessages.before(environment, injection);
       journal.write(new FaultChanged(described(action), Stage.IN_FORCE, intact, Map.of(), null));
     } catch (FaultException | RuntimeException failed) {
-      action.brokeSystem =
-          failed instanceof NotRecoveredException
-              || failed.getCause() instanceof NotRecoveredException;
-      action.trouble = String.valueOf(failed.getMessage());
+      action.refused(failed);
       record(action, Stage.REFUSED, action.trouble);
       say.accept("%s was not injected: %s".formatted(action.words(), action.trouble));
     }
@@ -324,15 +313,10 @@ public final class Nemesis {
     boolean recorded = !action.entry.roles().isEmpty();
     List<FaultAction> others =
         actions.stream()
-            .filter(other -> other != action && other.startNanos().isPresent())
+            .filter(other -> other != action)
             .filter(other -> !recorded || !amplifies(other.entry, action.entry))
-            .sorted(Comparator.comparingLong(other -> other.startNanos().orElseThrow()))
             .toList();
-    List<FaultAction> present = others.stream().filter(FaultAction::inForce).toList();
-    if (present.isEmpty() && !others.isEmpty()) {
-      present = List.of(others.getLast());
-    }
-    return present.stream().flatMap(other -> other.displaced().stream()).distinct().toList();
+    return FaultAction.displacedBy(others);
   }
 
   /** Returns whether a search may have added a fault: to all brokers, or to an entry's own. */
@@ -342,26 +326,15 @@ public final class Nemesis {
   }
 
   private void heal(FaultAction action) throws InterruptedException {
-    Injection injection = action.injection;
-    if (injection == null) {
-      return;
-    }
     if (action.healBegunNanos == 0) {
-      action.healBegunNanos = environment.nanos();
       say.accept("heal " + action.words());
     }
     record(action, Stage.HEALING, null);
-    try {
-      injection.heal();
-      long end = environment.nanos();
-      action.endNanos = end;
-      events.entry(Event.HEALED, action.number, end);
-      record(action, Stage.HEALED, null);
-    } catch (FaultException | RuntimeException failed) {
-      action.lifted = failed instanceof NotRecoveredException;
-      action.trouble = String.valueOf(failed.getMessage());
-      record(action, Stage.NOT_HEALED, action.trouble);
+    Optional<String> failure = action.heal(environment);
+    if (failure.isEmpty()) {
+      events.entry(Event.HEALED, action.number, Objects.requireNonNull(action.endNanos));
     }
+    record(action, failure.isEmpty() ? Stage.HEALED : Stage.NOT_HEALED, failure.orElse(null));
   }
 
   /** Records the brokers' flush interval with each fault, since it bounds what one excuses. */
@@ -378,7 +351,7 @@ public final class Nemesis {
     return new ClusterEvent.Fault(
         entry.fault(),
         action.number,
-        entry.target(),
+        entry.target().toString(),
         action.nodes(),
         entry.attributes(),
         flushInterval);

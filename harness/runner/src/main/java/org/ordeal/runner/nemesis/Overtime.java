@@ -35,8 +35,8 @@ public final class Overtime {
             .max()
             .orElse(0);
     long patienceNanos = recovery.plusMillis(delayMillis).toNanos();
-    return actions.stream().anyMatch(action -> action.begun && !action.isFinished())
-        || (actions.stream().anyMatch(action -> !action.isFinished())
+    return actions.stream().anyMatch(action -> action.begun && !action.finished)
+        || (actions.stream().anyMatch(action -> !action.finished)
             && actions.stream()
                 .map(action -> action.endNanos)
                 .anyMatch(end -> end != null && nowNanos - end < patienceNanos));

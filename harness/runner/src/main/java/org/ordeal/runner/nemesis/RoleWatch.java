@@ -1,92 +1,80 @@
 package org.ordeal.runner.nemesis;
 
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.ordeal.cluster.RoleReport;
+import java.util.function.Supplier;
 import org.ordeal.cluster.RunningCluster;
-import org.ordeal.history.BrokerRole;
-import org.ordeal.history.ClusterEvent.RoleChanged;
-import org.ordeal.history.ClusterEvent.RolesUnknown;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.runner.clock.RunClock;
 
-/**
- * Asks every broker for its role, again and again, and writes down each change: who led when. Ends
- * with {@link #close}.
- */
+/** Polls the brokers of a running cluster for their roles, until {@link #close}. */
 public final class RoleWatch implements AutoCloseable {
 
-  private static final long INTERVAL_MILLIS = 500;
-
-  private final RunningCluster cluster;
-  private final NemesisJournal journal;
-  private final RunEvents events;
-  private final CountDownLatch stop = new CountDownLatch(1);
-  private final Map<String, String> last = new HashMap<>();
-  private final Map<String, String> leaders = new HashMap<>();
-  private final Thread thread;
-  private final AtomicInteger leaderChanges = new AtomicInteger();
-
-  public RoleWatch(RunningCluster cluster, NemesisJournal journal, RunEvents events) {
-    this.cluster = cluster;
-    this.journal = journal;
-    this.events = events;
-    this.thread = Thread.ofVirtual().name("roles").start(this::watch);
+  /** Called after each poll, on the thread of the watch. */
+  public interface Listener {
+    void polled(List<ClusterEvent> changes, Roles roles);
   }
 
-  /** Returns how often a group was seen to be led by another node than before. */
-  public int leaderChanges() {
-    return leaderChanges.get();
+  private final RunClock clock;
+  private final Roles roles = new Roles();
+  private volatile boolean closed;
+  private volatile boolean ended;
+
+  /** Starts to poll; {@code interval} is asked before each pause. */
+  public RoleWatch(
+      RunningCluster cluster, RunClock clock, Supplier<Duration> interval, Listener listener) {
+    this.clock = clock;
+    clock.start("roles", () -> watch(cluster, interval, listener));
   }
 
-  private void watch() {
+  /** Starts the watch of a run: changes go to its history, elections to the faults that wait. */
+  public static RoleWatch ofRun(RunningCluster cluster, NemesisJournal journal, RunEvents events) {
+    return new RoleWatch(
+        cluster,
+        events.clock(),
+        events::pollInterval,
+        (changes, roles) -> {
+          changes.forEach(journal::write);
+          for (String group : cluster.groups()) {
+            roles
+                .leader(group)
+                .ifPresent(leader -> events.leads(group, leader.node(), leader.term()));
+          }
+        });
+  }
+
+  public Roles roles() {
+    return roles;
+  }
+
+  private void watch(RunningCluster cluster, Supplier<Duration> interval, Listener listener)
+      throws InterruptedException {
     try {
       do {
-        List<RoleReport> views;
-        try {
-          views = cluster.roles();
-        } catch (RuntimeException failed) {
-          journal.write(new RolesUnknown(String.valueOf(failed.getMessage())));
-          return;
-        }
-        views.forEach(this::note);
-        for (String group : cluster.groups()) {
-          RoleReport.leader(views, group)
-              .ifPresent(leader -> events.leads(group, leader.node(), leader.term()));
-        }
-      } while (!stop.await(interval(), TimeUnit.MILLISECONDS));
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
+        listener.polled(poll(cluster), roles);
+      } while (!clock.await(() -> closed, clock.nanos() + interval.get().toNanos()));
+    } finally {
+      ended = true;
+      clock.signal();
     }
   }
 
-  private long interval() {
-    return events.awaited() ? RunEvents.FAST_POLL_MILLIS : INTERVAL_MILLIS;
-  }
-
-  private void note(RoleReport view) {
-    String role = view.role().label();
-    String seen = role + " " + view.term();
-    if (seen.equals(last.put(view.node(), seen))) {
-      return;
-    }
-    journal.write(new RoleChanged(view.node(), view.group(), view.role(), view.term()));
-    if (view.role() == BrokerRole.LEADER) {
-      String before = leaders.put(view.group(), view.node());
-      if (before != null && !before.equals(view.node())) {
-        leaderChanges.incrementAndGet();
-      }
+  private List<ClusterEvent> poll(RunningCluster cluster) throws InterruptedException {
+    try {
+      return roles.update(cluster.roles());
+    } catch (RuntimeException failed) {
+      return roles.forget(String.valueOf(failed.getMessage()));
     }
   }
 
+  /** Returns once the last poll has ended. */
   @Override
   public void close() {
-    stop.countDown();
+    closed = true;
+    clock.signal();
     try {
-      thread.join();
-    } catch (InterruptedException ended) {
+      clock.await(() -> ended);
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

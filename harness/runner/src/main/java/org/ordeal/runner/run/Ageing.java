@@ -3,26 +3,24 @@ package org.ordeal.runner.run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.control.Layout;
 
 /** Makes a cluster that is seconds old like one that has run for long, before the load begins. */
-record Ageing(RunPlan plan, RunningCluster cluster, Progress progress) {
+record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress progress) {
 
   /** Apache's replicas ask for topics every 10 s, the first time 3 s after they found a leader. */
   private static final Duration TOPICS_BOUND = Duration.ofSeconds(30);
 
   /** Slaves of a fixed master that refuse to be told ask every 60 s. */
   private static final Duration SLAVES_BOUND = Duration.ofSeconds(75);
-
-  private static final long TICK_MILLIS = 500;
 
   /**
    * Gives every replica the time to learn of the topics. What comes of a topic that only a leader
@@ -35,15 +33,17 @@ record Ageing(RunPlan plan, RunningCluster cluster, Progress progress) {
       return;
     }
     Duration bound = told ? SLAVES_BOUND : TOPICS_BOUND;
-    long deadline = System.nanoTime() + bound.toNanos();
-    List<String> unaware = cluster.unawareOf(layout.topics());
-    while (!unaware.isEmpty() && System.nanoTime() < deadline) {
-      if (told) {
-        cluster.copyToSlaves(layout.topics());
-      }
-      TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
-      unaware = cluster.unawareOf(layout.topics());
-    }
+    List<String> unaware =
+        clock.poll(
+            bound,
+            () -> {
+              List<String> late = cluster.unawareOf(layout.topics());
+              if (told && !late.isEmpty()) {
+                cluster.copyToSlaves(layout.topics());
+              }
+              return late;
+            },
+            List::isEmpty);
     if (!unaware.isEmpty()) {
       progress.say(
           "%s still did not know the topics after %d s; the load begins all the same."

@@ -2,9 +2,9 @@ package org.ordeal.runner.run;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.history.NodeKind;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.workloads.control.Request;
 
@@ -15,8 +15,6 @@ import org.ordeal.workloads.control.Request;
  */
 final class LogPlacement {
 
-  private static final long PAUSE_MILLIS = 250;
-
   private LogPlacement() {}
 
   /**
@@ -25,20 +23,16 @@ final class LogPlacement {
    * @param nodes of the cluster
    * @param bound time for the message to reach every replica
    */
-  static List<String> brokersWithout(List<ClusterNode> nodes, Duration bound)
+  static List<String> brokersWithout(List<ClusterNode> nodes, RunClock clock, Duration bound)
       throws InterruptedException {
-    long deadline = System.nanoTime() + bound.toNanos();
-    while (true) {
-      List<String> without =
-          nodes.stream()
-              .filter(node -> node.member().kind() == NodeKind.BROKER)
-              .filter(node -> !StoreSearch.holdsEarly(node.store(), Request.Probe.VALUE))
-              .map(ClusterNode::name)
-              .toList();
-      if (without.isEmpty() || System.nanoTime() > deadline) {
-        return without;
-      }
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-    }
+    return clock.poll(
+        bound,
+        () ->
+            nodes.stream()
+                .filter(node -> node.member().kind() == NodeKind.BROKER)
+                .filter(node -> !StoreSearch.holdsEarly(node.store(), Request.Probe.VALUE))
+                .map(ClusterNode::name)
+                .toList(),
+        List::isEmpty);
   }
 }

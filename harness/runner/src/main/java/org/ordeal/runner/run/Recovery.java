@@ -67,7 +67,7 @@ final class Recovery {
 
   /** Waits. */
   Outcome await(Duration bound) throws InterruptedException {
-    long deadline = System.nanoTime() + bound.toNanos();
+    long deadline = cluster.nanos() + bound.toNanos();
     List<String> unrecovered = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     List<String> ended = new ArrayList<>();
@@ -183,7 +183,7 @@ final class Recovery {
     }
   }
 
-  private static Duration left(long deadline) {
-    return Duration.ofNanos(Math.max(1_000_000_000L, deadline - System.nanoTime()));
+  private Duration left(long deadline) {
+    return Duration.ofNanos(Math.max(1_000_000_000L, deadline - cluster.nanos()));
   }
 }

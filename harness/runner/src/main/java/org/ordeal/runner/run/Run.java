@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterRuntime;
@@ -24,6 +23,7 @@ import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.ClientLaunch;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
@@ -64,13 +64,20 @@ public final class Run {
   private final RunContext parts;
   private final Progress progress;
   private final Interruption interruption;
-  private final long originNanos = System.nanoTime();
-  private final long startMillis = System.currentTimeMillis();
+  private final RunClock clock;
+  private final long startMillis;
   private final RunFindings findings = new RunFindings();
 
   private static final String ENDED = "The run was interrupted before it was complete.";
 
-  Run(RunPlan plan, RunContext parts, Progress progress, Interruption interruption) {
+  Run(
+      RunPlan plan,
+      RunContext parts,
+      Progress progress,
+      Interruption interruption,
+      RunClock clock) {
+    this.clock = clock;
+    this.startMillis = clock.startMillis();
     this.plan = plan;
     this.parts = parts;
     this.progress = progress;
@@ -90,7 +97,12 @@ public final class Run {
       Progress progress,
       Interruption interruption) {
     var upgrade = plan.upgradeTo().map(name -> Systems.resolve(name, progress::say)).orElse(null);
-    return new Run(plan, RunContext.ofClassPath(runtime, system, upgrade), progress, interruption);
+    return new Run(
+        plan,
+        RunContext.ofClassPath(runtime, system, upgrade),
+        progress,
+        interruption,
+        RunClock.startingNow());
   }
 
   /** Adds notes to the results of this run, before it is carried out, and returns the run. */
@@ -180,9 +192,9 @@ public final class Run {
     return new ClusterRuntime.Launch(
         parts.system(),
         plan.spec(),
-        new ClientLaunch(parts.system(), plan.spec(), originNanos),
+        new ClientLaunch(parts.system(), plan.spec(), clock.originNanos()),
         run.path(),
-        originNanos,
+        clock.originNanos(),
         plan.disks(),
         plan.needs().contains(FaultRequirement.CLOCK),
         parts.upgrade(),
@@ -203,7 +215,7 @@ public final class Run {
         NemesisJournal journal =
             new NemesisJournal(run.file("nodes/nemesis.jsonl"), cluster::nanos);
         Fleet fleet = parts.fleets().apply(cluster)) {
-      RunEvents events = new RunEvents(cluster::nanos);
+      RunEvents events = new RunEvents(clock);
       Nemesis nemesis =
           new Nemesis(cluster, parts.catalogue(), plan.schedule(), journal, events, progress::say);
       plan.configuration()
@@ -245,7 +257,8 @@ public final class Run {
     if (plan.disks() == null) {
       return true;
     }
-    List<String> without = LogPlacement.brokersWithout(cluster.nodes(), plan.request().recovery());
+    List<String> without =
+        LogPlacement.brokersWithout(cluster.nodes(), clock, plan.request().recovery());
     if (!without.isEmpty()) {
       findings.doubt(
           Doubt.Kind.NOTHING_AT_STAKE,
@@ -283,16 +296,16 @@ public final class Run {
     fleet.awaitReady(SETUP_BOUND);
     fleet.setUp(plan.workload().name(), layout, SETUP_BOUND);
     double rate =
-        new WarmUp(plan, lease.topicPrefix(), fleet, cluster::nanos, progress)
+        new WarmUp(plan, lease.topicPrefix(), fleet, clock, progress)
             .rate(run, layout, SETUP_BOUND);
-    Ageing ageing = new Ageing(plan, cluster, progress);
+    Ageing ageing = new Ageing(plan, cluster, clock, progress);
     ageing.awaitTopics(layout);
     if (!logsAreOnFaultDisks(cluster)) {
       return;
     }
     ageing.writeBack();
     Recovery recovery = new Recovery(cluster, fleet, journal, progress);
-    try (RoleWatch roles = new RoleWatch(cluster, journal, events)) {
+    try (RoleWatch watch = RoleWatch.ofRun(cluster, journal, events)) {
       progress.phase("load");
       long start = cluster.nanos() + LEAD_NANOS;
       Fleet.LoadOrder order =
@@ -320,7 +333,9 @@ public final class Run {
       }
       fleet.stop(STOP_GRACE);
       findings.loadEnded(cluster.nanos());
-      if (plan.canFailOver() && !plan.schedule().faults().isEmpty() && roles.leaderChanges() == 0) {
+      if (plan.canFailOver()
+          && !plan.schedule().faults().isEmpty()
+          && watch.roles().leaderChanges() == 0) {
         findings.note(
             new Note(
                 Note.Kind.NO_FAIL_OVER,
@@ -347,8 +362,7 @@ public final class Run {
     while (cluster.nanos()
         < (nemesis.needsOvertime(plan.request().recovery()) ? latestNanos : endNanos)) {
       long rest = (latestNanos - cluster.nanos()) / 1_000_000;
-      long tick = events.awaited() ? RunEvents.FAST_POLL_MILLIS : TICK_MILLIS;
-      TimeUnit.MILLISECONDS.sleep(Math.clamp(rest, 1, tick));
+      clock.sleep(Duration.ofMillis(Math.clamp(rest, 1, events.pollInterval().toMillis())));
       Reply.Progress now = fleet.progress();
       events.acknowledged(now.ok());
       long ended = now.ok() + now.failed() + now.indeterminate();
@@ -391,7 +405,8 @@ public final class Run {
             order.options()));
     long end = start + length * 1_000_000;
     while (cluster.nanos() < end) {
-      TimeUnit.MILLISECONDS.sleep(Math.clamp((end - cluster.nanos()) / 1_000_000, 1, TICK_MILLIS));
+      clock.sleep(
+          Duration.ofMillis(Math.clamp((end - cluster.nanos()) / 1_000_000, 1, TICK_MILLIS)));
       findings.progress(fleet.progress());
     }
   }

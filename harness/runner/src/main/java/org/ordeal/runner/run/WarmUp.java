@@ -2,10 +2,9 @@ package org.ordeal.runner.run;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.SteadyRate;
 import org.ordeal.runner.plan.RunPlan;
@@ -21,7 +20,7 @@ import org.ordeal.workloads.control.Layout;
 public final class WarmUp {
 
   private static final Duration LONGEST = Duration.ofSeconds(15);
-  private static final long SAMPLE_MILLIS = 250;
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
   private static final Duration STOP_GRACE = Duration.ofSeconds(5);
 
   /** Enough to keep two processors busy; more would only wait in line. */
@@ -42,17 +41,14 @@ public final class WarmUp {
   private final String topics;
 
   private final Fleet fleet;
-  private final LongSupplier nanos;
+  private final RunClock clock;
   private final Progress progress;
 
-  /**
-   * @param nanos nanoseconds since the start of the run
-   */
-  WarmUp(RunPlan plan, String topicPrefix, Fleet fleet, LongSupplier nanos, Progress progress) {
+  WarmUp(RunPlan plan, String topicPrefix, Fleet fleet, RunClock clock, Progress progress) {
     this.plan = plan;
     this.topics = topicPrefix + "-warm-up";
     this.fleet = fleet;
-    this.nanos = nanos;
+    this.clock = clock;
     this.progress = progress;
   }
 
@@ -127,15 +123,15 @@ public final class WarmUp {
             plan.request().seed(),
             plan.ratePerSecond(),
             Math.min(PROCESSES_PER_QUEUE, defaults.processesPerQueue()),
-            nanos.getAsLong(),
+            clock.nanos(),
             LONGEST.toMillis(),
             plan.request().shape().workloadOptions()));
     SteadyRate rate = new SteadyRate();
-    long end = nanos.getAsLong() + LONGEST.toNanos();
-    while (!rate.steady() && nanos.getAsLong() < end) {
-      TimeUnit.MILLISECONDS.sleep(SAMPLE_MILLIS);
+    long end = clock.nanos() + LONGEST.toNanos();
+    while (!rate.steady() && clock.nanos() < end) {
+      clock.sleep(SAMPLE_INTERVAL);
       long done = fleet.progress().ok();
-      rate.add(nanos.getAsLong(), done);
+      rate.add(clock.nanos(), done);
       if (rate.spansPeriod() && sufficesForLightLoad(rate.perSecond(), plan.ratePerSecond())) {
         break;
       }

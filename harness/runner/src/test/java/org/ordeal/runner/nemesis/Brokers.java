@@ -14,21 +14,19 @@ import org.ordeal.faults.NodeHolds;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.history.NodeKind;
+import org.ordeal.runner.clock.RunClock;
 
 /** One group of brokers that have names and a leader, and nothing else. */
 public final class Brokers implements FaultEnvironment {
 
   private final List<TargetNode> nodes;
   private final NodeHolds holds = new NodeHolds();
-  private final long nanos;
+  private final RunClock clock;
 
   public volatile @Nullable String leader;
 
-  /**
-   * @param nanos the time, which stands still
-   */
-  public Brokers(long nanos, String... names) {
-    this.nanos = nanos;
+  public Brokers(RunClock clock, String... names) {
+    this.clock = clock;
     nodes = Stream.of(names).map(Brokers::node).toList();
   }
 
@@ -72,6 +70,6 @@ public final class Brokers implements FaultEnvironment {
 
   @Override
   public long nanos() {
-    return nanos;
+    return clock.nanos();
   }
 }

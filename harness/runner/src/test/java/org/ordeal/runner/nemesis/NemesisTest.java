@@ -3,14 +3,14 @@ package org.ordeal.runner.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +32,8 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.store.Documents;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.clock.SimulatedClock;
 import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FakeFault.Conduct;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -42,12 +44,12 @@ import org.ordeal.runner.plan.ScheduleFile;
 class NemesisTest {
 
   /** Time for which a fault lingers, in case that the other does not wait for it. */
-  private static final long LINGER_MILLIS = 200;
+  private static final Duration LINGER = Duration.ofSeconds(5);
 
   @TempDir private Path directory;
   private final List<String> injected = Collections.synchronizedList(new ArrayList<>());
-  private final CountDownLatch second = new CountDownLatch(1);
-  private final CountDownLatch healed = new CountDownLatch(1);
+  private final RunClock clock = new SimulatedClock();
+  private final AtomicBoolean healed = new AtomicBoolean();
   private volatile boolean stillInForce;
 
   @Test
@@ -60,7 +62,7 @@ class NemesisTest {
   void shouldHealAnEntryOnlyWhenEveryOneWithinItIsInForce() throws Exception {
     carryOut(Conduct.TAKES, false);
     assertThat(stillInForce).isTrue();
-    assertThat(healed.getCount()).isZero();
+    assertThat(healed).isTrue();
   }
 
   @Test
@@ -81,7 +83,7 @@ class NemesisTest {
       throws Exception {
     Fault fault = FakeFault.of("restart", FaultRequirement.PROCESS, "one").that(conduct);
 
-    assertThat(executed(fault, entry(0, "restart"), 1).faults()).hasSize(entries);
+    assertThat(executed(fault, entry(0, "restart")).faults()).hasSize(entries);
   }
 
   @ParameterizedTest
@@ -101,7 +103,7 @@ class NemesisTest {
             OlderFaults.traits("kill", Map.of()));
     Fault fault = FakeFault.of("kill", FaultRequirement.PROCESS, "one");
 
-    assertThat(executed(fault, entry, Long.MAX_VALUE).faults()).hasSize(entries);
+    assertThat(executed(fault, entry).faults()).hasSize(entries);
   }
 
   /** A search adds slow syncs to a recorded schedule, whose {@code others} never meant them. */
@@ -142,7 +144,7 @@ class NemesisTest {
             null,
             roles,
             OlderFaults.traits("kill", Map.of()));
-    Brokers brokers = new Brokers(TimeUnit.MINUTES.toNanos(1), "n0", "n1");
+    Brokers brokers = new Brokers(clock, "n0", "n1");
     brokers.leader = "n0";
     try (NemesisJournal journal =
         new NemesisJournal(directory.resolve("nemesis.jsonl"), brokers::nanos)) {
@@ -153,13 +155,24 @@ class NemesisTest {
                   List.of(FakeFault.of(first, FaultRequirement.PROCESS, "one"), then)),
               new Schedule(1, 10_000, List.of(before, others)),
               journal,
-              new RunEvents(brokers::nanos),
+              new RunEvents(clock),
               line -> {});
       nemesis.start(0);
       nemesis.await();
     }
     assertThat(injected).containsExactly("kill");
     assertThat(hitByOthers).hasSize(hit);
+  }
+
+  @Test
+  void shouldInjectAndHealAtTheTimesOfTheSchedule() throws Exception {
+    Schedule.Entry entry =
+        new Schedule.Entry(7_000, 60_000, "kill", FaultTarget.ONE, List.of("n0"), Map.of());
+
+    Schedule.Entry done =
+        executed(FakeFault.of("kill", FaultRequirement.PROCESS, "one"), entry).faults().getFirst();
+
+    assertThat(List.of(done.atMillis(), done.durationMillis())).containsExactly(7_000L, 60_000L);
   }
 
   @Test
@@ -176,9 +189,8 @@ class NemesisTest {
     assertThat(ScheduleFile.read(file)).isEqualTo(schedule);
   }
 
-  /** Carries out one entry; events are awaited at the given time, in nanoseconds. */
-  private Schedule executed(Fault fault, Schedule.Entry entry, long eventNanos) throws Exception {
-    FaultEnvironment environment = new Brokers(1, "n0");
+  private Schedule executed(Fault fault, Schedule.Entry entry) throws Exception {
+    FaultEnvironment environment = new Brokers(clock, "n0");
     try (NemesisJournal journal =
         new NemesisJournal(directory.resolve("nemesis.jsonl"), environment::nanos)) {
       Nemesis nemesis =
@@ -187,7 +199,7 @@ class NemesisTest {
               new FaultCatalogue(List.of(fault)),
               new Schedule(1, 10_000, List.of(entry)),
               journal,
-              new RunEvents(() -> eventNanos),
+              new RunEvents(clock),
               line -> {});
       nemesis.start(0);
       nemesis.await();
@@ -200,8 +212,8 @@ class NemesisTest {
     Fault then = noted(FakeFault.of("power-loss", FaultRequirement.DISK, "one"));
     Schedule schedule =
         new Schedule(1, 10_000, List.of(entry(0, "slow-fsync"), entry(1, "power-loss")));
-    // Every entry is long due: only the order of the schedule is left to decide.
-    FaultEnvironment environment = new Brokers(TimeUnit.MINUTES.toNanos(1), "n0");
+
+    FaultEnvironment environment = new Brokers(clock, "n0");
     try (NemesisJournal journal =
         new NemesisJournal(directory.resolve("nemesis.jsonl"), environment::nanos)) {
       Nemesis nemesis =
@@ -210,7 +222,7 @@ class NemesisTest {
               new FaultCatalogue(List.of(first, then)),
               schedule,
               journal,
-              new RunEvents(environment::nanos),
+              new RunEvents(clock),
               line -> {});
       if (stopped) {
         nemesis.stop();
@@ -231,7 +243,7 @@ class NemesisTest {
       @Override
       public Injection inject(FaultEnvironment environment, Order order)
           throws FaultException, InterruptedException {
-        assertThat(second.await(LINGER_MILLIS, TimeUnit.MILLISECONDS)).isFalse();
+        clock.sleep(LINGER);
         Injection injection = super.inject(environment, order);
         injected.add(name());
         return new Noticed(injection, healed);
@@ -244,9 +256,10 @@ class NemesisTest {
       @Override
       public Injection inject(FaultEnvironment environment, Order order)
           throws FaultException, InterruptedException {
-        second.countDown();
+
         injected.add(name());
-        stillInForce = !healed.await(LINGER_MILLIS, TimeUnit.MILLISECONDS);
+        clock.sleep(LINGER);
+        stillInForce = !healed.get();
         return super.inject(environment, order);
       }
     };
@@ -309,7 +322,7 @@ class NemesisTest {
   }
 
   /** An injection whose healing is noticed. */
-  private record Noticed(Injection injection, CountDownLatch healing) implements Injection {
+  private record Noticed(Injection injection, AtomicBoolean healing) implements Injection {
 
     @Override
     public List<String> nodes() {
@@ -328,7 +341,7 @@ class NemesisTest {
 
     @Override
     public void heal() throws FaultException, InterruptedException {
-      healing.countDown();
+      healing.set(true);
       injection.heal();
     }
 

@@ -26,7 +26,7 @@ class OvertimeTest {
     Duration recovery = Duration.ofSeconds(60);
     FaultAction healed = new FaultAction(0, kill, 1);
     healed.endNanos = 0L;
-    healed.finished.countDown();
+    healed.finished = true;
     List<FaultAction> both = List.of(healed, new FaultAction(1, kill, 1));
 
     assertThat(Overtime.needed(both, 1, recovery)).isTrue();

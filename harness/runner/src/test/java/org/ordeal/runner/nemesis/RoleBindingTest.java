@@ -11,12 +11,13 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Role;
+import org.ordeal.runner.clock.SimulatedClock;
 
 /** A schedule recorded when n0 led, carried out on a cluster that another broker leads. */
 class RoleBindingTest {
 
-  private final Brokers brokers = new Brokers(0, "n0", "n1", "n2");
-  private final RunEvents events = new RunEvents(() -> 0);
+  private final Brokers brokers = new Brokers(new SimulatedClock(), "n0", "n1", "n2");
+  private final RunEvents events = new RunEvents(new SimulatedClock());
   private final RoleBinding binding = new RoleBinding(brokers, events);
 
   @Test

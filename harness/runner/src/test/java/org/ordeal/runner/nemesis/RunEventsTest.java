@@ -2,24 +2,25 @@ package org.ordeal.runner.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.clock.SimulatedClock;
 
 @Timeout(60)
 class RunEventsTest {
 
-  private final AtomicLong clock = new AtomicLong();
-  private final RunEvents events = new RunEvents(clock::get);
+  private final RunClock clock = new SimulatedClock(0);
+  private final RunEvents events = new RunEvents(clock);
 
   @Test
-  void shouldTellTheNearestEventBeforeAMomentAndTheDistance() {
+  void shouldTellTheNearestEventBeforeAMomentAndTheDistance() throws Exception {
     events.loadStarted(0);
     assertThat(events.before(millis(700))).hasValue(after(Event.LOAD_STARTED, 0, null, 700));
     events.entry(Event.IN_FORCE, 0, millis(1_000));
@@ -31,7 +32,7 @@ class RunEventsTest {
   }
 
   @Test
-  void shouldNotBindAFaultToAnElectionThatNoFaultCaused() {
+  void shouldNotBindAFaultToAnElectionThatNoFaultCaused() throws Exception {
     events.loadStarted(0);
     elect("n0", 1, 100);
     elect("n1", 2, 200);
@@ -42,7 +43,7 @@ class RunEventsTest {
   void shouldCountNewLeadersAndNewTermsAsElections() throws Exception {
     elect("n0", 1, 100);
     elect("n0", 1, 200);
-    clock.set(millis(300));
+
     assertThat(events.await(after(Event.LEADER_ELECTED, 1, "g0", 0), millis(300))).isFalse();
     elect("n0", 2, 400);
     assertThat(events.await(after(Event.LEADER_ELECTED, 1, "g0", 0), millis(400))).isTrue();
@@ -54,22 +55,17 @@ class RunEventsTest {
   void shouldWaitForAcknowledgementsThatCameAfterTheEvent() throws Exception {
     events.acknowledged(10);
     events.entry(Event.HEALED, 3, 0);
-    CompletableFuture<Boolean> waits =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return events.await(new Trigger(Event.HEALED, 3, null, 5, 0), Long.MAX_VALUE);
-              } catch (InterruptedException e) {
-                return false;
-              }
-            },
-            Thread::startVirtualThread);
-    events.acknowledged(14);
-    assertThat(events.await(new Trigger(Event.HEALED, 3, null, 5, 0), 0)).isFalse();
-    assertThat(waits).isNotDone();
-    events.acknowledged(15);
-    assertThat(waits.get(30, TimeUnit.SECONDS)).isTrue();
-    assertThat(events.awaited()).isFalse();
+    clock.start(
+        "load",
+        () -> {
+          events.acknowledged(14);
+          assertThat(events.pollInterval()).hasMillis(50);
+          clock.sleep(Duration.ofSeconds(1));
+          events.acknowledged(15);
+        });
+    assertThat(events.await(new Trigger(Event.HEALED, 3, null, 5, 20), Long.MAX_VALUE)).isTrue();
+    assertThat(clock.nanos()).isEqualTo(millis(1_020));
+    assertThat(events.pollInterval()).hasMillis(500);
   }
 
   @Test
@@ -79,8 +75,8 @@ class RunEventsTest {
     assertThat(events.await(after(Event.LOAD_STARTED, 0, null, 0), Long.MAX_VALUE)).isFalse();
   }
 
-  private void elect(String node, long term, long atMillis) {
-    clock.set(millis(atMillis));
+  private void elect(String node, long term, long atMillis) throws InterruptedException {
+    clock.await(() -> false, millis(atMillis));
     events.leads("g0", node, OptionalLong.of(term));
   }
 

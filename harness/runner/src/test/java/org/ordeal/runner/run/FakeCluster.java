@@ -177,7 +177,7 @@ final class FakeCluster implements RunningCluster {
 
   @Override
   public long nanos() {
-    return System.nanoTime() - launch.originNanos();
+    return world.clock.nanos();
   }
 
   @Override

@@ -46,8 +46,7 @@ final class FakeFleet implements Fleet {
 
   @Override
   public void awaitReady(Duration bound) throws IOException {
-    Recorder opened =
-        Recorder.open(directory, 0, 1000, System.nanoTime() - cluster.nanos(), 1 << 20);
+    Recorder opened = Recorder.open(directory, 0, 1000, cluster::nanos, 1 << 20);
     recorder = opened;
     process = opened.newProcess();
   }

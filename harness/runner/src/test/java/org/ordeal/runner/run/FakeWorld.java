@@ -18,6 +18,8 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.clock.SimulatedClock;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.Workload;
@@ -48,6 +50,7 @@ final class FakeWorld {
     NO_CANARY_OF_ALL_DISKS
   }
 
+  final RunClock clock = new SimulatedClock();
   final AtomicInteger closed = new AtomicInteger();
 
   /** Number of requests for topics until a load began. */

@@ -91,7 +91,7 @@ class RunTest {
               assertThat(entry.nodes()).containsExactly("n0");
               assertThat(entry.roles()).containsExactly(Schedule.Role.LEADER);
               assertThat(entry.when()).isNotNull();
-              assertThat(entry.atMillis()).isGreaterThanOrEqualTo(600);
+              assertThat(entry.atMillis()).isEqualTo(600);
             });
     assertThat(Files.readString(run.history()))
         .contains("\"nemesis\"")
@@ -110,7 +110,7 @@ class RunTest {
         runWith(world, Conduct.TAKES, unrated, Progress.silent(), new Interruption());
 
     assertThat(outcome.results().verdict()).isEqualTo(Verdict.PASS);
-    assertThat(world.ratePerSecond).isBetween(50.0, 250.0);
+    assertThat(world.ratePerSecond).isBetween(199.0, 201.0);
     assertThat(outcome.directory().info().options())
         .containsEntry("rate", (long) world.ratePerSecond)
         .containsKey("carriedPerSecond");
@@ -523,7 +523,7 @@ class RunTest {
             Map.of("durability", new FakeCheck()),
             world::fleet,
             List.of());
-    return new Run(plan, parts, progress, interruption).execute();
+    return new Run(plan, parts, progress, interruption, world.clock).execute();
   }
 
   private static RunPlan plan(FakeWorld world, RunRequest request) {
