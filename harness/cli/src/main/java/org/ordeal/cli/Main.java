@@ -22,7 +22,11 @@ import org.ordeal.cli.run.ReplayCommand;
 import org.ordeal.cli.run.ReproduceCommand;
 import org.ordeal.cli.run.RunCommand;
 import org.ordeal.cli.run.SmokeCommand;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -138,6 +142,12 @@ public final class Main implements Runnable {
           Objects.requireNonNull(
               line.getSubcommands().get("cluster"), "it is one of its commands"));
     }
+    line.registerConverter(
+        Topology.class, name -> UsageException.parse("topology", Topology.class, name));
+    line.registerConverter(
+        Flush.class, name -> UsageException.parse("flush mode", Flush.class, name));
+    line.registerConverter(
+        Requirement.class, name -> UsageException.parse("requirement", Requirement.class, name));
     line.setOut(out);
     line.setErr(err);
     Failures failures = new Failures(err, arguments);

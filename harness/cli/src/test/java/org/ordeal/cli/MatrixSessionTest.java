@@ -25,6 +25,8 @@ import org.ordeal.campaigns.matrix.MatrixRun;
 import org.ordeal.campaigns.matrix.MatrixSession;
 import org.ordeal.cli.console.Console;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -32,7 +34,8 @@ import picocli.CommandLine;
 
 class MatrixSessionTest {
 
-  private static final MatrixCell KEEPS = new MatrixCell("dledger", "sync", "power-loss:all");
+  private static final MatrixCell KEEPS =
+      new MatrixCell(Topology.DLEDGER, Flush.SYNC, "power-loss:all");
   private static final String SYSTEM = "rocketmq:5.1.0";
 
   private final StringWriter out = new StringWriter();

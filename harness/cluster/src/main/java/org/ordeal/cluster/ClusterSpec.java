@@ -6,6 +6,7 @@ import java.util.Map;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.NodeKind;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -41,9 +42,6 @@ public record ClusterSpec(
   /** Most client nodes that one cluster can have. */
   public static final int MAX_CLIENTS = 20;
 
-  /** Property of NameServers; {@code false} gives each controller a process of its own. */
-  public static final String EMBEDDED_CONTROLLERS = "enableControllerInNamesrv";
-
   public ClusterSpec {
     require(groups >= 1, "A cluster needs at least one group, not " + groups + ".");
     require(nodes >= 1, "A group needs at least one broker, not " + nodes + ".");
@@ -63,7 +61,7 @@ public record ClusterSpec(
             + nodes
             + "; take --groups for several brokers.");
     require(
-        (topology != Topology.ASYNC_MASTER && topology != Topology.SYNC_MASTER) || nodes >= 2,
+        !topology.hasFixedMaster() || nodes >= 2,
         "The topology " + topology.label() + " needs a master and a slave: at least 2 brokers.");
     brokerProperties = Map.copyOf(brokerProperties);
     nameServerProperties = Map.copyOf(nameServerProperties);
@@ -108,7 +106,7 @@ public record ClusterSpec(
 
   private boolean standaloneControllers() {
     return topology == Topology.CONTROLLER
-        && "false".equals(nameServerProperties.get(EMBEDDED_CONTROLLERS));
+        && Configuration.standaloneControllers(nameServerProperties);
   }
 
   private static void require(boolean holds, String sentence) {

@@ -3,6 +3,7 @@ package org.ordeal.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.ordeal.model.configuration.SystemTraits;
 
 /**
  * A family of systems, found by {@link java.util.ServiceLoader}: {@code rocketmq:<version>}. Has a
@@ -19,11 +20,22 @@ public interface SystemProvider {
   /** Returns how it is written, such as {@code rocketmq:<version>}. */
   String usage();
 
-  /** One clause. */
+  /** Returns a description of one clause. */
   String description();
 
-  /** Names known to work, without asking anybody; empty where only the user knows. */
-  List<String> known();
+  /** Returns the names that are known to work; empty where only the user knows. */
+  default List<String> known() {
+    return List.of();
+  }
+
+  /**
+   * Declares how a system behaves, from its name alone: nothing is downloaded, pulled or built.
+   *
+   * @param argument what stands behind the colon; empty where nothing does
+   */
+  default SystemTraits traits(String argument) {
+    return SystemTraits.undeclared(argument.isEmpty() ? scheme() : scheme() + ":" + argument);
+  }
 
   /**
    * Returns the system without its software, which tells what it can be asked for and cannot be

@@ -43,9 +43,6 @@ public interface SystemUnderTest {
 
   /** Returns whether a group's leader can change while the cluster runs. */
   default boolean elects(ClusterSpec spec) {
-    return switch (spec.topology()) {
-      case DLEDGER, CONTROLLER -> true;
-      case SINGLE, ASYNC_MASTER, SYNC_MASTER -> false;
-    };
+    return spec.topology().elects();
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.UsageException;
 
 /** The systems that this class path can run. */
@@ -40,6 +41,15 @@ public final class Systems {
    */
   public static Optional<SystemUnderTest> outline(String name) {
     return provider(name).outline(argument(name));
+  }
+
+  /**
+   * Returns how a system behaves, without resolving anything.
+   *
+   * @throws UsageException where there is no such family of systems
+   */
+  public static SystemTraits traits(String name) {
+    return provider(name).traits(argument(name));
   }
 
   /**

@@ -13,6 +13,7 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.FileTree;
 
@@ -37,6 +38,11 @@ public final class MutantProvider implements SystemProvider {
   @Override
   public List<String> known() {
     return Subjects.mutants().stream().map(name -> "mutant:" + name).toList();
+  }
+
+  @Override
+  public SystemTraits traits(String name) {
+    return SystemTraits.reference("the mutant %s of Ordeal's reference broker".formatted(name));
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.FaultRequest;
 import org.ordeal.runner.plan.LoadShape;
@@ -94,7 +95,7 @@ public record MutantRuns(Path store, ClusterRuntime runtime, Interruption interr
         new LoadShape(null, null, scenario.messageBytes()),
         runtime.name(),
         scenario.properties(),
-        directed ? scenario.require() : "documented",
+        directed ? scenario.require() : Requirement.DOCUMENTED,
         store,
         RECOVERY,
         seed);

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.plan.FaultRequest;
 
 /**
@@ -78,23 +81,23 @@ public record Subject(
    */
   public record Scenario(
       String workload,
-      String topology,
-      String flush,
+      Topology topology,
+      Flush flush,
       int seconds,
       int nameServers,
       int clients,
       @Nullable Integer rate,
       @Nullable Integer messageBytes,
-      String require,
+      Requirement require,
       Map<String, String> properties,
       List<Step> faults) {
 
     public Scenario {
-      topology = Objects.requireNonNullElse(topology, "dledger");
-      flush = Objects.requireNonNullElse(flush, "sync");
+      topology = Objects.requireNonNullElse(topology, Topology.DLEDGER);
+      flush = Objects.requireNonNullElse(flush, Flush.SYNC);
       nameServers = Math.max(1, nameServers);
       clients = Math.max(1, clients);
-      require = Objects.requireNonNullElse(require, "documented");
+      require = Objects.requireNonNullElse(require, Requirement.DOCUMENTED);
       properties = Map.copyOf(Objects.requireNonNullElse(properties, Map.of()));
       faults = List.copyOf(Objects.requireNonNullElse(faults, List.of()));
     }

@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 
 class BenchmarkTest {
 
@@ -26,7 +29,17 @@ class BenchmarkTest {
   private static Subject subject(String id, String... anomalies) {
     Subject.Scenario scenario =
         new Subject.Scenario(
-            "durability", "single", "sync", 5, 1, 1, 10, null, "documented", Map.of(), List.of());
+            "durability",
+            Topology.SINGLE,
+            Flush.SYNC,
+            5,
+            1,
+            1,
+            10,
+            null,
+            Requirement.DOCUMENTED,
+            Map.of(),
+            List.of());
     return new Subject(
         id,
         "It loses messages.",

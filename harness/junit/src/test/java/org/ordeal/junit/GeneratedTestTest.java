@@ -21,6 +21,9 @@ import org.ordeal.campaigns.reproduce.Candidate;
 import org.ordeal.campaigns.reproduce.Frequency;
 import org.ordeal.campaigns.reproduce.JunitTest;
 import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.plan.LoadShape;
 import org.ordeal.runner.plan.RunRequest;
 
@@ -32,8 +35,8 @@ class GeneratedTestTest {
           List.of("ordeal"),
           "durability",
           "exec:sh \"start\" \\1",
-          "dledger",
-          "async",
+          Topology.DLEDGER,
+          Flush.ASYNC,
           null,
           1,
           2,
@@ -45,7 +48,7 @@ class GeneratedTestTest {
           new LoadShape(null, 2, 4096),
           "process",
           Map.of("brokerRole", "SYNC_MASTER"),
-          "keeps",
+          Requirement.KEEPS,
           Path.of("store"),
           Duration.ofSeconds(60),
           7);

@@ -15,11 +15,11 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.Exposure;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.verdict.promise.Unpromised;
 
 /**
  * The judgement of a run with its history at hand: the same when the run ends and when its

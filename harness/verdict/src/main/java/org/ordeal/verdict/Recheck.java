@@ -18,6 +18,8 @@ import org.ordeal.history.HistorySource;
 import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.LiveVerdict;
@@ -68,7 +70,11 @@ public final class Recheck {
     for (String name : names) {
       found.put(name, checks.judge(name, history, budget));
     }
-    String require = String.valueOf(info.options().getOrDefault("require", "documented"));
+    Requirement require =
+        UsageException.parse(
+            "requirement",
+            Requirement.class,
+            String.valueOf(info.options().getOrDefault("require", Requirement.DOCUMENTED)));
     Promise promise = Promise.of(info);
     boolean finished = Files.isRegularFile(run.results());
     List<FaultRecord> faults = List.of();
@@ -89,7 +95,12 @@ public final class Recheck {
     return HistoryJudgement.of(
         history,
         new HistoryJudgement.Known(
-            Excuses.of(info.system(), info.topology(), promise, require).with(info.properties()),
+            Excuses.of(
+                    Excuses.traitsOf(info.system()),
+                    UsageException.parse("topology", Topology.class, info.topology()),
+                    promise,
+                    require)
+                .with(info.properties()),
             faults,
             unrecovered,
             doubts),

@@ -22,6 +22,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.promise.Excuses;
 import org.ordeal.verdict.promise.Promise;
@@ -209,7 +210,7 @@ class JudgementTest {
       Promise promise, CheckResult check, List<Doubt> doubts, List<FaultRecord> faults) {
     return Judgement.of(
         new Judgement.Evidence(
-            new Excuses("reference", promise, false, false),
+            new Excuses(SystemTraits.reference("reference"), promise, false, false),
             Map.of("durability", check),
             faults,
             List.of(),

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.faults.Fault;
 import org.ordeal.history.Schedule.Role;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -53,7 +54,7 @@ public record Coverage(int tested, int possible) {
                 Stream.of(Moment.values())
                     .flatMap(
                         moment ->
-                            Stream.of("sync", "async")
+                            Stream.of(Flush.values())
                                 .map(
                                     flush -> new Situation(workload, fault, role, moment, flush))));
   }

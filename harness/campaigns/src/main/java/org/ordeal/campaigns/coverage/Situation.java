@@ -8,6 +8,8 @@ import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.ScheduleFile;
 
@@ -18,10 +20,9 @@ import org.ordeal.runner.plan.ScheduleFile;
  * @param fault name of the fault
  * @param role role of the node
  * @param moment state of the cluster
- * @param flush {@code sync} or {@code async}
  */
 public record Situation(
-    String workload, String fault, Schedule.Role role, Moment moment, String flush) {
+    String workload, String fault, Schedule.Role role, Moment moment, Flush flush) {
 
   /**
    * Returns the situations of a run: those of faults with evidence, and none if the run proves
@@ -35,11 +36,15 @@ public record Situation(
   public static List<Situation> of(RunDirectory run, RunInfo info, Results results) {
     return results.verdict() == Verdict.UNKNOWN || !Files.exists(run.executed())
         ? List.of()
-        : of(info.workload(), info.flush(), ScheduleFile.read(run.executed()), results.faults());
+        : of(
+            info.workload(),
+            UsageException.parse("flush mode", Flush.class, info.flush()),
+            ScheduleFile.read(run.executed()),
+            results.faults());
   }
 
   static List<Situation> of(
-      String workload, String flush, Schedule executed, List<FaultRecord> records) {
+      String workload, Flush flush, Schedule executed, List<FaultRecord> records) {
     List<FaultRecord> proven = new ArrayList<>(records.stream().filter(FaultRecord::took).toList());
     List<Situation> situations = new ArrayList<>();
     for (int i = 0; i < executed.faults().size(); i++) {

@@ -9,6 +9,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
 
 /**
  * Properties that two runs must share before their times are compared.
@@ -18,8 +21,8 @@ import org.ordeal.history.FaultRecord;
  */
 record LikeRuns(
     String workload,
-    String topology,
-    String flush,
+    Topology topology,
+    Flush flush,
     String runtime,
     Set<String> faults,
     String processors) {
@@ -38,8 +41,8 @@ record LikeRuns(
     }
     return new LikeRuns(
         run.info().workload(),
-        run.info().topology(),
-        run.info().flush(),
+        UsageException.parse("topology", Topology.class, run.info().topology()),
+        UsageException.parse("flush mode", Flush.class, run.info().flush()),
         run.info().runtime(),
         faults,
         run.info().machine().getOrDefault("processors", ""));

@@ -8,6 +8,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 
 /**
  * Demands on the runs of a release. Immutable.
@@ -32,15 +34,14 @@ public record Policy(
    * @param workload name of the workload
    * @param system name of the system; {@code rocketmq} fits {@code rocketmq:5.1.0}
    * @param topology name of the topology
-   * @param flush {@code sync} or {@code async}
    * @param runtime {@code process} or {@code container}
    * @param faults {@code name} or {@code name:target}; each must have been in force, with evidence
    */
   public record Scope(
       @Nullable String workload,
       @Nullable String system,
-      @Nullable String topology,
-      @Nullable String flush,
+      @Nullable Topology topology,
+      @Nullable Flush flush,
       @Nullable String runtime,
       List<String> faults) {
 
@@ -51,7 +52,7 @@ public record Policy(
     /** In words, for sentences. */
     public String words() {
       StringBuilder words = new StringBuilder();
-      for (String part : new @Nullable String[] {workload, system, topology, flush, runtime}) {
+      for (Object part : new @Nullable Object[] {workload, system, topology, flush, runtime}) {
         if (part != null) {
           words.append(words.isEmpty() ? "" : " ").append(part);
         }

@@ -12,8 +12,6 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.Suggestions;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -25,14 +23,6 @@ final class PolicyNames {
 
   static Optional<String> workload(String name) {
     return among("workload", name, Workloads.all().stream().map(Workload::name).toList());
-  }
-
-  static Optional<String> topology(String name) {
-    return among("topology", name, Arrays.stream(Topology.values()).map(Topology::label).toList());
-  }
-
-  static Optional<String> flush(String name) {
-    return among("flush mode", name, Arrays.stream(Flush.values()).map(Flush::label).toList());
   }
 
   static Optional<String> runtime(String name) {
@@ -78,7 +68,7 @@ final class PolicyNames {
     return among("anomaly", name, known);
   }
 
-  private static Optional<String> among(String kind, String name, Iterable<String> known) {
+  static Optional<String> among(String kind, String name, Iterable<String> known) {
     for (String each : known) {
       if (each.equals(name)) {
         return Optional.empty();

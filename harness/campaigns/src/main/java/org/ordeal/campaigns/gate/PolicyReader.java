@@ -18,8 +18,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.Suggestions;
 import org.ordeal.model.failure.UsageException;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -127,8 +130,8 @@ final class PolicyReader {
         new Policy.Scope(
             optional(parts.get("workload"), PolicyNames::workload),
             optional(parts.get("system"), PolicyNames::system),
-            optional(parts.get("topology"), PolicyNames::topology),
-            optional(parts.get("flush"), PolicyNames::flush),
+            constant(parts.get("topology"), "topology", Topology.class),
+            constant(parts.get("flush"), "flush mode", Flush.class),
             optional(parts.get("runtime"), PolicyNames::runtime),
             names(parts.get("faults"), PolicyNames::fault)),
         new Policy.Least(
@@ -214,6 +217,13 @@ final class PolicyReader {
               throw error(node, sentence);
             });
     return name;
+  }
+
+  private <E extends Enum<E>> @Nullable E constant(
+      @Nullable Node node, String kind, Class<E> type) {
+    List<String> names = Stream.of(type.getEnumConstants()).map(String::valueOf).toList();
+    String name = optional(node, given -> PolicyNames.among(kind, given, names));
+    return name == null ? null : UsageException.parse(kind, type, name);
   }
 
   private @Nullable String optional(

@@ -17,6 +17,9 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.LiveVerdict;
@@ -146,13 +149,13 @@ record StoredRun(Path path, RunInfo info, Results results) {
   boolean in(Policy.Scope scope) {
     return fits(scope.workload(), info.workload())
         && (scope.system() == null || of(scope.system()))
-        && fits(scope.topology(), info.topology())
-        && fits(scope.flush(), info.flush())
+        && fits(scope.topology(), UsageException.parse("topology", Topology.class, info.topology()))
+        && fits(scope.flush(), UsageException.parse("flush mode", Flush.class, info.flush()))
         && fits(scope.runtime(), info.runtime())
         && scope.faults().stream().allMatch(this::planned);
   }
 
-  private static boolean fits(@Nullable String wanted, String found) {
+  private static <T> boolean fits(@Nullable T wanted, T found) {
     return wanted == null || wanted.equals(found);
   }
 
@@ -165,10 +168,13 @@ record StoredRun(Path path, RunInfo info, Results results) {
 
   Excuses excuses() {
     return Excuses.of(
-            info.system(),
-            info.topology(),
+            Excuses.traitsOf(info.system()),
+            UsageException.parse("topology", Topology.class, info.topology()),
             Promise.of(info),
-            String.valueOf(info.options().get("require")))
+            UsageException.parse(
+                "requirement",
+                Requirement.class,
+                String.valueOf(info.options().getOrDefault("require", Requirement.DOCUMENTED))))
         .with(info.properties());
   }
 
@@ -222,7 +228,11 @@ record StoredRun(Path path, RunInfo info, Results results) {
     Promise documented = Promise.of(info).documented();
     return Judgement.of(
                 new Judgement.Evidence(
-                    Excuses.of(info.system(), info.topology(), documented, "documented")
+                    Excuses.of(
+                            Excuses.traitsOf(info.system()),
+                            UsageException.parse("topology", Topology.class, info.topology()),
+                            documented,
+                            Requirement.DOCUMENTED)
                         .with(info.properties()),
                     results.checks(),
                     results.faults(),

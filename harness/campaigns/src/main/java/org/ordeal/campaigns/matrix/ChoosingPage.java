@@ -57,7 +57,8 @@ public final class ChoosingPage {
   private record Choice(String topology, String flush, String settings)
       implements Comparable<Choice> {
     static Choice of(MatrixEntry entry) {
-      return new Choice(entry.cell().topology(), entry.cell().flush(), entry.settings());
+      return new Choice(
+          entry.cell().topology().label(), entry.cell().flush().label(), entry.settings());
     }
 
     boolean hasProperties() {

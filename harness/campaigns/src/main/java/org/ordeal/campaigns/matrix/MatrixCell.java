@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Locale;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.FaultRequirement;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.plan.FaultRequest;
 
 /**
  * One configuration under one fault.
  *
- * @param topology label of the topology
- * @param flush {@code sync} or {@code async}
  * @param fault what is injected, as {@code --faults} takes it; {@code +} joins faults that go
  *     together
  */
-public record MatrixCell(String topology, String flush, String fault) {
+public record MatrixCell(Topology topology, Flush flush, String fault) {
 
   /** The columns where nobody says otherwise. */
   public static final List<String> FAULTS =

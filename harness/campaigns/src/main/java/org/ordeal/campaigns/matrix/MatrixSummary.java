@@ -15,6 +15,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.store.Documents;
 import org.ordeal.reports.JunitXml;
 import org.ordeal.reports.MatrixPage;
@@ -48,17 +49,22 @@ public final class MatrixSummary {
         .filter(f -> planned.stream().anyMatch(run -> run.cell().fault().equals(f)))
         .forEach(faults::add);
     planned.forEach(run -> faults.add(run.cell().fault()));
-    Set<List<String>> configurations = new LinkedHashSet<>();
-    planned.forEach(run -> configurations.add(List.of(run.cell().topology(), run.cell().flush())));
+    List<Configuration> configurations =
+        planned.stream()
+            .map(run -> new Configuration(run.cell().topology(), run.cell().flush(), Map.of()))
+            .distinct()
+            .toList();
     List<MatrixReport.Row> rows = new ArrayList<>();
-    for (List<String> configuration : configurations) {
+    for (Configuration configuration : configurations) {
       List<Cell> cells = new ArrayList<>();
       for (String fault : faults) {
-        MatrixCell cell = new MatrixCell(configuration.get(0), configuration.get(1), fault);
+        MatrixCell cell = new MatrixCell(configuration.topology(), configuration.flush(), fault);
         long runs = planned.stream().filter(run -> run.cell().equals(cell)).count();
         cells.add(cell(runs, entries.getOrDefault(cell, List.of())));
       }
-      rows.add(new MatrixReport.Row(configuration.get(0), configuration.get(1), cells));
+      rows.add(
+          new MatrixReport.Row(
+              configuration.topology().label(), configuration.flush().label(), cells));
     }
     return new MatrixReport(
         plan.system(),

@@ -10,12 +10,15 @@ import org.ordeal.cli.console.Version;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
@@ -139,7 +142,8 @@ public record MatrixTrials(
    * @throws ImpossibleException where the system cannot have the cell, or it could give no verdict
    */
   public RunPlan plan(MatrixCell cell, long seed) {
-    if (mapsItsLog() && cell.words().stream().anyMatch(word -> word.startsWith("disk-full"))) {
+    if (Systems.traits(system).has(SystemTraits.Behaviour.MAPPED_LOG)
+        && cell.words().stream().anyMatch(word -> word.startsWith("disk-full"))) {
       throw new ImpossibleException(
           "disk-full is left out for %s: it writes its log through memory maps, and a fault disk cannot answer a store to a map with SIGBUS, as a full local disk does."
               .formatted(system));
@@ -159,11 +163,6 @@ public record MatrixTrials(
     return schedule.equals(plan.schedule())
         ? plan
         : RunPlan.of(request.with(request.seed(), schedule), Workloads.all(), catalogue, clusters);
-  }
-
-  /** Returns whether the system is Apache's broker or a build of it. */
-  private boolean mapsItsLog() {
-    return !system.equals("reference") && !system.startsWith("mutant:");
   }
 
   private MatrixEntry entry(
@@ -197,11 +196,11 @@ public record MatrixTrials(
   private RunRequest request(MatrixCell cell, long seed) {
     List<String> command = new ArrayList<>(List.of("ordeal", "run", workload));
     command.addAll(List.of("--system", system));
-    command.addAll(List.of("--topology", cell.topology(), "--flush", cell.flush()));
+    command.addAll(List.of("--topology", cell.topology().label(), "--flush", cell.flush().label()));
     command.addAll(List.of("--faults", String.join(",", cell.words())));
     command.addAll(List.of("--seed", Long.toString(seed)));
     // One controller alone could not fail over.
-    int nameServers = cell.topology().equals(Topology.CONTROLLER.label()) ? 3 : 1;
+    int nameServers = cell.topology() == Topology.CONTROLLER ? 3 : 1;
     command.addAll(List.of("--nameservers", Integer.toString(nameServers)));
     command.addAll(List.of("--time", time.toMillis() + "ms"));
     if (rate != null) {
@@ -230,7 +229,7 @@ public record MatrixTrials(
         LoadShape.DEFAULT,
         runtime,
         SystemOptions.properties(cell.topology(), settings.hardened(), null, settings.properties()),
-        "documented",
+        Requirement.DOCUMENTED,
         directory.resolve("runs"),
         recovery,
         seed);

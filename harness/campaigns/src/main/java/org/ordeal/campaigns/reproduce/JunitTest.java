@@ -58,8 +58,8 @@ public final class JunitTest {
         .formatted(
             repetitions == 1 ? "Test" : "RepeatedTest",
             literal(request.system()),
-            literal(request.topology()),
-            literal(request.flush()),
+            literal(request.topology().label()),
+            literal(request.flush().label()),
             candidate.nodes(),
             request.groups(),
             request.nameServers(),
@@ -69,7 +69,7 @@ public final class JunitTest {
             literal(request.workload()),
             candidate.clients(),
             candidate.rate(),
-            literal(request.require()),
+            literal(request.require().label()),
             request.recovery().toMillis(),
             attribute("topics", request.shape().topics())
                 + attribute("queues", request.shape().queues())

@@ -13,6 +13,7 @@ import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Role;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.runner.plan.FaultCatalogue;
 
 class CoverageTest {
@@ -30,13 +31,13 @@ class CoverageTest {
 
   @Test
   void shouldTellWhatAFaultMet() {
-    assertThat(Situation.of("log", "sync", EXECUTED, records(true)))
+    assertThat(Situation.of("log", Flush.SYNC, EXECUTED, records(true)))
         .containsExactly(
-            new Situation("log", "partition", Role.LEADER, Moment.STEADY, "sync"),
-            new Situation("log", "kill", Role.FOLLOWER, Moment.UNDER_FAULT, "sync"),
-            new Situation("log", "pause", Role.FOLLOWER, Moment.RECOVERING, "sync"),
-            new Situation("log", "reset", Role.LEADER, Moment.NEW_LEADER, "sync"),
-            new Situation("log", "kill", Role.LEADER, Moment.STEADY, "sync"));
+            new Situation("log", "partition", Role.LEADER, Moment.STEADY, Flush.SYNC),
+            new Situation("log", "kill", Role.FOLLOWER, Moment.UNDER_FAULT, Flush.SYNC),
+            new Situation("log", "pause", Role.FOLLOWER, Moment.RECOVERING, Flush.SYNC),
+            new Situation("log", "reset", Role.LEADER, Moment.NEW_LEADER, Flush.SYNC),
+            new Situation("log", "kill", Role.LEADER, Moment.STEADY, Flush.SYNC));
   }
 
   @Test
@@ -53,16 +54,16 @@ class CoverageTest {
 
   @Test
   void shouldNotCountAFaultWithoutEvidence() {
-    assertThat(Situation.of("log", "sync", EXECUTED, records(false))).isEmpty();
+    assertThat(Situation.of("log", Flush.SYNC, EXECUTED, records(false))).isEmpty();
   }
 
   @Test
   void shouldCountEachPossiblePairOnce() {
     FaultCatalogue catalogue = FaultCatalogue.ofClassPath();
     List<Fault> faults = List.of(catalogue.named("disk-loss"), catalogue.named("transfer"));
-    Situation one = new Situation("log", "disk-loss", Role.LEADER, Moment.STEADY, "sync");
-    Situation two = new Situation("log", "disk-loss", Role.LEADER, Moment.RECOVERING, "sync");
-    Situation impossible = new Situation("log", "transfer", Role.CLIENT, Moment.STEADY, "sync");
+    Situation one = new Situation("log", "disk-loss", Role.LEADER, Moment.STEADY, Flush.SYNC);
+    Situation two = new Situation("log", "disk-loss", Role.LEADER, Moment.RECOVERING, Flush.SYNC);
+    Situation impossible = new Situation("log", "transfer", Role.CLIENT, Moment.STEADY, Flush.SYNC);
 
     // One workload, 2 faults, 2 roles, 4 moments, 2 flush modes; no transfer hits a leader.
     int possible = 2 + 2 + 4 + 2 + (2 * 2 - 1) + 2 * 4 + 2 * 2 + 2 * 4 + 2 * 2 + 4 * 2;

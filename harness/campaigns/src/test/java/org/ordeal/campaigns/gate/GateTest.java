@@ -23,6 +23,8 @@ import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 
@@ -171,7 +173,7 @@ class GateTest {
     }
     MatrixDirectory matrix = new MatrixDirectory(store);
     List<MatrixRun> planned = new ArrayList<>();
-    MatrixCell cell = new MatrixCell("dledger", "sync", "kill");
+    MatrixCell cell = new MatrixCell(Topology.DLEDGER, Flush.SYNC, "kill");
     for (int seed = 0; seed < counting.size(); seed++) {
       planned.add(new MatrixRun(cell, seed));
     }

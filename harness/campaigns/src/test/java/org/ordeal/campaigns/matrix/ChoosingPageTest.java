@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunCost;
 
@@ -19,11 +21,11 @@ class ChoosingPageTest {
 
   @Test
   void shouldSumUpRunsOfSeveralBuilds() {
-    put("default settings, ordeal 1", "single", "kill:leader", 1, Verdict.PASS, 0, false);
-    put("default settings, ordeal 2", "single", "kill:leader", 2, Verdict.PASS, 7, false);
-    put("hardened settings, ordeal 2", "single", "kill:leader", 2, Verdict.PASS, 0, true);
-    put("default settings, ordeal 2", "dledger", "power-loss", 1, Verdict.FAIL, 9, true);
-    put("default settings, ordeal 2", "dledger", "power-loss", 2, Verdict.UNKNOWN, 9, true);
+    put("default settings, ordeal 1", Topology.SINGLE, "kill:leader", 1, Verdict.PASS, 0, false);
+    put("default settings, ordeal 2", Topology.SINGLE, "kill:leader", 2, Verdict.PASS, 7, false);
+    put("hardened settings, ordeal 2", Topology.SINGLE, "kill:leader", 2, Verdict.PASS, 0, true);
+    put("default settings, ordeal 2", Topology.DLEDGER, "power-loss", 1, Verdict.FAIL, 9, true);
+    put("default settings, ordeal 2", Topology.DLEDGER, "power-loss", 2, Verdict.UNKNOWN, 9, true);
 
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains(
@@ -37,16 +39,16 @@ class ChoosingPageTest {
 
   @Test
   void shouldShowTheWorstOfEachEventBesideTheCostOnPlainDisks() {
-    put("default", "dledger", "power-loss:all@setup=durable", 1, Verdict.FAIL, 0, true);
-    put("default", "dledger", "power-loss:all", 1, Verdict.PASS, 0, false);
-    put("default", "dledger", "power-loss:leader", 1, Verdict.FAIL, 9, true);
-    put("default", "dledger", "power-loss:one", 1, Verdict.PASS, 3, false);
-    put("default", "dledger", "power-loss:one", 2, Verdict.PASS, 2, false);
-    put("default", "dledger", "kill:leader", 1, Verdict.PASS, 0, true);
-    put("default", "dledger", "kill:leader", 2, Verdict.PASS, 0, true);
-    put("default", "single", "kill:leader", 1, Verdict.PASS, 0, false);
-    put("default", "single", "power-loss:leader", 1, Verdict.FAIL, 4, false);
-    put("default", "single", "power-loss:one", 1, Verdict.UNKNOWN, 0, true);
+    put("default", Topology.DLEDGER, "power-loss:all@setup=durable", 1, Verdict.FAIL, 0, true);
+    put("default", Topology.DLEDGER, "power-loss:all", 1, Verdict.PASS, 0, false);
+    put("default", Topology.DLEDGER, "power-loss:leader", 1, Verdict.FAIL, 9, true);
+    put("default", Topology.DLEDGER, "power-loss:one", 1, Verdict.PASS, 3, false);
+    put("default", Topology.DLEDGER, "power-loss:one", 2, Verdict.PASS, 2, false);
+    put("default", Topology.DLEDGER, "kill:leader", 1, Verdict.PASS, 0, true);
+    put("default", Topology.DLEDGER, "kill:leader", 2, Verdict.PASS, 0, true);
+    put("default", Topology.SINGLE, "kill:leader", 1, Verdict.PASS, 0, false);
+    put("default", Topology.SINGLE, "power-loss:leader", 1, Verdict.FAIL, 4, false);
+    put("default", Topology.SINGLE, "power-loss:one", 1, Verdict.UNKNOWN, 0, true);
 
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains(
@@ -59,47 +61,47 @@ class ChoosingPageTest {
 
   @Test
   void shouldNotLetALineLookBetterBecauseLessWasTried() {
-    put("default", "controller", "kill:leader", 1, Verdict.PASS, 0, true);
-    put("default", "controller", "kill:leaders", 9, Verdict.PASS, 0, true);
-    put("default", "single", "kill:leader", 1, Verdict.PASS, 0, true);
+    put("default", Topology.CONTROLLER, "kill:leader", 1, Verdict.PASS, 0, true);
+    put("default", Topology.CONTROLLER, "kill:leaders", 9, Verdict.PASS, 0, true);
+    put("default", Topology.SINGLE, "kill:leader", 1, Verdict.PASS, 0, true);
 
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains(
             "| controller | sync | default | kept | 1,200/s | 15 ms | 2.5 s | 2 |",
             "| single | sync | default | kept (in part) |");
 
-    put("default", "single", "kill:leaders", 1, null, 0, false);
+    put("default", Topology.SINGLE, "kill:leaders", 1, null, 0, false);
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains("| single | sync | default | kept |");
 
-    put("default", "single", "kill:leader", 2, Verdict.UNKNOWN, 0, true);
+    put("default", Topology.SINGLE, "kill:leader", 2, Verdict.UNKNOWN, 0, true);
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains("| single | sync | default | kept (in part) |");
   }
 
   @Test
   void shouldKeepLinesWithFurtherPropertiesOutOfTheFirstTable() {
-    put("default,a=b", "single", "kill:leader", 1, Verdict.PASS, 0, true);
+    put("default,a=b", Topology.SINGLE, "kill:leader", 1, Verdict.PASS, 0, true);
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains("| default,a=b | kept |")
         .doesNotContain("further properties");
 
-    put("default", "single", "kill:leader", 1, Verdict.PASS, 0, true);
+    put("default", Topology.SINGLE, "kill:leader", 1, Verdict.PASS, 0, true);
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .containsSubsequence("| default | kept |", "further properties", "| default,a=b | kept |");
   }
 
   @Test
   void shouldTellCellsWithoutAFailOverFromThoseThatCannotExist() {
-    put("default", "controller", "partition:leader", 1, Verdict.PASS, 0, true);
-    put("default", "single", "partition:leader", 1, null, 0, false);
+    put("default", Topology.CONTROLLER, "partition:leader", 1, Verdict.PASS, 0, true);
+    put("default", Topology.SINGLE, "partition:leader", 1, null, 0, false);
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains(
             "| kept, no fail-over |",
             "| nothing lost in 1 run; no fail-over |",
             "| single | sync | default | n/a |");
 
-    put("default", "controller", "partition:leader", 2, Verdict.PASS, 0, true);
+    put("default", Topology.CONTROLLER, "partition:leader", 2, Verdict.PASS, 0, true);
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains("| nothing lost in 2 runs |");
   }
@@ -107,19 +109,19 @@ class ChoosingPageTest {
   /** A configuration that may lose messages can break its promise all the same. */
   @Test
   void shouldTellABrokenPromiseBesideALossThatIsPermitted() {
-    put("default settings", "single", "power-loss", 1, Verdict.PASS, 7, false);
+    put("default settings", Topology.SINGLE, "power-loss", 1, Verdict.PASS, 7, false);
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .doesNotContain("more than is permitted");
 
-    put("default settings", "single", "power-loss", 2, Verdict.FAIL, 5, false);
+    put("default settings", Topology.SINGLE, "power-loss", 2, Verdict.FAIL, 5, false);
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains("| lost 12 of 2,000 in 2 of 2 runs; **more than is permitted** in 1 of 2 runs |");
   }
 
   @Test
   void shouldShowMessagesThatOnlyASlaveHas() {
-    put("default", "sync-master", "disk-loss:leader", 1, Verdict.FAIL, 0, true);
-    put("default", "sync-master", "disk-loss:leader", 2, Verdict.FAIL, 0, true);
+    put("default", Topology.SYNC_MASTER, "disk-loss:leader", 1, Verdict.FAIL, 0, true);
+    put("default", Topology.SYNC_MASTER, "disk-loss:leader", 2, Verdict.FAIL, 0, true);
     assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
         .contains("| 20 on a slave only, **anomaly** |", "| up to 20 on a slave only; ");
   }
@@ -157,7 +159,7 @@ class ChoosingPageTest {
 
   @Test
   void shouldRefuseADirectoryWithoutVerdicts() {
-    put("default settings", "single", "kill:leader", 1, Verdict.UNKNOWN, 0, true);
+    put("default settings", Topology.SINGLE, "kill:leader", 1, Verdict.UNKNOWN, 0, true);
     assertThatThrownBy(() -> ChoosingPage.of(new MatrixDirectory(directory)))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("no run with a verdict");
@@ -165,7 +167,7 @@ class ChoosingPageTest {
 
   private void put(
       String configuration,
-      String topology,
+      Topology topology,
       String fault,
       long seed,
       @Nullable Verdict verdict,
@@ -177,18 +179,18 @@ class ChoosingPageTest {
                 "rocketmq:5.5.0",
                 configuration,
                 configuration.split(" ")[0],
-                new MatrixCell(topology, "sync", fault),
+                new MatrixCell(topology, Flush.SYNC, fault),
                 seed,
                 keeps,
                 verdict,
                 "",
                 1_000,
                 lost,
-                topology.equals("sync-master") ? 10 * seed : null,
+                topology == Topology.SYNC_MASTER ? 10 * seed : null,
                 0,
                 null,
                 new RunCost(
                     fault.startsWith("power") ? 300L : 1_200L, 3_000.0, 15.0, 2_500 * seed, 1.0),
-                topology.equals("controller") ? seed > 1 : null));
+                topology == Topology.CONTROLLER ? seed > 1 : null));
   }
 }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.reports.MatrixReport;
@@ -25,8 +27,10 @@ import org.ordeal.reports.MatrixReport.Outcome;
 
 class MatrixTest {
 
-  private static final MatrixCell KEEPS = new MatrixCell("dledger", "sync", "power-loss:all");
-  private static final MatrixCell MAY = new MatrixCell("single", "async", "power-loss:all");
+  private static final MatrixCell KEEPS =
+      new MatrixCell(Topology.DLEDGER, Flush.SYNC, "power-loss:all");
+  private static final MatrixCell MAY =
+      new MatrixCell(Topology.SINGLE, Flush.ASYNC, "power-loss:all");
 
   @TempDir private Path directory;
 
@@ -202,8 +206,10 @@ class MatrixTest {
 
   @Test
   void shouldKeepCellsApartWhoseNamesDifferInSignsOnly() throws Exception {
-    MatrixCell shallow = new MatrixCell("single", "sync", "disk-error@path=**/commitlog/*");
-    MatrixCell deep = new MatrixCell("single", "sync", "disk-error@path=**/commitlog/**");
+    MatrixCell shallow =
+        new MatrixCell(Topology.SINGLE, Flush.SYNC, "disk-error@path=**/commitlog/*");
+    MatrixCell deep =
+        new MatrixCell(Topology.SINGLE, Flush.SYNC, "disk-error@path=**/commitlog/**");
     run(directory, plan(List.of(shallow, deep), 1), Verdict.FAIL, 5);
     assertThat(new MatrixDirectory(directory).allEntries()).hasSize(2);
   }

@@ -35,6 +35,8 @@ import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.store.Documents;
@@ -47,7 +49,7 @@ import org.ordeal.runner.run.RunOutcome;
 
 class MatrixTrialsTest {
 
-  private static final MatrixCell KILL = new MatrixCell("single", "sync", "kill:all");
+  private static final MatrixCell KILL = new MatrixCell(Topology.SINGLE, Flush.SYNC, "kill:all");
 
   @TempDir private Path directory;
 
@@ -90,18 +92,18 @@ class MatrixTrialsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "sync-master, async, true,  power-loss:one,      true",
-    "sync-master, async, false, power-loss:one,      false",
-    "sync-master, async, true,  power-loss:all,      false",
-    "sync-master, async, true,  disk-error,          true",
-    "controller,  sync,  true,  kill:leader,         true",
-    "controller,  sync,  false, kill:leader,         false",
-    "dledger,     sync,  false, power-loss:one,      true",
-    "dledger,     async, false, power-loss:one,      false",
-    "async-master, sync, false, power-loss:majority, true",
+    "SYNC_MASTER, ASYNC, true,  power-loss:one,      true",
+    "SYNC_MASTER, ASYNC, false, power-loss:one,      false",
+    "SYNC_MASTER, ASYNC, true,  power-loss:all,      false",
+    "SYNC_MASTER, ASYNC, true,  disk-error,          true",
+    "CONTROLLER,  SYNC,  true,  kill:leader,         true",
+    "CONTROLLER,  SYNC,  false, kill:leader,         false",
+    "DLEDGER,     SYNC,  false, power-loss:one,      true",
+    "DLEDGER,     ASYNC, false, power-loss:one,      false",
+    "ASYNC_MASTER, SYNC, false, power-loss:majority, true",
   })
   void shouldJudgeACellByItsOwnPromiseHoweverLongTheLoad(
-      String topology, String flush, boolean hardened, String fault, boolean keeps) {
+      Topology topology, Flush flush, boolean hardened, String fault, boolean keeps) {
     MatrixCell cell = new MatrixCell(topology, flush, fault);
     for (long seconds = 12; seconds <= 240; seconds *= 2) {
       for (long seed = 1; seed <= 5; seed++) {
@@ -115,16 +117,16 @@ class MatrixTrialsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "rocketmq:5.5.0, controller,  partition:leader-site, 24000",
-    "dist:/opt/fork, controller,  pause:leader,          24000",
-    "rocketmq:5.5.0, dledger,     blackhole:leader,      10000",
-    "rocketmq:5.5.0, controller,  kill:leader,           5205",
-    "rocketmq:5.5.0, sync-master, partition:leader,      5205",
-    "reference,      dledger,     partition:leader,      5205",
+    "rocketmq:5.5.0, CONTROLLER,  partition:leader-site, 24000",
+    "dist:/opt/fork, CONTROLLER,  pause:leader,          24000",
+    "rocketmq:5.5.0, DLEDGER,     blackhole:leader,      10000",
+    "rocketmq:5.5.0, CONTROLLER,  kill:leader,           5205",
+    "rocketmq:5.5.0, SYNC_MASTER, partition:leader,      5205",
+    "reference,      DLEDGER,     partition:leader,      5205",
   })
   void shouldKeepABrokerSilentUntilItsGroupCanReact(
-      String system, String topology, String fault, long millis) {
-    MatrixCell cell = new MatrixCell(topology, "sync", fault);
+      String system, Topology topology, String fault, long millis) {
+    MatrixCell cell = new MatrixCell(topology, Flush.SYNC, fault);
     assertThat(trials(system, Duration.ofSeconds(15), false).plan(cell, 1).schedule().faults())
         .extracting(Schedule.Entry::durationMillis)
         .containsExactly(millis);
@@ -133,7 +135,8 @@ class MatrixTrialsTest {
   @Test
   void shouldPromiseNoMoreBecauseAPartitionIsLonger() {
     MatrixCell cell =
-        new MatrixCell("controller", "async", "disk-loss:one+partition:one+power-loss:one");
+        new MatrixCell(
+            Topology.CONTROLLER, Flush.ASYNC, "disk-loss:one+partition:one+power-loss:one");
     Duration time = Duration.ofSeconds(25);
     for (long seed = 1; seed <= 12; seed++) {
       assertThat(trials("rocketmq:5.5.0", time, true).plan(cell, seed).promise().keeps())
@@ -145,7 +148,7 @@ class MatrixTrialsTest {
   /** A fault disk cannot refuse a store to a map as a full local disk does. */
   @Test
   void shouldLeaveOutAFullDiskUnderALogThatIsMapped() {
-    MatrixCell full = new MatrixCell("single", "sync", "disk-full:one@free_bytes=4096");
+    MatrixCell full = new MatrixCell(Topology.SINGLE, Flush.SYNC, "disk-full:one@free_bytes=4096");
     MatrixTrials apache = trials("rocketmq:5.5.0", Duration.ofSeconds(30), false);
     assertThatThrownBy(() -> apache.plan(full, 1))
         .isInstanceOf(ImpossibleException.class)
@@ -156,21 +159,22 @@ class MatrixTrialsTest {
 
   @Test
   void shouldHoldTheOthersOfAGroupBackAndOfNoOtherTopology() {
-    assertThat(faults("dledger", "power-loss:one")).contains("partition", "pause", "power-loss");
-    assertThat(faults("dledger", "power-loss:all")).containsOnly("power-loss");
-    assertThat(faults("sync-master", "power-loss:one")).containsOnly("power-loss");
+    assertThat(faults(Topology.DLEDGER, "power-loss:one"))
+        .contains("partition", "pause", "power-loss");
+    assertThat(faults(Topology.DLEDGER, "power-loss:all")).containsOnly("power-loss");
+    assertThat(faults(Topology.SYNC_MASTER, "power-loss:one")).containsOnly("power-loss");
   }
 
-  private List<String> faults(String topology, String fault) {
-    MatrixCell cell = new MatrixCell(topology, "sync", fault);
+  private List<String> faults(Topology topology, String fault) {
+    MatrixCell cell = new MatrixCell(topology, Flush.SYNC, fault);
     return trials().plan(cell, 1).schedule().faults().stream().map(Schedule.Entry::fault).toList();
   }
 
   @ParameterizedTest
-  @CsvSource({"sync,true", "async,false"})
-  void shouldEnterWhatARunLostByWhateverNameAndWhatIsPromised(String flush, boolean keeps)
+  @CsvSource({"SYNC,true", "ASYNC,false"})
+  void shouldEnterWhatARunLostByWhateverNameAndWhatIsPromised(Flush flush, boolean keeps)
       throws Exception {
-    MatrixCell cell = new MatrixCell("single", flush, "power-loss:all");
+    MatrixCell cell = new MatrixCell(Topology.SINGLE, flush, "power-loss:all");
     Results lossy =
         new Results(
             Verdict.FAIL,
@@ -225,13 +229,13 @@ class MatrixTrialsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "dledger, false, false, true",
-    "dledger, true,  false, false",
-    "dledger, false, true,",
-    "single,  false, false,"
+    "DLEDGER, false, false, true",
+    "DLEDGER, true,  false, false",
+    "DLEDGER, false, true,",
+    "SINGLE,  false, false,"
   })
   void shouldEnterAFailOverOnlyOfASoundRunThatCouldHaveOne(
-      String topology, boolean leaderStayed, boolean brokeOff, @Nullable Boolean failedOver)
+      Topology topology, boolean leaderStayed, boolean brokeOff, @Nullable Boolean failedOver)
       throws Exception {
     Results results =
         new Results(
@@ -264,7 +268,7 @@ class MatrixTrialsTest {
                 new Interruption(),
                 run -> new RunOutcome(run(directory), results, ExitCode.BROKEN));
 
-    assertThat(trial.run(new MatrixCell(topology, "sync", "kill:all"), 1).failedOver())
+    assertThat(trial.run(new MatrixCell(topology, Flush.SYNC, "kill:all"), 1).failedOver())
         .isEqualTo(failedOver);
   }
 
@@ -272,11 +276,11 @@ class MatrixTrialsTest {
   void shouldHitControllersOnlyWhereThereAreSome() {
     assertThat(
             trials()
-                .plan(new MatrixCell("controller", "sync", "kill:leaders"), 1)
+                .plan(new MatrixCell(Topology.CONTROLLER, Flush.SYNC, "kill:leaders"), 1)
                 .spec()
                 .controllers())
         .hasSize(3);
-    assertThatThrownBy(() -> faults("dledger", "kill:leaders"))
+    assertThatThrownBy(() -> faults(Topology.DLEDGER, "kill:leaders"))
         .isInstanceOf(ImpossibleException.class)
         .hasMessageContaining("needs controllers");
   }

@@ -11,6 +11,7 @@ import org.ordeal.cli.console.Console;
 import org.ordeal.cli.options.Durations;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.Audits;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.verdict.promise.Promise;
 import org.ordeal.verdict.promise.Promises;
@@ -78,11 +79,10 @@ public final class AuditCommand implements Callable<Integer> {
   @Option(
       names = "--require",
       paramLabel = "PROMISE",
-      defaultValue = "documented",
       description =
           "Losses that are failures: documented (by the brokers' configuration), keeps (all) or none."
               + " Default: ${DEFAULT-VALUE}.")
-  private String require;
+  private Requirement require = Requirement.DOCUMENTED;
 
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
   private boolean json;

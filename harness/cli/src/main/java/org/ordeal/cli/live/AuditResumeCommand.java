@@ -7,6 +7,7 @@ import org.ordeal.cli.console.Console;
 import org.ordeal.cli.run.Runs;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.Audits;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.Interruption;
@@ -59,7 +60,7 @@ final class AuditResumeCommand implements Callable<Integer> {
             where.target(System.getenv()),
             new AuditRequest.Load(where.topic, where.group, Duration.ZERO, 0, where.recovery),
             new AuditRequest.Breaker(null, null),
-            "documented",
+            Requirement.DOCUMENTED,
             where.store);
     return outcome(
         Console.of(spec, json),

@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.ordeal.cluster.Systems;
 import org.ordeal.live.manual.ClusterFile;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.verdict.promise.Excuses;
 import picocli.CommandLine.Option;
 
 /** The option {@code --dir}: the directory of a cluster for manual tests. */
@@ -51,7 +52,9 @@ final class ClusterDirectory {
         "%s cluster of %s"
             .formatted(
                 topology.label(),
-                Excuses.isReference(system) ? "the reference broker" : "RocketMQ");
+                Systems.traits(system).lineage() == SystemTraits.Lineage.REFERENCE
+                    ? "the reference broker"
+                    : "RocketMQ");
     Path file = Files.createDirectories(path()).resolve("cluster.kind");
     if (Files.exists(file) && Files.exists(path().resolve("nodes"))) {
       String former = Files.readString(file).strip();

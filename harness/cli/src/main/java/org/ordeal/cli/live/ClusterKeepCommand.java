@@ -128,7 +128,7 @@ final class ClusterKeepCommand implements Callable<Integer> {
     ProcessHandle self = ProcessHandle.current();
     return new ClusterFile(
         cluster.system().name(),
-        cluster.spec().topology().label(),
+        cluster.spec().topology(),
         self.pid(),
         self.info().startInstant().map(Instant::toEpochMilli).orElse(0L),
         nameServer,

@@ -1,14 +1,11 @@
 package org.ordeal.cli.live;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.faults.disk.FuseSupport;
-import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.plan.GivenProperties;
 import picocli.CommandLine.Mixin;
@@ -49,25 +46,15 @@ final class ClusterOptions {
 
   /** The cluster that these options describe. */
   ClusterSpec spec() {
-    Topology wanted =
-        Topology.named(tested.topology)
-            .orElseThrow(
-                () -> UsageException.unknownName("topology", tested.topology, Topology.labels()));
-    Flush mode =
-        Flush.named(tested.flush)
-            .orElseThrow(
-                () ->
-                    UsageException.unknownName(
-                        "flush mode", tested.flush, List.of("sync", "async")));
     Map<String, String> properties = tested.properties();
-    GivenProperties.check(properties, wanted, mode, Map.of(), Duration.ZERO);
+    GivenProperties.check(properties, tested.topology, tested.flush, Map.of(), Duration.ZERO);
     Integer each = size.nodes;
     try {
       return new ClusterSpec(
-          wanted,
-          mode,
+          tested.topology,
+          tested.flush,
           size.groups,
-          each == null ? wanted.defaultNodes() : each,
+          each == null ? tested.topology.defaultNodes() : each,
           size.nameServers,
           1,
           GivenProperties.ofBrokers(properties),

@@ -15,6 +15,7 @@ import org.ordeal.history.Schedule;
 import org.ordeal.lint.Lint;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.deployment.Finding;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.plan.FaultRequest;
 import org.ordeal.runner.plan.LoadShape;
@@ -128,12 +129,11 @@ public final class RunOptions {
   @Option(
       names = "--require",
       paramLabel = "PROMISE",
-      defaultValue = "documented",
       description =
           "Which losses of acknowledged messages fail the run: documented (those that the"
               + " configuration promises to prevent), keeps (all), none. Default:"
               + " ${DEFAULT-VALUE}.")
-  String require;
+  Requirement require = Requirement.DOCUMENTED;
 
   @Option(
       names = "--store",
@@ -232,8 +232,8 @@ public final class RunOptions {
     String version =
         tested.system.startsWith("rocketmq:") ? tested.system.substring("rocketmq:".length()) : "";
     Deployment files = Deployment.read(like, version);
-    tested.topology = files.topology().label();
-    tested.flush = files.flush().label();
+    tested.topology = files.topology();
+    tested.flush = files.flush();
     size.nodes = files.nodes();
     size.groups = Math.min(files.groups(), MOST_GROUPS);
     // A run has as many NameServers as controllers, whose number decides what they survive.

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.plan.GivenProperties;
@@ -24,17 +25,15 @@ public final class SystemOptions {
   @Option(
       names = "--topology",
       paramLabel = "TOPOLOGY",
-      defaultValue = "dledger",
       description =
           "single, dledger, async-master, sync-master or controller. Default: ${DEFAULT-VALUE}.")
-  public String topology;
+  public Topology topology = Topology.DLEDGER;
 
   @Option(
       names = "--flush",
       paramLabel = "MODE",
-      defaultValue = "sync",
       description = "sync or async. Default: ${DEFAULT-VALUE}.")
-  public String flush;
+  public Flush flush = Flush.SYNC;
 
   @Option(
       names = "--conf",
@@ -69,14 +68,13 @@ public final class SystemOptions {
 
   /** As {@link #properties()}, for a topology that the command line does not name alone. */
   public static Map<String, String> properties(
-      String topology, boolean hardened, @Nullable Path conf, Map<String, String> single) {
+      Topology topology, boolean hardened, @Nullable Path conf, Map<String, String> single) {
     Map<String, String> properties =
         new TreeMap<>(conf == null ? Map.of() : GivenProperties.read(conf));
     properties.putAll(single);
     if (hardened) {
-      Topology.named(topology)
-          .map(Topology::hardened)
-          .orElse(Map.of())
+      topology
+          .hardened()
           .forEach(
               (name, value) -> {
                 String other = properties.putIfAbsent(name, value);

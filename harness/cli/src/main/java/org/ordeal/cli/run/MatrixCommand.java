@@ -26,6 +26,7 @@ import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
@@ -79,15 +80,15 @@ public final class MatrixCommand implements Callable<Integer> {
       paramLabel = "TOPOLOGY",
       split = ",",
       description = "Rows. Default: all; those that the system does not have are skipped.")
-  private List<String> topologies = Topology.labels();
+  private List<Topology> topologies = List.of(Topology.values());
 
   @Option(
       names = "--flush",
       paramLabel = "MODE",
       split = ",",
       defaultValue = "sync,async",
-      description = "Flush modes. Default: ${DEFAULT-VALUE}.")
-  private List<String> flushes;
+      description = "Flush modes. Default: sync,async.")
+  private List<Flush> flushes = List.of(Flush.values());
 
   @Option(
       names = "--faults",
@@ -268,8 +269,8 @@ public final class MatrixCommand implements Callable<Integer> {
    */
   private List<MatrixCell> cells(MatrixTrials trials) {
     List<MatrixCell> cells = new ArrayList<>();
-    for (String topology : topologies) {
-      for (String flush : flushes) {
+    for (Topology topology : topologies) {
+      for (Flush flush : flushes) {
         for (String fault : faults) {
           MatrixCell cell = new MatrixCell(topology, flush, fault);
           cells.add(cell);

@@ -11,6 +11,7 @@ import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -86,7 +87,7 @@ public final class SmokeCommand implements Callable<Integer> {
   }
 
   private boolean replicated() {
-    return Topology.named(tested.topology).filter(known -> known.defaultNodes() == 1).isEmpty();
+    return tested.topology != Topology.SINGLE;
   }
 
   private RunRequest request(Schedule schedule) {
@@ -107,7 +108,7 @@ public final class SmokeCommand implements Callable<Integer> {
         LoadShape.DEFAULT,
         "process",
         tested.properties(),
-        "documented",
+        Requirement.DOCUMENTED,
         store,
         RECOVERY,
         seed);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.ordeal.live.manual.ClusterFile;
+import org.ordeal.model.configuration.Topology;
 
 class ClusterDirectoryTest {
 
@@ -12,7 +13,7 @@ class ClusterDirectoryTest {
   private static ClusterFile keptBySelf(long laterMillis) {
     ProcessHandle self = ProcessHandle.current();
     long start = self.info().startInstant().orElseThrow().toEpochMilli();
-    return new ClusterFile("", "", self.pid(), start + laterMillis, "", "", List.of());
+    return new ClusterFile("", Topology.SINGLE, self.pid(), start + laterMillis, "", "", List.of());
   }
 
   @Test

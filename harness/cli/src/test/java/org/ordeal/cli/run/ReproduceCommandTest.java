@@ -25,6 +25,9 @@ import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Role;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.plan.LoadShape;
 import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.plan.ScheduleFile;
@@ -53,8 +56,8 @@ class ReproduceCommandTest {
               List.of("ordeal"),
               "durability",
               "reference",
-              "dledger",
-              "sync",
+              Topology.DLEDGER,
+              Flush.SYNC,
               3,
               1,
               1,
@@ -66,7 +69,7 @@ class ReproduceCommandTest {
               new LoadShape(null, 2, 4096),
               "process",
               Map.of("maxMessageSize", "65536"),
-              "keeps",
+              Requirement.KEEPS,
               Path.of("store"),
               Duration.ofSeconds(60),
               7),

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -22,6 +21,7 @@ import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.systems.DistributionProvider;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.FileTree;
@@ -67,8 +67,8 @@ public final class ImageProvider implements SystemProvider {
   }
 
   @Override
-  public List<String> known() {
-    return List.of();
+  public SystemTraits traits(String reference) {
+    return SystemTraits.apache("the Apache RocketMQ of the image " + reference, "");
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Port;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Topology;
 
 /**
@@ -83,7 +84,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseRe
     properties.put("listenPort", number(addresses.bound(server, ports.nameServer())));
     properties.put("bindAddress", addresses.bindAddress(server));
     if (spec.controllers().contains(server)) {
-      properties.put(ClusterSpec.EMBEDDED_CONTROLLERS, "true");
+      properties.put(Configuration.EMBEDDED_CONTROLLERS, "true");
       properties.putAll(controller(spec, server, addresses));
     }
     properties.putAll(spec.nameServerProperties());

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.UsageException;
 
 /** {@code dist:<directory>}: an unpacked binary release of RocketMQ, or of a build of it. */
@@ -35,8 +36,8 @@ public final class DistributionProvider implements SystemProvider {
   }
 
   @Override
-  public List<String> known() {
-    return List.of();
+  public SystemTraits traits(String directory) {
+    return SystemTraits.apache("the build of Apache RocketMQ in " + directory, "");
   }
 
   @Override

@@ -35,11 +35,6 @@ public final class ExecProvider implements SystemProvider {
   }
 
   @Override
-  public List<String> known() {
-    return List.of();
-  }
-
-  @Override
   public SystemUnderTest resolve(String command, Consumer<String> progress) {
     List<String> words = new ArrayList<>(List.of(command.strip().split("\\s+")));
     if (words.getFirst().isEmpty()) {

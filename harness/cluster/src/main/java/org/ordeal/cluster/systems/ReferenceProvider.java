@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
@@ -47,6 +48,11 @@ public final class ReferenceProvider implements SystemProvider {
   @Override
   public Optional<SystemUnderTest> outline(String argument) {
     return Optional.of(new ReferenceSystem(scheme(), "", List.of(), Path.of("")));
+  }
+
+  @Override
+  public SystemTraits traits(String argument) {
+    return SystemTraits.reference("Ordeal's reference broker, not Apache RocketMQ");
   }
 
   @Override

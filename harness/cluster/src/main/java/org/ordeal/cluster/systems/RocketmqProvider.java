@@ -10,6 +10,7 @@ import org.eclipse.aether.resolution.DependencyResolutionException;
 import org.eclipse.aether.resolution.VersionRangeResolutionException;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
@@ -44,6 +45,11 @@ public final class RocketmqProvider implements SystemProvider {
   @Override
   public Optional<SystemUnderTest> outline(String argument) {
     return Optional.of(new ApacheSystem(scheme() + ":" + argument, "", List.of()));
+  }
+
+  @Override
+  public SystemTraits traits(String version) {
+    return SystemTraits.apache("Apache RocketMQ " + version, version);
   }
 
   @Override

@@ -65,7 +65,7 @@ public final class ClusterWords {
     Map<String, String> settings = new TreeMap<>(cluster.master());
     // Only controllers read this key, and they read none of the others that a promise depends on.
     settings.compute(Deployment.UNCLEAN, (key, _) -> cluster.controllers().get(key));
-    return new Configuration(topology.label(), effective.label(), settings);
+    return new Configuration(topology, effective, settings);
   }
 
   /** Returns the impacts of the sentence that cost no acknowledged message. */

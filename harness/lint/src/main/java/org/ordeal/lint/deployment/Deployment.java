@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.Kind;
@@ -319,11 +319,11 @@ public record Deployment(
 
   private static Map<String, String> firstControllers(List<PropertyLines> files) {
     Optional<PropertyLines> embedded =
-        files.stream().filter(file -> file.isTrue(ClusterSpec.EMBEDDED_CONTROLLERS)).findFirst();
+        files.stream().filter(file -> file.isTrue(Configuration.EMBEDDED_CONTROLLERS)).findFirst();
     Map<String, String> properties = new TreeMap<>();
     if (embedded.isPresent()) {
       properties.putAll(embedded.get().properties());
-      properties.remove(ClusterSpec.EMBEDDED_CONTROLLERS);
+      properties.remove(Configuration.EMBEDDED_CONTROLLERS);
       return properties;
     }
     first(files, Kind.NAMESRV).ifPresent(properties::putAll);
@@ -331,7 +331,7 @@ public record Deployment(
         .ifPresent(
             standalone -> {
               properties.putAll(standalone);
-              properties.put(ClusterSpec.EMBEDDED_CONTROLLERS, "false");
+              properties.put(Configuration.EMBEDDED_CONTROLLERS, "false");
             });
     return properties;
   }

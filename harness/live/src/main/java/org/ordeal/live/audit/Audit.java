@@ -89,7 +89,7 @@ public final class Audit {
     ClusterLook first = awaitWhole();
     Properties controllers = cluster.controllers();
     LivePromise promise = LivePromise.of(first, controllers);
-    if (controllers.isEmpty() && promise.weakest().topology().equals(Topology.CONTROLLER.label())) {
+    if (controllers.isEmpty() && promise.weakest().topology() == Topology.CONTROLLER) {
       progress.say(
           "no controller told its settings: the promise assumes enableElectUncleanMaster=false");
     }
@@ -164,7 +164,7 @@ public final class Audit {
               new LiveVerdict.Seen(faults, doubts, List.of()),
               CHECKS,
               Excuses.of(
-                  description.system(), promise.weakest().topology(), wanted, request.require()))
+                  LivePromise.SYSTEM, promise.weakest().topology(), wanted, request.require()))
           .close(run, progress);
     }
   }

@@ -73,7 +73,7 @@ record AuditDescription(
                             + ")")
                 .collect(Collectors.joining(", ")),
             promise.weakest().topology(),
-            promise.weakest().flush().toUpperCase(java.util.Locale.ROOT),
+            promise.weakest().flush().name(),
             topics.layout().topics().getFirst());
   }
 
@@ -94,7 +94,7 @@ record AuditDescription(
     options.put("rate", (long) request.load().ratePerSecond());
     options.put("timeMillis", request.load().time().toMillis());
     options.put("recoveryMillis", request.load().recovery().toMillis());
-    options.put("require", request.require());
+    options.put("require", request.require().label());
     options.put("brokerSettings", settings);
     options.put("promiseKeeps", known.keeps());
     options.put("mayLoseTo", List.copyOf(new TreeSet<>(known.losesTo())));
@@ -106,8 +106,8 @@ record AuditDescription(
         "durability",
         system(),
         "",
-        promise.weakest().topology(),
-        promise.weakest().flush(),
+        promise.weakest().topology().label(),
+        promise.weakest().flush().label(),
         LiveVerdict.RUNTIME,
         0,
         known.sentence(),

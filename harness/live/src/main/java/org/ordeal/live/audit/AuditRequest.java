@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
 
 /**
@@ -17,7 +18,12 @@ import org.ordeal.workloads.client.ClusterAccess.Credentials;
  * @param store where run directories go
  */
 public record AuditRequest(
-    List<String> command, Target target, Load load, Breaker breaker, String require, Path store) {
+    List<String> command,
+    Target target,
+    Load load,
+    Breaker breaker,
+    Requirement require,
+    Path store) {
 
   public AuditRequest {
     command = List.copyOf(command);

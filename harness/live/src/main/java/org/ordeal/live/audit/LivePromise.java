@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -21,6 +22,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.verdict.promise.Promise;
 import org.ordeal.verdict.promise.Promises;
@@ -35,6 +37,9 @@ import org.ordeal.verdict.promise.Promises;
  */
 record LivePromise(
     List<Master> masters, Map<String, List<String>> groups, Map<String, List<String>> names) {
+
+  /** An audit speaks to a cluster as to Apache's, and holds it to Apache's promises. */
+  static final SystemTraits SYSTEM = SystemTraits.apache("a running RocketMQ cluster", "");
 
   /** Apache's default of {@code fileReservedTime}, in hours. */
   static final int RESERVED_HOURS = 72;
@@ -65,23 +70,19 @@ record LivePromise(
         continue;
       }
       groups.computeIfAbsent(broker.group(), any -> new ArrayList<>()).add(broker.name());
-      Map<String, String> settings = new TreeMap<>();
-      controllers.forEach((name, value) -> settings.put((String) name, (String) value));
-      answer.settings().forEach((name, value) -> settings.put((String) name, (String) value));
-      boolean sync = "SYNC_FLUSH".equals(settings.get("flushDiskType"));
-      Topology topology = topology(look, broker.group(), settings);
+      Map<String, String> settings = new TreeMap<>(strings(controllers));
+      settings.putAll(strings(answer.settings()));
+      Topology topology = topology(look.of(broker.group()));
       if (topology == Topology.SYNC_MASTER) {
         settings.putIfAbsent("inSyncReplicas", "2"); // 4.9 has no such key, and always waits.
       }
-      Configuration configuration =
-          new Configuration(topology.label(), sync ? "sync" : "async", settings);
-      (acknowledges(topology, settings) ? masters : slaves)
-          .add(new Master(broker.group(), configuration));
+      Configuration configuration = Configuration.of(topology, settings);
+      (configuration.mayLead() ? masters : slaves).add(new Master(broker.group(), configuration));
     }
     if (masters.isEmpty()) {
       masters.addAll(slaves); // none answers
     }
-    masters.sort(Comparator.comparing(master -> master.configuration().flush()));
+    masters.sort(Comparator.comparing(master -> master.configuration().sync()));
     return new LivePromise(masters, groups, groups);
   }
 
@@ -97,28 +98,19 @@ record LivePromise(
     return new LivePromise(masters, groups, all);
   }
 
-  /** A slave that is never elected promises nothing, whatever its own settings say. */
-  private static boolean acknowledges(Topology topology, Map<String, String> settings) {
-    boolean elected = topology == Topology.DLEDGER || topology == Topology.CONTROLLER;
-    return elected || !"SLAVE".equals(settings.get("brokerRole"));
-  }
-
-  private static Topology topology(ClusterLook look, String group, Map<String, String> settings) {
-    if (Boolean.parseBoolean(settings.get("enableDLegerCommitLog"))) {
-      return Topology.DLEDGER;
-    }
-    if (Boolean.parseBoolean(settings.get("enableControllerMode"))) {
-      return Topology.CONTROLLER;
-    }
-    if (look.of(group).size() == 1) {
-      return Topology.SINGLE;
-    }
-    return look.of(group).stream()
+  private static Topology topology(List<ClusterLook.Broker> group) {
+    return Configuration.topologyOf(
+        group.stream()
             .map(ClusterLook.Broker::answer)
             .filter(Objects::nonNull)
-            .anyMatch(answer -> "SYNC_MASTER".equals(answer.settings().getProperty("brokerRole")))
-        ? Topology.SYNC_MASTER
-        : Topology.ASYNC_MASTER;
+            .map(answer -> strings(answer.settings()))
+            .toList(),
+        group.size() == 1);
+  }
+
+  private static Map<String, String> strings(Properties properties) {
+    return properties.stringPropertyNames().stream()
+        .collect(Collectors.toMap(name -> name, properties::getProperty));
   }
 
   /** Returns how long each group keeps messages: the least {@code fileReservedTime} of a master. */
@@ -145,7 +137,7 @@ record LivePromise(
   Optional<Duration> longerFlushInterval(FaultRecord fault) {
     return masters.stream()
         .filter(master -> !hitting(master.group(), List.of(fault)).isEmpty())
-        .flatMap(master -> master.configuration().longerFlushInterval("live").stream())
+        .flatMap(master -> SYSTEM.longerFlushInterval(master.configuration()).stream())
         .max(Comparator.naturalOrder());
   }
 

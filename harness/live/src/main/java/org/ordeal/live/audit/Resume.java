@@ -21,7 +21,10 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.RunInfo;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
@@ -126,7 +129,11 @@ public final class Resume {
               () -> sendsAnd(after),
               new LiveVerdict.Seen(List.of(), doubts, List.of()),
               List.of(LedgerCheck.NAME),
-              Excuses.of(info.system(), info.topology(), promise(), "documented"))
+              Excuses.of(
+                  LivePromise.SYSTEM,
+                  UsageException.parse("topology", Topology.class, info.topology()),
+                  promise(),
+                  Requirement.DOCUMENTED))
           .close(run, progress);
     } catch (IOException | UncheckedIOException ours) {
       throw new EnvironmentException(
@@ -293,7 +300,7 @@ public final class Resume {
     options.put(Ledger.AT_RISK_BEFORE, ledger.atRiskBeforeNanos());
     options.put("promiseKeeps", true);
     options.put("mayLoseTo", List.of());
-    options.put("require", "documented");
+    options.put("require", Requirement.DOCUMENTED.label());
     return new RunInfo(
         request.command(),
         RunDescription.version(),

@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import org.ordeal.model.configuration.Topology;
 
 /**
  * {@code cluster.json}: what {@code ordeal cluster up} leaves for {@code status} and {@code down}.
@@ -26,7 +27,7 @@ import java.util.Optional;
  */
 public record ClusterFile(
     String system,
-    String topology,
+    Topology topology,
     long keeper,
     long keeperStartMillis,
     String nameServer,

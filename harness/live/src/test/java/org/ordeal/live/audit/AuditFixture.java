@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Results;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.clock.SimulatedClock;
@@ -83,7 +84,7 @@ abstract class AuditFixture {
         target(),
         new AuditRequest.Load(null, null, time, 50, Duration.ofSeconds(4)),
         new AuditRequest.Breaker(null, log),
-        "documented",
+        Requirement.DOCUMENTED,
         store);
   }
 
@@ -93,7 +94,7 @@ abstract class AuditFixture {
         target(),
         new AuditRequest.Load(topic, null, Duration.ofMillis(10), 50, Duration.ofMinutes(1)),
         new AuditRequest.Breaker(command, null),
-        "documented",
+        Requirement.DOCUMENTED,
         store);
   }
 

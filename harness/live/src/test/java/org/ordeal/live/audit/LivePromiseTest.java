@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.verdict.promise.Promise;
 import org.ordeal.verdict.promise.Promises;
 
@@ -21,14 +23,14 @@ class LivePromiseTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1, ASYNC_MASTER, brokerName=x, single",
-    "2, ASYNC_MASTER, brokerName=x, async-master",
-    "2, SYNC_MASTER, inSyncReplicas=2, sync-master",
-    "3, SYNC_MASTER, enableDLegerCommitLog=true, dledger",
-    "3, SYNC_MASTER, enableControllerMode=true, controller"
+    "1, ASYNC_MASTER, brokerName=x, SINGLE",
+    "2, ASYNC_MASTER, brokerName=x, ASYNC_MASTER",
+    "2, SYNC_MASTER, inSyncReplicas=2, SYNC_MASTER",
+    "3, SYNC_MASTER, enableDLegerCommitLog=true, DLEDGER",
+    "3, SYNC_MASTER, enableControllerMode=true, CONTROLLER"
   })
   void shouldReadTheTopologyFromTheBrokers(
-      int brokers, String role, String setting, String topology) {
+      int brokers, String role, String setting, Topology topology) {
     assertThat(promise(brokers, role, setting).weakest().topology()).isEqualTo(topology);
   }
 
@@ -143,8 +145,8 @@ class LivePromiseTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"documented, true", "keeps, false"})
-  void shouldPutNothingAtRiskWhereEverythingMustBeKept(String required, boolean atRisk) {
+  @CsvSource({"DOCUMENTED, true", "KEEPS, false"})
+  void shouldPutNothingAtRiskWhereEverythingMustBeKept(Requirement required, boolean atRisk) {
     List<FaultRecord> faults = List.of(fault("power-loss", "n0"));
     Promise documented = promise(1, "ASYNC_MASTER", "flushDiskType=ASYNC_FLUSH").under(faults);
     assertThat(LivePromise.atRiskBefore(Promises.required(required, documented), faults) > 0)

@@ -1,48 +1,70 @@
 package org.ordeal.model.configuration;
 
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.verdict.promise.Excuses;
 
 /**
  * The settings that a promise depends on.
  *
- * @param topology such as {@code dledger}
- * @param flush {@code sync} or {@code async}
  * @param properties properties that the brokers and controllers ran with; one that is absent has
  *     Apache's default
  */
-public record Configuration(String topology, String flush, Map<String, String> properties) {
+public record Configuration(Topology topology, Flush flush, Map<String, String> properties) {
 
-  /** Apache's DLedger waits for three heartbeats of 2 s. */
-  private static final long DLEDGER_SILENCE_MILLIS = 6_000;
-
-  /** Time for an election, and for the new leader to take some messages. */
-  private static final long ELECTION_MILLIS = 4_000;
-
-  /** Settings can turn a time-out off by a huge value, which no run should wait for. */
-  private static final long LONGEST_REACTION_MILLIS = 300_000;
+  /** Property of NameServers; {@code false} gives each controller a process of its own. */
+  public static final String EMBEDDED_CONTROLLERS = "enableControllerInNamesrv";
 
   public Configuration {
     properties = Map.copyOf(properties);
   }
 
+  /** Returns the configuration of a broker, with the flush mode that its properties name. */
+  public static Configuration of(Topology topology, Map<String, String> properties) {
+    boolean sync = Flush.SYNC.property().equals(properties.get("flushDiskType"));
+    return new Configuration(topology, sync ? Flush.SYNC : Flush.ASYNC, properties);
+  }
+
+  /**
+   * Derives the topology of a replication group.
+   *
+   * @param brokers the properties of its members, as far as they are known
+   * @param alone whether the group is known to have one broker and no slave
+   */
+  public static Topology topologyOf(List<Map<String, String>> brokers, boolean alone) {
+    if (brokers.stream().anyMatch(broker -> on(broker, "enableDLegerCommitLog"))) {
+      return Topology.DLEDGER;
+    }
+    if (brokers.stream().anyMatch(broker -> on(broker, "enableControllerMode"))) {
+      return Topology.CONTROLLER;
+    }
+    if (alone) {
+      return Topology.SINGLE;
+    }
+    return brokers.stream().anyMatch(broker -> "SYNC_MASTER".equals(broker.get("brokerRole")))
+        ? Topology.SYNC_MASTER
+        : Topology.ASYNC_MASTER;
+  }
+
   /** Returns whether controllers, if there are any, run apart from the name servers. */
   public static boolean standaloneControllers(Map<String, String> properties) {
-    return "false".equals(properties.get("enableControllerInNamesrv"));
+    return "false".equals(properties.get(EMBEDDED_CONTROLLERS));
   }
 
+  /** Returns whether a broker syncs before it acknowledges. */
   public boolean sync() {
-    return flush.equals("sync");
+    return flush == Flush.SYNC;
   }
 
+  /** Returns whether a property is true, as the broker reads it. */
   public boolean on(String property) {
-    return Boolean.parseBoolean(properties.get(property)); // as the broker reads it
+    return on(properties, property);
   }
 
-  /** Returns a whole number; the other one where the property is absent or none. */
+  private static boolean on(Map<String, String> properties, String property) {
+    return Boolean.parseBoolean(properties.get(property));
+  }
+
+  /** Returns a whole number; {@code otherwise} where the property is absent or no number. */
   public int number(String property, int otherwise) {
     try {
       return Integer.parseInt(properties.getOrDefault(property, "").strip());
@@ -51,16 +73,24 @@ public record Configuration(String topology, String flush, Map<String, String> p
     }
   }
 
-  /**
-   * Returns whether the master of a {@code sync-master} group waits for a slave. Only with {@code
-   * enableSlaveActingMaster} can it go on alone when no slave keeps up.
-   */
+  /** Returns whether the broker may acknowledge messages: it is no slave, or its group elects. */
+  public boolean mayLead() {
+    return topology.elects() || !"SLAVE".equals(properties.get("brokerRole"));
+  }
+
+  /** Returns whether the master of a {@code sync-master} group always waits for a slave. */
   public boolean waitsForSlave() {
-    boolean degrades =
-        on("enableSlaveActingMaster")
-            && on("enableAutoInSyncReplicas")
-            && number("minInSyncReplicas", 1) < 2;
-    return number("inSyncReplicas", 1) > 1 && !degrades && !on("duplicationEnable");
+    return number("inSyncReplicas", 1) > 1 && !degradesToOneCopy() && !on("duplicationEnable");
+  }
+
+  /**
+   * Returns whether the master of a {@code sync-master} group goes on alone when no slave keeps up.
+   * Apache heeds {@code enableAutoInSyncReplicas} only with {@code enableSlaveActingMaster}.
+   */
+  public boolean degradesToOneCopy() {
+    return on("enableSlaveActingMaster")
+        && on("enableAutoInSyncReplicas")
+        && number("minInSyncReplicas", 1) < 2;
   }
 
   /**
@@ -79,79 +109,11 @@ public record Configuration(String topology, String flush, Map<String, String> p
    * transientStorePoolEnable} messages wait in the memory of the process, not in the page cache.
    */
   public boolean forgetsWhenKilled() {
-    return !sync() && on("transientStorePoolEnable") && !topology.equals("dledger");
+    return !sync() && on("transientStorePoolEnable") && topology != Topology.DLEDGER;
   }
 
   /** Returns whether slaves use the memory pool as the master does: only in controller mode. */
   public boolean slavesPool() {
-    return topology.equals("controller");
-  }
-
-  /**
-   * Returns the time in which Apache's brokers replace a leader, or give up on a slave, that has
-   * fallen silent; at most five minutes.
-   *
-   * @param system such as {@code rocketmq:5.5.0}
-   * @return empty where nobody is elected, and for other systems
-   */
-  public Optional<Duration> reactionToSilence(String system) {
-    if (!system.startsWith("rocketmq:") && !system.startsWith("dist:")) {
-      return Optional.empty();
-    }
-    long master =
-        (long) number("controllerHeartBeatTimeoutMills", 10_000)
-            + number("scanNotActiveBrokerInterval", 5_000);
-    long slave =
-        Math.max(
-            (long) number("haMaxTimeSlaveNotCatchup", 15_000)
-                + number("checkSyncStateSetPeriod", 5_000),
-            number("haHousekeepingInterval", 20_000));
-    return switch (topology) {
-      case "dledger" -> Optional.of(Duration.ofMillis(DLEDGER_SILENCE_MILLIS + ELECTION_MILLIS));
-      case "controller" ->
-          Optional.of(
-              Duration.ofMillis(
-                  Math.min(LONGEST_REACTION_MILLIS, Math.max(master, slave) + ELECTION_MILLIS)));
-      default -> Optional.empty();
-    };
-  }
-
-  /**
-   * Returns the longest time for which a broker leaves an acknowledged message unsynced, if the
-   * settings make it longer than Apache's default.
-   *
-   * @param system such as {@code reference}; settings that it ignores do not count
-   */
-  public Optional<Duration> longerFlushInterval(String system) {
-    int interval = number("flushIntervalCommitLog", 500);
-    Duration longest =
-        Duration.ofMillis(Excuses.isReference(system) ? interval : apacheFlushMillis(interval));
-    return sync() || longest.compareTo(FaultTimeline.FLUSH_INTERVAL) <= 0
-        ? Optional.empty()
-        : Optional.of(longest);
-  }
-
-  /**
-   * Apache's flush thread wakes once in an interval, and syncs less than a few pages only once in
-   * the thorough interval. DLedger has a thread of its own, which heeds neither.
-   */
-  private long apacheFlushMillis(int intervalMillis) {
-    if (topology.equals("dledger")) {
-      return 0;
-    }
-    long pooled =
-        forgetsWhenKilled()
-            ? firstWakeUpSince(
-                number("commitCommitLogThoroughInterval", 200),
-                number("commitIntervalCommitLog", 200))
-            : 0;
-    return pooled
-        + firstWakeUpSince(number("flushCommitLogThoroughInterval", 10_000), intervalMillis);
-  }
-
-  private static long firstWakeUpSince(long millis, long intervalMillis) {
-    return intervalMillis <= 0
-        ? millis
-        : Math.max(1, Math.ceilDiv(millis, intervalMillis)) * intervalMillis;
+    return topology == Topology.CONTROLLER;
   }
 }

@@ -1,8 +1,7 @@
 package org.ordeal.model.configuration;
 
-import java.util.Arrays;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Time at which a broker forces a message to its disk. */
 public enum Flush {
@@ -11,18 +10,19 @@ public enum Flush {
   /** Some time after it. */
   ASYNC;
 
-  /** Name on the command line. */
+  /** Returns the name on the command line and in documents. */
+  @JsonValue
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Value of the property {@code flushDiskType}. */
+  /** Returns the value of the property {@code flushDiskType}. */
   public String property() {
     return name() + "_FLUSH";
   }
 
-  /** The flush mode of that label. */
-  public static Optional<Flush> named(String label) {
-    return Arrays.stream(values()).filter(flush -> flush.label().equals(label)).findFirst();
+  @Override
+  public String toString() {
+    return label();
   }
 }

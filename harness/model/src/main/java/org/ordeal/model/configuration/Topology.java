@@ -1,10 +1,8 @@
 package org.ordeal.model.configuration;
 
-import java.util.Arrays;
-import java.util.List;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** Way in which the brokers of a group copy messages to each other. */
 public enum Topology {
@@ -27,17 +25,28 @@ public enum Topology {
     this.description = description;
   }
 
-  /** Name on the command line, such as {@code async-master}. */
+  /** Returns the name on the command line and in documents, such as {@code async-master}. */
+  @JsonValue
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** One clause. */
+  /** Returns a description of one clause. */
   public String description() {
     return description;
   }
 
-  /** Returns how many brokers a group has where nobody says. */
+  /** Returns whether a group elects its master, so that another broker can take over. */
+  public boolean elects() {
+    return this == DLEDGER || this == CONTROLLER;
+  }
+
+  /** Returns whether a group has slaves, and a master that never changes. */
+  public boolean hasFixedMaster() {
+    return this == ASYNC_MASTER || this == SYNC_MASTER;
+  }
+
+  /** Returns the default number of brokers in a group. */
   public int defaultNodes() {
     return switch (this) {
       case SINGLE -> 1;
@@ -58,13 +67,8 @@ public enum Topology {
     };
   }
 
-  /** The topology of that label. */
-  public static Optional<Topology> named(String label) {
-    return Arrays.stream(values()).filter(topology -> topology.label().equals(label)).findFirst();
-  }
-
-  /** Every label, in order of declaration. */
-  public static List<String> labels() {
-    return Arrays.stream(values()).map(Topology::label).toList();
+  @Override
+  public String toString() {
+    return label();
   }
 }

@@ -1,5 +1,8 @@
 package org.ordeal.model.failure;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * Request that cannot be met: an unknown name, an impossible combination, a file that is missing or
  * corrupt. Exit code 64.
@@ -14,6 +17,20 @@ public sealed class UsageException extends OrdealException permits ImpossibleExc
 
   public UsageException(String sentence, Throwable cause) {
     super(ExitCode.USAGE, sentence, cause);
+  }
+
+  /**
+   * Returns the constant whose {@code toString} is a name.
+   *
+   * @param kind what the constants are, such as {@code topology}
+   * @throws UsageException where there is none
+   */
+  public static <E extends Enum<E>> E parse(String kind, Class<E> type, String name) {
+    List<String> names = Stream.of(type.getEnumConstants()).map(String::valueOf).toList();
+    if (!names.contains(name)) {
+      throw unknownName(kind, name, names);
+    }
+    return type.getEnumConstants()[names.indexOf(name)];
   }
 
   /**

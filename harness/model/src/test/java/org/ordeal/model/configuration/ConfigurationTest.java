@@ -18,9 +18,10 @@ class ConfigurationTest {
     "haHousekeepingInterval,          soon,       24",
   })
   void shouldWaitAsLongAsTheSettingsNeedButNotForEver(String key, String value, long seconds) {
-    Configuration configuration = new Configuration("controller", "sync", Map.of(key, value));
+    Configuration configuration =
+        new Configuration(Topology.CONTROLLER, Flush.SYNC, Map.of(key, value));
 
-    assertThat(configuration.reactionToSilence("rocketmq:5.5.0"))
+    assertThat(SystemTraits.apache("Apache", "5.5.0").reactionToSilence(configuration))
         .hasValue(Duration.ofSeconds(seconds));
   }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.KnownKeys;
@@ -174,7 +174,7 @@ public final class GivenProperties {
               ? Optional.empty()
               : Optional.of(
                   "write DLedger or jRaft; RocketMQ takes any other spelling for DLedger.");
-      case ClusterSpec.EMBEDDED_CONTROLLERS ->
+      case Configuration.EMBEDDED_CONTROLLERS ->
           value.equals("false") || (value.equals("true") && topology == Topology.CONTROLLER)
               ? Optional.empty()
               : Optional.of("write false, or true with --topology controller.");

@@ -14,6 +14,7 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.StoreDisks;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.WriteBackPolicy;
@@ -22,8 +23,7 @@ import org.ordeal.faults.storage.PowerLossFault;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
-import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.verdict.promise.Promise;
@@ -141,8 +141,8 @@ public record RunPlan(
   private static Schedule draw(
       Planner planner, RunRequest request, Configuration configuration, List<List<String>> groups) {
     Schedule drawn = planner.plan(request.seed(), request.time().toMillis(), request.faults());
-    return configuration
-        .reactionToSilence(request.system())
+    return Systems.traits(request.system())
+        .reactionToSilence(configuration)
         .filter(_ -> !request.faults().contains(FaultRequest.MIXED)) // its steps wait for events
         .map(reaction -> SilentFaults.outlasting(drawn, reaction))
         // Two losses with nothing but a longer partition between them still count as one.
@@ -154,10 +154,14 @@ public record RunPlan(
         .orElse(drawn);
   }
 
+  /** Returns how the system behaves. */
+  public SystemTraits traits() {
+    return Systems.traits(request.system());
+  }
+
   /** Returns whether another broker can take the place of a leader. */
   public boolean canFailOver() {
-    return (spec.topology() == Topology.DLEDGER || spec.topology() == Topology.CONTROLLER)
-        && groups(spec).getFirst().size() > 1;
+    return spec.topology().elects() && groups(spec).getFirst().size() > 1;
   }
 
   /**
@@ -218,27 +222,16 @@ public record RunPlan(
 
     Map<String, String> properties = new LinkedHashMap<>(workload.brokerProperties());
     properties.putAll(GivenProperties.ofBrokers(request.properties()));
-    Topology topology =
-        Topology.named(request.topology())
-            .orElseThrow(
-                () ->
-                    UsageException.unknownName("topology", request.topology(), Topology.labels()));
-    Flush flush =
-        Flush.named(request.flush())
-            .orElseThrow(
-                () ->
-                    UsageException.unknownName(
-                        "flush mode", request.flush(), List.of("sync", "async")));
     int clients = request.clients() == null ? defaults.clientNodes() : request.clients();
     if (clients < 1) {
       throw new UsageException("--clients %d would send nothing; give 1 to 20.".formatted(clients));
     }
     try {
       return new ClusterSpec(
-          topology,
-          flush,
+          request.topology(),
+          request.flush(),
           request.groups(),
-          request.nodes() == null ? topology.defaultNodes() : request.nodes(),
+          request.nodes() == null ? request.topology().defaultNodes() : request.nodes(),
           request.nameServers(),
           clients,
           properties,

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 
 /**
  * Request of a user, words turned into values, nothing looked up yet.
@@ -13,8 +16,6 @@ import org.ordeal.history.Schedule;
  * @param command the command line, word by word
  * @param workload name of the workload
  * @param system such as {@code rocketmq:5.1.0}
- * @param topology label of the topology
- * @param flush {@code sync} or {@code async}
  * @param nodes brokers a group, null for what the topology needs
  * @param groups broker groups
  * @param nameServers NameServers
@@ -35,8 +36,8 @@ public record RunRequest(
     List<String> command,
     String workload,
     String system,
-    String topology,
-    String flush,
+    Topology topology,
+    Flush flush,
     @Nullable Integer nodes,
     int groups,
     int nameServers,
@@ -48,7 +49,7 @@ public record RunRequest(
     LoadShape shape,
     String runtime,
     Map<String, String> properties,
-    String require,
+    Requirement require,
     Path store,
     Duration recovery,
     long seed) {

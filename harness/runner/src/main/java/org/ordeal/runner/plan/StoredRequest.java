@@ -7,6 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 
 /** Makes of a stored run the request that carries it out again. */
@@ -27,8 +30,8 @@ public final class StoredRequest {
         command,
         info.workload(),
         info.system(),
-        info.topology(),
-        info.flush(),
+        UsageException.parse("topology", Topology.class, info.topology()),
+        UsageException.parse("flush mode", Flush.class, info.flush()),
         number(options, "nodes"),
         number(options, "groups"),
         number(options, "nameservers"),
@@ -40,7 +43,10 @@ public final class StoredRequest {
         LoadShape.of(options),
         info.runtime(),
         info.properties(),
-        String.valueOf(options.getOrDefault("require", "documented")),
+        UsageException.parse(
+            "requirement",
+            Requirement.class,
+            String.valueOf(info.options().getOrDefault("require", Requirement.DOCUMENTED))),
         store,
         Duration.ofMillis(number(options, "recoveryMillis")),
         info.seed());

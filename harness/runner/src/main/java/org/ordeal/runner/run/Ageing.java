@@ -8,6 +8,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.NodeKind;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.RunPlan;
@@ -27,7 +28,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    * knew is another question than which messages survive.
    */
   void awaitTopics(Layout layout) throws InterruptedException {
-    boolean told = slavesAskSeldom(plan.request().system(), plan.spec().topology());
+    boolean told = slavesAskSeldom(plan.traits(), plan.spec().topology());
     // Without a fault nobody takes over, but the drain and some workloads read the slaves.
     if (plan.schedule().faults().isEmpty() && !told) {
       return;
@@ -51,10 +52,9 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
     }
   }
 
-  /** Returns whether these are Apache's slaves of a fixed master. Others must learn unaided. */
-  static boolean slavesAskSeldom(String system, Topology topology) {
-    return system.matches("(rocketmq|dist|image):.*")
-        && (topology == Topology.SYNC_MASTER || topology == Topology.ASYNC_MASTER);
+  /** Returns whether slaves have to be told of topics. Other replicas must learn unaided. */
+  static boolean slavesAskSeldom(SystemTraits system, Topology topology) {
+    return system.has(SystemTraits.Behaviour.SLAVES_POLL_TOPICS) && topology.hasFixedMaster();
   }
 
   /**

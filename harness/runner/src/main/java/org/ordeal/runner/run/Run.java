@@ -218,8 +218,8 @@ public final class Run {
       RunEvents events = new RunEvents(clock);
       Nemesis nemesis =
           new Nemesis(cluster, parts.catalogue(), plan.schedule(), journal, events, progress::say);
-      plan.configuration()
-          .longerFlushInterval(parts.system().name())
+      plan.traits()
+          .longerFlushInterval(plan.configuration())
           .ifPresent(nemesis::recordFlushInterval);
       findings.begin(nemesis, journal, fleet, HostDisk.of(run.path()));
       if (!disksAreProven(cluster)) {

@@ -32,7 +32,7 @@ public final class RunDescription {
     options.putAll(request.shape().options());
     options.put("timeMillis", plan.schedule().durationMillis());
     options.put("faults", request.faults().stream().map(Object::toString).toList());
-    options.put("require", request.require());
+    options.put("require", request.require().label());
     options.put("recoveryMillis", request.recovery().toMillis());
     options.put("properties", new TreeMap<>(request.properties()));
     options.put("brokerSettings", new TreeMap<>(system.settings(plan.spec())));
@@ -59,8 +59,8 @@ public final class RunDescription {
         plan.workload().name(),
         system.name(),
         system.digest(),
-        request.topology(),
-        request.flush(),
+        request.topology().label(),
+        request.flush().label(),
         request.runtime(),
         request.seed(),
         plan.promise().sentence(),

@@ -84,10 +84,7 @@ final class RunVerdict {
         HistorySource.of(run.history()),
         new HistoryJudgement.Known(
             Excuses.of(
-                    parts.system().name(),
-                    plan.spec().topology().label(),
-                    plan.promise(),
-                    plan.request().require())
+                    plan.traits(), plan.spec().topology(), plan.promise(), plan.request().require())
                 .with(plan.request().properties()),
             findings.faults(),
             findings.unrecovered(),

@@ -17,6 +17,8 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.verdict.promise.Promise;
@@ -50,7 +52,7 @@ class MixedScheduleTest {
     for (long seed = 1; seed <= 12; seed++) {
       Promise promise =
           Promises.documented(
-              new Configuration("dledger", "sync", Map.of()),
+              new Configuration(Topology.DLEDGER, Flush.SYNC, Map.of()),
               planner(brokers, ALL).plan(seed, 600_000, MIXED),
               List.of(group));
       assertThat(promise.keeps()).as(promise.sentence()).isTrue();

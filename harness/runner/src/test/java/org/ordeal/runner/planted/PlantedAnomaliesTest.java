@@ -22,6 +22,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.runner.planted.Plants.Plant;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.evidence.Causes;
@@ -124,7 +125,11 @@ class PlantedAnomaliesTest {
             List.of());
     return Judgement.of(
         new Judgement.Evidence(
-            new Excuses("reference", new Promise(false, "It may lose messages."), false, false),
+            new Excuses(
+                SystemTraits.reference("reference"),
+                new Promise(false, "It may lose messages."),
+                false,
+                false),
             Map.of(result.check(), result),
             List.of(powerLoss),
             List.of(),

@@ -16,6 +16,9 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.Note;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.FaultRequest;
 import org.ordeal.runner.plan.LoadShape;
@@ -85,8 +88,8 @@ class ClusterPoolIT {
             List.of("ordeal"),
             workload,
             "reference",
-            "single",
-            "async",
+            Topology.SINGLE,
+            Flush.ASYNC,
             null,
             1,
             1,
@@ -98,7 +101,7 @@ class ClusterPoolIT {
             LoadShape.DEFAULT,
             runtime.name(),
             Map.of("flushIntervalCommitLog", "60000", "flushCommitLogLeastPages", "1000000"),
-            "documented",
+            Requirement.DOCUMENTED,
             store,
             Duration.ofSeconds(120),
             1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.cluster.Systems;
 import org.ordeal.model.configuration.Topology;
 
 class AgeingTest {
@@ -16,9 +17,9 @@ class AgeingTest {
     "rocketmq:5.5.0, CONTROLLER, false",
     "rocketmq:5.5.0, DLEDGER, false",
     "reference, SYNC_MASTER, false",
-    "mutant:topic-deleted-on-leader, ASYNC_MASTER, false"
+    "exec:./broker, ASYNC_MASTER, false"
   })
   void shouldTellOnlyApachesFixedSlavesOfTopics(String system, Topology topology, boolean told) {
-    assertThat(Ageing.slavesAskSeldom(system, topology)).isEqualTo(told);
+    assertThat(Ageing.slavesAskSeldom(Systems.traits(system), topology)).isEqualTo(told);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
@@ -18,6 +19,9 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.verdict.HistoryJudgement;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.WorkloadChecks;
@@ -68,14 +72,15 @@ class LateReadsTest {
     return HistorySource.of("test", operations);
   }
 
-  private static Judgement judge(HistorySource history, String system, String require) {
+  private static Judgement judge(HistorySource history, String system, Requirement require) {
     Map<String, CheckResult> checks =
         new WorkloadChecks(List.of("log", "linearizable-log"), HistoryChecks.byName())
             .judge(history, CheckBudget.standard());
     return HistoryJudgement.of(
         history,
         new HistoryJudgement.Known(
-            Excuses.of(system, "single", new Promise(true, "It keeps all."), require),
+            Excuses.of(
+                traits(system), Topology.SINGLE, new Promise(true, "It keeps all."), require),
             List.of(),
             List.of(),
             List.of()),
@@ -85,7 +90,7 @@ class LateReadsTest {
 
   @Test
   void shouldPermitApacheToMissWhatItAcknowledgedAMomentAgo() {
-    Judgement judgement = judge(missedAfter(300), "rocketmq:5.5.0", "documented");
+    Judgement judgement = judge(missedAfter(300), "rocketmq:5.5.0", Requirement.DOCUMENTED);
 
     assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.PASS);
     assertThat(judgement.checks().values())
@@ -93,11 +98,9 @@ class LateReadsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"reference documented", "rocketmq:5.5.0 keeps"})
-  void shouldFailWhoPromisesMore(String tested) {
-    String[] words = tested.split(" ");
-
-    assertThat(judge(missedAfter(300), words[0], words[1]).verdict()).isEqualTo(Verdict.FAIL);
+  @CsvSource({"reference, DOCUMENTED", "rocketmq:5.5.0, KEEPS"})
+  void shouldFailWhoPromisesMore(String system, Requirement require) {
+    assertThat(judge(missedAfter(300), system, require).verdict()).isEqualTo(Verdict.FAIL);
   }
 
   /** A message that was read is in its queue for good, however young its acknowledgement is. */
@@ -117,7 +120,8 @@ class LateReadsTest {
     done(3, LogOperations.DRAIN_END, List.of(0L, 1L), List.of(0L, 1L));
     HistorySource history = HistorySource.of("test", operations);
 
-    assertThat(judge(history, "rocketmq:5.5.0", "documented").verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(judge(history, "rocketmq:5.5.0", Requirement.DOCUMENTED).verdict())
+        .isEqualTo(Verdict.FAIL);
   }
 
   /** Late answers are no failure, also where a queue was not read to its end. */
@@ -128,13 +132,21 @@ class LateReadsTest {
     event(4, OperationType.FAIL, LogOperations.DRAIN_END, List.of(0L, 2L));
     HistorySource history = HistorySource.of("test", operations);
 
-    assertThat(judge(history, "rocketmq:5.5.0", "documented").verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(judge(history, "reference", "documented").verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(judge(history, "rocketmq:5.5.0", Requirement.DOCUMENTED).verdict())
+        .isEqualTo(Verdict.UNKNOWN);
+    assertThat(judge(history, "reference", Requirement.DOCUMENTED).verdict())
+        .isEqualTo(Verdict.FAIL);
   }
 
   @Test
   void shouldFailApacheForMissingWhatWasAcknowledgedLongAgo() {
-    assertThat(judge(missedAfter(1_500), "rocketmq:5.5.0", "documented").verdict())
+    assertThat(judge(missedAfter(1_500), "rocketmq:5.5.0", Requirement.DOCUMENTED).verdict())
         .isEqualTo(Verdict.FAIL);
+  }
+
+  private static SystemTraits traits(String system) {
+    return system.startsWith("rocketmq:")
+        ? SystemTraits.apache(system, "")
+        : SystemTraits.reference(system);
   }
 }

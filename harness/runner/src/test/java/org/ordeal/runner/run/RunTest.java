@@ -22,6 +22,8 @@ import org.ordeal.history.Results;
 import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
@@ -66,7 +68,7 @@ class RunTest {
   @Test
   void shouldPassWhereEveryAcknowledgedMessageIsRead() throws Exception {
     FakeWorld world = new FakeWorld(Flaw.NONE);
-    RunOutcome outcome = run(world, Conduct.TAKES, KILL, "documented", "sync");
+    RunOutcome outcome = run(world, Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
 
     Results results = outcome.results();
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
@@ -105,7 +107,8 @@ class RunTest {
   @Test
   void shouldLoadHalfOfWhatTheClusterCarriesWhereNobodySetsARate() throws Exception {
     FakeWorld world = new FakeWorld(Flaw.NONE);
-    RunRequest unrated = request("durability", "dledger", "sync", KILL, "documented", null);
+    RunRequest unrated =
+        request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, null);
     RunOutcome outcome =
         runWith(world, Conduct.TAKES, unrated, Progress.silent(), new Interruption());
 
@@ -124,7 +127,7 @@ class RunTest {
     Schedule schedule = new Schedule(42, 2_000, List.of(kill, kill.when(late)));
 
     RunOutcome outcome =
-        run(new FakeWorld(Flaw.NONE), Conduct.TAKES, schedule, "documented", "sync");
+        run(new FakeWorld(Flaw.NONE), Conduct.TAKES, schedule, Requirement.DOCUMENTED, Flush.SYNC);
 
     assertThat(outcome.results().verdict()).as(outcome.results().reason()).isEqualTo(Verdict.PASS);
     Schedule executed = ScheduleFile.read(outcome.directory().executed());
@@ -140,7 +143,8 @@ class RunTest {
 
     for (Flaw flaw : List.of(Flaw.NONE, Flaw.ACKNOWLEDGES_NOTHING)) {
       Results results =
-          run(new FakeWorld(flaw), Conduct.TAKES, schedule, "documented", "sync").results();
+          run(new FakeWorld(flaw), Conduct.TAKES, schedule, Requirement.DOCUMENTED, Flush.SYNC)
+              .results();
       assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.UNKNOWN);
       assertThat(results.faults().getLast().took()).isFalse();
     }
@@ -149,19 +153,24 @@ class RunTest {
   @Test
   void shouldLoadOnlyWhenEveryReplicaKnowsTheTopics() {
     FakeWorld world = new FakeWorld(Flaw.A_REPLICA_LEARNS_OF_TOPICS_LATE);
-    RunOutcome outcome = run(world, Conduct.TAKES, KILL, "documented", "sync");
+    RunOutcome outcome = run(world, Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
     assertThat(outcome.results().verdict()).isEqualTo(Verdict.PASS);
     assertThat(world.asked).hasValue(3);
 
     FakeWorld quick = new FakeWorld(Flaw.NONE);
-    run(quick, Conduct.TAKES, KILL, "documented", "sync");
+    run(quick, Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
     assertThat(quick.asked).hasValue(1);
   }
 
   @Test
   void shouldFailWhereAnAcknowledgedMessageIsLost() {
     RunOutcome outcome =
-        run(new FakeWorld(Flaw.LOSES_MESSAGES), Conduct.TAKES, KILL, "documented", "sync");
+        run(
+            new FakeWorld(Flaw.LOSES_MESSAGES),
+            Conduct.TAKES,
+            KILL,
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.results().verdict()).isEqualTo(Verdict.FAIL);
     assertThat(outcome.results().messages().lost()).isEqualTo(1);
     assertThat(outcome.exitCode().number()).isEqualTo(1);
@@ -174,8 +183,8 @@ class RunTest {
             new FakeWorld(Flaw.SHOWS_MESSAGES_AFTER_A_RESTART),
             Conduct.TAKES,
             KILL,
-            "documented",
-            "sync");
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.results().messages().lost()).isZero();
     assertThat(Files.readString(outcome.directory().history())).contains("restart-brokers");
   }
@@ -183,24 +192,31 @@ class RunTest {
   @Test
   void shouldPermitALossThatNobodyPromisedAgainst() {
     RunOutcome permitted =
-        run(new FakeWorld(Flaw.LOSES_MESSAGES), Conduct.TAKES, CUT, "documented", "async");
+        run(
+            new FakeWorld(Flaw.LOSES_MESSAGES),
+            Conduct.TAKES,
+            CUT,
+            Requirement.DOCUMENTED,
+            Flush.ASYNC);
     assertThat(permitted.results().verdict()).isEqualTo(Verdict.PASS);
     assertThat(permitted.results().messages().lost()).isEqualTo(1);
     assertThat(permitted.results().reason()).contains("permitted");
 
     RunOutcome required =
-        run(new FakeWorld(Flaw.LOSES_MESSAGES), Conduct.TAKES, CUT, "keeps", "async");
+        run(new FakeWorld(Flaw.LOSES_MESSAGES), Conduct.TAKES, CUT, Requirement.KEEPS, Flush.ASYNC);
     assertThat(required.exitCode().number()).isEqualTo(1);
   }
 
   @Test
   void shouldShowWhatTheCanarySaidOfTheDisks() {
-    RunOutcome outcome = run(new FakeWorld(Flaw.NONE), Conduct.TAKES, CUT, "documented", "sync");
+    RunOutcome outcome =
+        run(new FakeWorld(Flaw.NONE), Conduct.TAKES, CUT, Requirement.DOCUMENTED, Flush.SYNC);
     assertThat(outcome.results().verdict()).isEqualTo(Verdict.PASS);
     assertThat(outcome.results().checks())
         .hasEntrySatisfying(
             "disk-canary", proof -> assertThat(proof.verdict()).isEqualTo(Verdict.PASS));
-    RunOutcome without = run(new FakeWorld(Flaw.NONE), Conduct.TAKES, KILL, "documented", "sync");
+    RunOutcome without =
+        run(new FakeWorld(Flaw.NONE), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
     assertThat(without.results().checks()).doesNotContainKey("disk-canary");
   }
 
@@ -209,7 +225,8 @@ class RunTest {
     for (Flaw flaw :
         List.of(
             Flaw.A_DISK_KEEPS_WHAT_WAS_NOT_FORCED, Flaw.NO_CANARY, Flaw.NO_CANARY_OF_ALL_DISKS)) {
-      RunOutcome outcome = run(new FakeWorld(flaw), Conduct.TAKES, CUT, "documented", "sync");
+      RunOutcome outcome =
+          run(new FakeWorld(flaw), Conduct.TAKES, CUT, Requirement.DOCUMENTED, Flush.SYNC);
       assertThat(outcome.exitCode().number()).isEqualTo(2);
       assertThat(outcome.results().reason())
           .contains("canary did not prove")
@@ -221,7 +238,12 @@ class RunTest {
   @Test
   void shouldLoadNothingWhereDiskFaultsWouldMissALog() {
     RunOutcome outcome =
-        run(new FakeWorld(Flaw.A_LOG_IS_NOT_ON_ITS_DISK), Conduct.TAKES, CUT, "documented", "sync");
+        run(
+            new FakeWorld(Flaw.A_LOG_IS_NOT_ON_ITS_DISK),
+            Conduct.TAKES,
+            CUT,
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.exitCode().number()).isEqualTo(2);
     assertThat(outcome.results().reason())
         .contains("The commit log of n1 is not on its fault disk");
@@ -232,19 +254,19 @@ class RunTest {
             new FakeWorld(Flaw.A_LOG_IS_NOT_ON_ITS_DISK),
             Conduct.TAKES,
             KILL,
-            "documented",
-            "sync");
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(elsewhere.exitCode()).isEqualTo(ExitCode.PASS);
   }
 
   @Test
   void shouldWriteEveryDiskBackBeforeTheLoadOnlyWhereAPowerLossAsksForIt() {
     FakeWorld young = new FakeWorld(Flaw.NONE);
-    run(young, Conduct.TAKES, CUT, "documented", "sync");
+    run(young, Conduct.TAKES, CUT, Requirement.DOCUMENTED, Flush.SYNC);
     assertThat(young.writtenBack).isEmpty();
 
     FakeWorld old = new FakeWorld(Flaw.NONE);
-    assertThat(run(old, Conduct.TAKES, LATE_CUT, "documented", "sync").exitCode())
+    assertThat(run(old, Conduct.TAKES, LATE_CUT, Requirement.DOCUMENTED, Flush.SYNC).exitCode())
         .isEqualTo(ExitCode.PASS);
     assertThat(old.writtenBack).containsExactly("n0", "n1", "n2");
   }
@@ -252,7 +274,7 @@ class RunTest {
   @Test
   void shouldLoadNothingWhereADiskCannotBeWrittenBack() {
     FakeWorld world = new FakeWorld(Flaw.NEVER_COMES_BACK_WITH_DEAD_DISKS);
-    RunOutcome outcome = run(world, Conduct.TAKES, LATE_CUT, "documented", "sync");
+    RunOutcome outcome = run(world, Conduct.TAKES, LATE_CUT, Requirement.DOCUMENTED, Flush.SYNC);
     assertThat(outcome.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
     assertThat(outcome.results().reason()).contains("the disk of n0 was not written back");
     assertThat(world.loadBegan).isFalse();
@@ -261,7 +283,8 @@ class RunTest {
   @Test
   void shouldNotPassWithoutEvidenceOfAFault() {
     for (Conduct conduct : List.of(Conduct.LEAVES_NO_EVIDENCE, Conduct.CANNOT_BE_INJECTED)) {
-      RunOutcome outcome = run(new FakeWorld(Flaw.NONE), conduct, KILL, "documented", "sync");
+      RunOutcome outcome =
+          run(new FakeWorld(Flaw.NONE), conduct, KILL, Requirement.DOCUMENTED, Flush.SYNC);
       assertThat(outcome.exitCode().number()).isEqualTo(2);
       assertThat(outcome.results().reason())
           .contains("no evidence that the planned fault kill:leader took");
@@ -271,7 +294,12 @@ class RunTest {
   @Test
   void shouldFailAClusterThatNeverComesBack() {
     RunOutcome outcome =
-        run(new FakeWorld(Flaw.NEVER_COMES_BACK), Conduct.TAKES, KILL, "documented", "sync");
+        run(
+            new FakeWorld(Flaw.NEVER_COMES_BACK),
+            Conduct.TAKES,
+            KILL,
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.exitCode().number()).isEqualTo(1);
     assertThat(outcome.results().unrecovered()).containsExactly("g0");
     assertThat(outcome.results().reason())
@@ -287,8 +315,8 @@ class RunTest {
             new FakeWorld(Flaw.NEVER_COMES_BACK_BEHIND_A_DEAD_PROXY),
             Conduct.TAKES,
             KILL,
-            "documented",
-            "sync");
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.exitCode().number()).isEqualTo(2);
     assertThat(outcome.results().unrecovered()).isEmpty();
     assertThat(outcome.results().reason())
@@ -303,21 +331,31 @@ class RunTest {
             new FakeWorld(Flaw.NEVER_COMES_BACK_WITH_DEAD_DISKS),
             Conduct.TAKES,
             CUT,
-            "documented",
-            "sync");
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.exitCode().number()).isEqualTo(2);
     assertThat(outcome.results().unrecovered()).isEmpty();
     assertThat(outcome.results().reason()).contains("The disk daemon does not answer.");
 
     RunOutcome alive =
-        run(new FakeWorld(Flaw.NEVER_COMES_BACK), Conduct.TAKES, CUT, "documented", "sync");
+        run(
+            new FakeWorld(Flaw.NEVER_COMES_BACK),
+            Conduct.TAKES,
+            CUT,
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(alive.exitCode().number()).isEqualTo(1);
   }
 
   @Test
   void shouldStartABrokerAgainThatEndedByItselfAndSaySo() {
     RunOutcome outcome =
-        run(new FakeWorld(Flaw.A_BROKER_ENDS_BY_ITSELF), Conduct.TAKES, KILL, "documented", "sync");
+        run(
+            new FakeWorld(Flaw.A_BROKER_ENDS_BY_ITSELF),
+            Conduct.TAKES,
+            KILL,
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.exitCode()).isEqualTo(ExitCode.PASS);
     assertThat(outcome.results().notes())
         .extracting(Note::sentence)
@@ -327,7 +365,8 @@ class RunTest {
   @Test
   void shouldSayThatNoFailOverWasTestedOnlyWhereTheLeaderStayed() {
     for (Flaw flaw : List.of(Flaw.NONE, Flaw.CHANGES_ITS_LEADER)) {
-      RunOutcome outcome = run(new FakeWorld(flaw), Conduct.TAKES, KILL, "documented", "sync");
+      RunOutcome outcome =
+          run(new FakeWorld(flaw), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
       assertThat(outcome.results().notes())
           .filteredOn(note -> note.kind() == Note.Kind.NO_FAIL_OVER)
           .hasSize(flaw == Flaw.NONE ? 1 : 0);
@@ -337,7 +376,12 @@ class RunTest {
   @Test
   void shouldNotPassWhereNothingWasAcknowledged() {
     RunOutcome outcome =
-        run(new FakeWorld(Flaw.ACKNOWLEDGES_NOTHING), Conduct.TAKES, KILL, "documented", "sync");
+        run(
+            new FakeWorld(Flaw.ACKNOWLEDGES_NOTHING),
+            Conduct.TAKES,
+            KILL,
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.exitCode().number()).isEqualTo(2);
     assertThat(outcome.results().reason()).contains("Not one message was acknowledged");
   }
@@ -345,7 +389,12 @@ class RunTest {
   @Test
   void shouldNotCallLostWhatItCouldNotRead() {
     RunOutcome outcome =
-        run(new FakeWorld(Flaw.DRAIN_BREAKS_OFF), Conduct.TAKES, KILL, "documented", "sync");
+        run(
+            new FakeWorld(Flaw.DRAIN_BREAKS_OFF),
+            Conduct.TAKES,
+            KILL,
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.exitCode().number()).isEqualTo(2);
     assertThat(outcome.results().reason()).contains("drain");
   }
@@ -353,7 +402,12 @@ class RunTest {
   @Test
   void shouldTellWhyAClusterDidNotStart() {
     RunOutcome outcome =
-        run(new FakeWorld(Flaw.DIES_AT_START), Conduct.TAKES, KILL, "documented", "sync");
+        run(
+            new FakeWorld(Flaw.DIES_AT_START),
+            Conduct.TAKES,
+            KILL,
+            Requirement.DOCUMENTED,
+            Flush.SYNC);
     assertThat(outcome.exitCode().number()).isEqualTo(2);
     assertThat(outcome.results().reason()).contains("no such option");
     assertThat(outcome.directory().file("run.json")).exists();
@@ -377,7 +431,8 @@ class RunTest {
           }
         };
     RunOutcome outcome =
-        runWith(world, Conduct.TAKES, KILL, "documented", "sync", stopsIt, interruption);
+        runWith(
+            world, Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC, stopsIt, interruption);
     assertThat(outcome.exitCode().number()).isEqualTo(2);
     assertThat(outcome.results().reason()).contains("interrupted before it was complete");
     assertThat(outcome.results().messages().attempted()).isPositive();
@@ -406,11 +461,12 @@ class RunTest {
           public void tick(double e, double t, long a, long ok, double p, String inForce) {}
         };
     RunOutcome outcome =
-        runWith(world, Conduct.TAKES, KILL, "documented", "sync", stopsIt, interruption);
+        runWith(
+            world, Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC, stopsIt, interruption);
     assertThat(outcome.exitCode().number()).isEqualTo(2);
     assertThat(outcome.results().reason()).contains("interrupted before it was complete");
 
-    assertThatThrownBy(() -> run(world, Conduct.TAKES, KILL, "documented", "sync"))
+    assertThatThrownBy(() -> run(world, Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC))
         .isInstanceOf(EnvironmentException.class);
   }
 
@@ -434,23 +490,28 @@ class RunTest {
   @Test
   void shouldRefuseUnknownNamesWithSuggestions() {
     FakeWorld world = new FakeWorld(Flaw.NONE);
-    assertThatThrownBy(() -> plan(world, request("durabilty", "dledger", "sync", KILL, "keeps")))
+    assertThatThrownBy(
+            () ->
+                plan(
+                    world,
+                    request("durabilty", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.KEEPS)))
         .hasMessage("There is no workload called 'durabilty'. Did you mean durability?");
-    assertThatThrownBy(() -> plan(world, request("durability", "dleger", "sync", KILL, "keeps")))
+    assertThatThrownBy(() -> UsageException.parse("topology", Topology.class, "dleger"))
         .hasMessageContaining("Did you mean dledger?");
-    assertThatThrownBy(() -> plan(world, request("durability", "dledger", "asnyc", KILL, "keeps")))
+    assertThatThrownBy(() -> UsageException.parse("flush mode", Flush.class, "asnyc"))
         .hasMessageContaining("Did you mean async?");
   }
 
   private RunOutcome run(
-      FakeWorld world, Conduct conduct, Schedule schedule, String require, String flush) {
+      FakeWorld world, Conduct conduct, Schedule schedule, Requirement require, Flush flush) {
     return runWith(world, conduct, schedule, require, flush, Progress.silent(), new Interruption());
   }
 
   @Test
   void shouldPromiseOfAControllerGroupWhatItsOwnSettingsPromise() {
     FakeWorld world = new FakeWorld(Flaw.NONE);
-    RunRequest defaults = request("durability", "controller", "sync", KILL, "documented");
+    RunRequest defaults =
+        request("durability", Topology.CONTROLLER, Flush.SYNC, KILL, Requirement.DOCUMENTED);
     assertThat(plan(world, defaults).promise().keeps()).isFalse();
     RunRequest hardened =
         new RunRequest(
@@ -481,11 +542,11 @@ class RunTest {
       FakeWorld world,
       Conduct conduct,
       Schedule schedule,
-      String require,
-      String flush,
+      Requirement require,
+      Flush flush,
       Progress progress,
       Interruption interruption) {
-    String topology = flush.equals("async") ? "single" : "dledger";
+    Topology topology = flush == Flush.ASYNC ? Topology.SINGLE : Topology.DLEDGER;
     RunRequest request = request("durability", topology, flush, schedule, require);
     return runWith(world, conduct, request, progress, interruption);
   }
@@ -535,16 +596,16 @@ class RunTest {
   }
 
   private RunRequest request(
-      String workload, String topology, String flush, Schedule schedule, String require) {
+      String workload, Topology topology, Flush flush, Schedule schedule, Requirement require) {
     return request(workload, topology, flush, schedule, require, 500);
   }
 
   private RunRequest request(
       String workload,
-      String topology,
-      String flush,
+      Topology topology,
+      Flush flush,
       Schedule schedule,
-      String require,
+      Requirement require,
       @Nullable Integer rate) {
     return new RunRequest(
         List.of("ordeal", "run"),

@@ -1,7 +1,6 @@
 package org.ordeal.verdict.promise;
 
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -19,19 +18,23 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Occurrences;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.configuration.Unpromised;
 
 /**
  * The findings that break no promise of a run. An excuse covers occurrences of one anomaly, never a
  * check.
  *
- * @param system such as {@code reference} or {@code rocketmq:5.1.0}
+ * @param system declares the anomalies that it does not promise to prevent
  * @param promise of the configuration under the faults of the run
  * @param everything whether all checks count, whatever the system promises
  * @param controllers whether masters are elected by controllers that run in the name servers
  * @param groups names of broker groups by node; a node that is missing may be of any
  */
 public record Excuses(
-    String system,
+    SystemTraits system,
     Promise promise,
     boolean everything,
     boolean controllers,
@@ -50,7 +53,7 @@ public record Excuses(
   }
 
   /** Makes the excuses of a cluster whose groups are not known. */
-  public Excuses(String system, Promise promise, boolean everything, boolean controllers) {
+  public Excuses(SystemTraits system, Promise promise, boolean everything, boolean controllers) {
     this(system, promise, everything, controllers, Map.of());
   }
 
@@ -69,15 +72,11 @@ public record Excuses(
     return new Excuses(system, promise, everything, controllers, byNode);
   }
 
-  /**
-   * Makes the excuses of a run.
-   *
-   * @param topology such as {@code controller}
-   * @param require what the run was asked to hold: {@code documented}, {@code keeps} or {@code
-   *     none}
-   */
-  public static Excuses of(String system, String topology, Promise promise, String require) {
-    return new Excuses(system, promise, require.equals("keeps"), topology.equals("controller"));
+  /** Makes the excuses of a run. */
+  public static Excuses of(
+      SystemTraits system, Topology topology, Promise promise, Requirement require) {
+    return new Excuses(
+        system, promise, require == Requirement.KEEPS, topology == Topology.CONTROLLER);
   }
 
   /**
@@ -106,36 +105,32 @@ public record Excuses(
    * to keep what the check looks at.
    */
   public boolean waivesLosses(String check) {
-    return !promisesAll()
-        && Arrays.stream(Unpromised.values())
-            .anyMatch(entry -> entry.always() && entry.checks().contains(check));
+    return unpromised().stream()
+        .anyMatch(entry -> entry.always() && entry.checks().contains(check));
   }
 
   /** Returns what the system does not promise of reads that a check looks at; empty for nothing. */
   public Optional<Unpromised> ofReads(String check) {
-    return promisesAll()
-        ? Optional.empty()
-        : Arrays.stream(Unpromised.values())
-            .filter(entry -> entry.afterAcknowledgement().isPresent())
-            .filter(entry -> entry.checks().contains(check))
-            .findFirst();
+    return unpromised().stream()
+        .filter(entry -> entry.afterAcknowledgement().isPresent())
+        .filter(entry -> entry.checks().contains(check))
+        .findFirst();
   }
 
-  private boolean promisesAll() {
-    return everything || isReference(system);
+  private Set<Unpromised> unpromised() {
+    return everything ? Set.of() : system.unpromised();
   }
 
-  /** Returns whether a system is the reference broker or one of its mutants. */
-  public static boolean isReference(String system) {
-    return system.equals("reference") || system.startsWith("mutant:");
+  /** Returns the traits by which a run that stored only the name of its system was judged. */
+  public static SystemTraits traitsOf(String name) {
+    return name.equals("reference") || name.startsWith("mutant:")
+        ? SystemTraits.reference(name)
+        : SystemTraits.apache(name, "");
   }
 
   private Optional<String> unpromised(
       CheckResult result, AnomalyKind anomaly, Collection<FaultRecord> faults) {
-    if (promisesAll()) {
-      return Optional.empty();
-    }
-    for (Unpromised entry : Unpromised.values()) {
+    for (Unpromised entry : unpromised()) {
       if (entry.checks().contains(result.check()) && entry.anomalies().contains(anomaly)) {
         Optional<Duration> after = entry.afterFaults();
         if (entry.always()

@@ -16,7 +16,8 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
-import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 
 /** The table of promises: topology x flush mode x fault. */
 public final class Promises {
@@ -74,16 +75,11 @@ public final class Promises {
         : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
   }
 
-  /**
-   * The promise that {@code --require} asks for.
-   *
-   * @param require {@code documented}, {@code keeps} or {@code none}
-   * @throws UsageException for another word
-   */
-  public static Promise required(String require, Promise documented) {
+  /** Returns the promise that {@code --require} asks for. */
+  public static Promise required(Requirement require, Promise documented) {
     return switch (require) {
-      case "documented" -> documented;
-      case "keeps" ->
+      case DOCUMENTED -> documented;
+      case KEEPS ->
           documented.keeps()
               ? documented
               : new Promise(
@@ -93,7 +89,7 @@ public final class Promises {
                   "Required by --require keeps: no acknowledged message may be lost. (Documented: "
                       + documented.sentence()
                       + ")");
-      case "none" ->
+      case NONE ->
           new Promise(
               false,
               true,
@@ -101,9 +97,6 @@ public final class Promises {
               "Waived by --require none: losses are permitted. (Documented: "
                   + documented.sentence()
                   + ")");
-      default ->
-          throw UsageException.unknownName(
-              "requirement", require, List.of("documented", "keeps", "none"));
     };
   }
 
@@ -112,19 +105,14 @@ public final class Promises {
     FaultImpact felt = felt(configuration, fault);
     boolean keeps =
         switch (configuration.topology()) {
-          case "single" -> single(configuration, felt);
-          case "dledger" -> dledger(configuration, felt);
-          case "async-master" -> asyncMaster(configuration, felt);
-          case "sync-master" ->
+          case SINGLE -> single(configuration, felt);
+          case DLEDGER -> dledger(configuration, felt);
+          case ASYNC_MASTER -> asyncMaster(configuration, felt);
+          case SYNC_MASTER ->
               configuration.waitsForSlave()
                   ? syncMaster(configuration, felt)
                   : asyncMaster(configuration, felt);
-          case "controller" -> controller(configuration, felt);
-          default ->
-              throw UsageException.unknownName(
-                  "topology",
-                  configuration.topology(),
-                  List.of("single", "dledger", "async-master", "sync-master", "controller"));
+          case CONTROLLER -> controller(configuration, felt);
         };
     return promise(
         configuration,
@@ -141,7 +129,7 @@ public final class Promises {
         "%s with %s%s"
             .formatted(
                 configuration.topology(),
-                configuration.sync() ? "SYNC_FLUSH" : "ASYNC_FLUSH",
+                configuration.flush().property(),
                 replication(configuration));
     return new Promise(
         keeps,
@@ -153,17 +141,17 @@ public final class Promises {
   /** Names the settings that decide how many brokers have a message when it is acknowledged. */
   private static String replication(Configuration configuration) {
     return switch (configuration.topology()) {
-      case "sync-master" ->
+      case SYNC_MASTER ->
           configuration.waitsForSlave() || configuration.number("inSyncReplicas", 1) < 2
               ? " and inSyncReplicas=" + configuration.number("inSyncReplicas", 1)
               : " and a master that goes on without slaves";
-      case "controller" ->
+      case CONTROLLER ->
           configuration.electsComplete()
               ? " and allAckInSyncStateSet=true"
               : configuration.on("allAckInSyncStateSet")
                   ? " and enableElectUncleanMaster=true"
                   : " and allAckInSyncStateSet=false";
-      default -> "";
+      case SINGLE, DLEDGER, ASYNC_MASTER -> "";
     };
   }
 
@@ -229,7 +217,7 @@ public final class Promises {
   /** Returns the effect of each fault of a schedule on the worst-hit group, in order. */
   private static List<FaultImpact> impacts(
       Configuration configuration, Schedule schedule, List<List<String>> groups) {
-    boolean elected = configuration.topology().equals("controller");
+    boolean elected = configuration.topology() == Topology.CONTROLLER;
     List<FaultImpact> impacts = new ArrayList<>();
     for (int i = 0; i < schedule.faults().size(); i++) {
       Schedule.Entry entry = schedule.faults().get(i);
@@ -264,7 +252,7 @@ public final class Promises {
           int forgetting = forgetting(configuration, entry, other, groups);
           if (forgetting > 1
               && alone == FaultImpact.KILL_ONE
-              && configuration.topology().equals("sync-master")) {
+              && configuration.topology() == Topology.SYNC_MASTER) {
             return FaultImpact.POWER_MANY; // KILL_ALL would rely on the slave's page cache.
           }
           most = Math.max(most, forgetting);
@@ -366,7 +354,7 @@ public final class Promises {
   private static Optional<List<String>> forgetters(
       Configuration configuration, Schedule.Entry entry, List<List<String>> groups) {
     boolean named = !entry.nodes().isEmpty();
-    if (configuration.topology().equals("sync-master")) {
+    if (configuration.topology() == Topology.SYNC_MASTER) {
       List<String> masters = groups.stream().map(List::getFirst).toList();
       if (impactOf(entry) == FaultImpact.KILL_ONE) {
         return Optional.of(

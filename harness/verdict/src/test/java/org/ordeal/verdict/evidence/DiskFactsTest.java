@@ -15,6 +15,7 @@ import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.promise.Excuses;
 import org.ordeal.verdict.promise.Promise;
@@ -40,7 +41,8 @@ class DiskFactsTest {
             : List.of(new Anomaly(AnomalyKind.LOST, "q", "Gone.", List.of(), Map.of()));
     return Judgement.of(
         new Judgement.Evidence(
-            new Excuses("reference", new Promise(true, "It keeps."), false, false),
+            new Excuses(
+                SystemTraits.reference("reference"), new Promise(true, "It keeps."), false, false),
             Map.of(
                 "durability",
                 new CheckResult("durability", check, "Judged.", 1, 0, Map.of(), lost, Map.of())),

@@ -24,6 +24,10 @@ import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.configuration.Unpromised;
 
 /** Tests what no promise covers, by anomaly and by system. */
 class ExcusesTest {
@@ -180,7 +184,7 @@ class ExcusesTest {
             times.list());
     Set<AnomalyKind> found = EnumSet.noneOf(AnomalyKind.class);
     anomalies.forEach(anomaly -> found.add(anomaly.kind()));
-    return new Excuses(system, KEEPS, everything, controllers, groups)
+    return new Excuses(traits(system), KEEPS, everything, controllers, groups)
         .of(result, found, List.of(fault))
         .isPresent();
   }
@@ -205,7 +209,11 @@ class ExcusesTest {
   @Test
   void shouldExcuseByStandaloneControllersAndThenNotByNameServers() {
     Excuses embedded =
-        Excuses.of("rocketmq:5.5.0", "controller", new Promise(true, ""), "documented");
+        Excuses.of(
+            SystemTraits.apache("Apache", "5.5.0"),
+            Topology.CONTROLLER,
+            new Promise(true, ""),
+            Requirement.DOCUMENTED);
     controllers = embedded.with(Map.of("enableControllerInNamesrv", "false")).controllers();
     for (String node : List.of("ctl0", "ns0")) {
       FaultRecord down =
@@ -237,13 +245,19 @@ class ExcusesTest {
             Map.of(kind.id(), 2L, kind.inLog(), 2L),
             List.of(),
             Map.of());
-    for (String require : List.of("documented", "none")) {
+    for (Requirement require : List.of(Requirement.DOCUMENTED, Requirement.NONE)) {
       Promise promise = Promises.required(require, new Promise(false, "It may lose."));
       assertThat(
-              Excuses.of("reference", "single", promise, require)
+              Excuses.of(SystemTraits.reference("reference"), Topology.SINGLE, promise, require)
                   .of(stuck, Set.of(kind), List.of())
                   .isPresent())
-          .isEqualTo(require.equals("none"));
+          .isEqualTo(require == Requirement.NONE);
     }
+  }
+
+  private static SystemTraits traits(String system) {
+    return system.startsWith("rocketmq:")
+        ? SystemTraits.apache(system, "")
+        : SystemTraits.reference(system);
   }
 }

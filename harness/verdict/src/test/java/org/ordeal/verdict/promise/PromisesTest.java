@@ -14,6 +14,9 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 
@@ -22,61 +25,61 @@ class PromisesTest {
   /** The table of the guarantees, cell by cell. */
   @ParameterizedTest
   @CsvSource({
-    "single,       sync,  KILL_ONE, true",
-    "single,       sync,  KILL_ALL, true",
-    "single,       sync,  POWER_ONE, true",
-    "single,       sync,  POWER_MANY, true",
-    "single,       sync,  DISK_LOST, false",
-    "single,       async, KILL_ALL, true",
-    "single,       async, POWER_ONE, false",
-    "single,       async, POWER_MANY, false",
-    "async-master, sync,  KILL_ONE, true",
-    "async-master, sync,  POWER_MANY, true",
-    "async-master, sync,  DISK_LOST, false",
-    "async-master, async, POWER_ONE, false",
-    "single,       async, DISK_ERROR, false",
-    "async-master, async, DISK_ERROR, false",
-    "dledger,      async, DISK_ERROR, false",
-    "dledger,      sync,  DISK_ERROR_MANY, true",
-    "dledger,      sync,  KILL_ALL, true",
-    "dledger,      sync,  POWER_ONE, true",
-    "dledger,      sync,  POWER_MANY, true",
-    "dledger,      sync,  DISK_LOST, true",
-    "dledger,      sync,  DISK_LOST_MANY, false",
-    "dledger,      async, KILL_ALL, true",
-    "dledger,      async, POWER_ONE, false",
-    "dledger,      async, POWER_MANY, false",
-    "dledger,      async, DISK_LOST, false",
-    "controller,   sync,  NONE, true",
-    "controller,   sync,  KILL_ONE, false",
-    "controller,   sync,  FAIL_OVER, false",
-    "dledger,      async, FAIL_OVER, true",
-    "sync-master,  async, FAIL_OVER, true",
+    "SINGLE,       SYNC,  KILL_ONE, true",
+    "SINGLE,       SYNC,  KILL_ALL, true",
+    "SINGLE,       SYNC,  POWER_ONE, true",
+    "SINGLE,       SYNC,  POWER_MANY, true",
+    "SINGLE,       SYNC,  DISK_LOST, false",
+    "SINGLE,       ASYNC, KILL_ALL, true",
+    "SINGLE,       ASYNC, POWER_ONE, false",
+    "SINGLE,       ASYNC, POWER_MANY, false",
+    "ASYNC_MASTER, SYNC,  KILL_ONE, true",
+    "ASYNC_MASTER, SYNC,  POWER_MANY, true",
+    "ASYNC_MASTER, SYNC,  DISK_LOST, false",
+    "ASYNC_MASTER, ASYNC, POWER_ONE, false",
+    "SINGLE,       ASYNC, DISK_ERROR, false",
+    "ASYNC_MASTER, ASYNC, DISK_ERROR, false",
+    "DLEDGER,      ASYNC, DISK_ERROR, false",
+    "DLEDGER,      SYNC,  DISK_ERROR_MANY, true",
+    "DLEDGER,      SYNC,  KILL_ALL, true",
+    "DLEDGER,      SYNC,  POWER_ONE, true",
+    "DLEDGER,      SYNC,  POWER_MANY, true",
+    "DLEDGER,      SYNC,  DISK_LOST, true",
+    "DLEDGER,      SYNC,  DISK_LOST_MANY, false",
+    "DLEDGER,      ASYNC, KILL_ALL, true",
+    "DLEDGER,      ASYNC, POWER_ONE, false",
+    "DLEDGER,      ASYNC, POWER_MANY, false",
+    "DLEDGER,      ASYNC, DISK_LOST, false",
+    "CONTROLLER,   SYNC,  NONE, true",
+    "CONTROLLER,   SYNC,  KILL_ONE, false",
+    "CONTROLLER,   SYNC,  FAIL_OVER, false",
+    "DLEDGER,      ASYNC, FAIL_OVER, true",
+    "SYNC_MASTER,  ASYNC, FAIL_OVER, true",
   })
   void shouldPromiseWhatTheTableSays(
-      String topology, String flush, FaultImpact impact, boolean keeps) {
+      Topology topology, Flush flush, FaultImpact impact, boolean keeps) {
     assertThat(Promises.of(new Configuration(topology, flush, Map.of()), impact).keeps())
         .isEqualTo(keeps);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "sync-master, sync,  POWER_MANY, true",
-    "sync-master, sync,  DISK_LOST, true",
-    "sync-master, async, POWER_ONE, true",
-    "sync-master, async, POWER_MANY, false",
-    "sync-master, async, DISK_ERROR, true",
-    "sync-master, async, DISK_ERROR_MANY, false",
-    "sync-master, sync,  DISK_ERROR_MANY, true",
-    "sync-master, async, DISK_LOST, true",
-    "controller,  async, KILL_ONE, true",
-    "controller,  async, FAIL_OVER, true",
-    "controller,  async, POWER_ONE, true",
-    "controller,  async, POWER_MANY, false",
+    "SYNC_MASTER, SYNC,  POWER_MANY, true",
+    "SYNC_MASTER, SYNC,  DISK_LOST, true",
+    "SYNC_MASTER, ASYNC, POWER_ONE, true",
+    "SYNC_MASTER, ASYNC, POWER_MANY, false",
+    "SYNC_MASTER, ASYNC, DISK_ERROR, true",
+    "SYNC_MASTER, ASYNC, DISK_ERROR_MANY, false",
+    "SYNC_MASTER, SYNC,  DISK_ERROR_MANY, true",
+    "SYNC_MASTER, ASYNC, DISK_LOST, true",
+    "CONTROLLER,  ASYNC, KILL_ONE, true",
+    "CONTROLLER,  ASYNC, FAIL_OVER, true",
+    "CONTROLLER,  ASYNC, POWER_ONE, true",
+    "CONTROLLER,  ASYNC, POWER_MANY, false",
   })
   void shouldPromiseMoreWithHardenedSettings(
-      String topology, String flush, FaultImpact impact, boolean keeps) {
-    Map<String, String> hardened = Topology.named(topology).orElseThrow().hardened();
+      Topology topology, Flush flush, FaultImpact impact, boolean keeps) {
+    Map<String, String> hardened = topology.hardened();
     assertThat(Promises.of(new Configuration(topology, flush, hardened), impact).keeps())
         .isEqualTo(keeps);
   }
@@ -84,15 +87,17 @@ class PromisesTest {
   @ParameterizedTest
   @EnumSource(FaultImpact.class)
   void shouldPromiseOfASyncMasterThatDoesNotWaitWhatAnAsyncMasterDoes(FaultImpact impact) {
-    for (String flush : List.of("sync", "async")) {
+    for (Flush flush : List.of(Flush.SYNC, Flush.ASYNC)) {
       for (Map<String, String> alone :
           List.<Map<String, String>>of(
               Map.of(),
               Map.of("inSyncReplicas", "1"),
               Map.of("inSyncReplicas", "2", "duplicationEnable", "true"))) {
-        assertThat(Promises.of(new Configuration("sync-master", flush, alone), impact).keeps())
+        assertThat(
+                Promises.of(new Configuration(Topology.SYNC_MASTER, flush, alone), impact).keeps())
             .isEqualTo(
-                Promises.of(new Configuration("async-master", flush, Map.of()), impact).keeps());
+                Promises.of(new Configuration(Topology.ASYNC_MASTER, flush, Map.of()), impact)
+                    .keeps());
       }
     }
   }
@@ -101,9 +106,12 @@ class PromisesTest {
   void shouldTakeAKillForAPowerLossWhereMessagesWaitInTheProcess() {
     Map<String, String> pool = Map.of("transientStorePoolEnable", "true");
     assertThat(
-            Promises.of(new Configuration("single", "async", pool), FaultImpact.KILL_ONE).keeps())
+            Promises.of(new Configuration(Topology.SINGLE, Flush.ASYNC, pool), FaultImpact.KILL_ONE)
+                .keeps())
         .isFalse();
-    assertThat(Promises.of(new Configuration("single", "sync", pool), FaultImpact.KILL_ONE).keeps())
+    assertThat(
+            Promises.of(new Configuration(Topology.SINGLE, Flush.SYNC, pool), FaultImpact.KILL_ONE)
+                .keeps())
         .isTrue();
   }
 
@@ -127,7 +135,7 @@ class PromisesTest {
                 Map.of("operation", operation, "after", after))
             .declaring(
                 OlderFaults.traits("disk-error", Map.of("operation", operation, "after", after)));
-    assertThat(documented(new Configuration("single", "async", Map.of()), entry).keeps())
+    assertThat(documented(new Configuration(Topology.SINGLE, Flush.ASYNC, Map.of()), entry).keeps())
         .isEqualTo(keeps);
   }
 
@@ -135,20 +143,24 @@ class PromisesTest {
   void shouldPromiseOfAControllerWhatItsSettingsGive() {
     Map<String, String> replicated = Map.of("allAckInSyncStateSet", "true");
     assertThat(
-            Promises.of(new Configuration("controller", "async", replicated), FaultImpact.KILL_ONE)
+            Promises.of(
+                    new Configuration(Topology.CONTROLLER, Flush.ASYNC, replicated),
+                    FaultImpact.KILL_ONE)
                 .keeps())
         .isTrue();
     Map<String, String> unclean =
         Map.of("allAckInSyncStateSet", "true", "enableElectUncleanMaster", "true");
     assertThat(
-            Promises.of(new Configuration("controller", "sync", unclean), FaultImpact.KILL_ONE)
+            Promises.of(
+                    new Configuration(Topology.CONTROLLER, Flush.SYNC, unclean),
+                    FaultImpact.KILL_ONE)
                 .keeps())
         .isFalse();
   }
 
   @Test
   void shouldTakeTheWorstFaultOfASchedule() {
-    Configuration dledgerAsync = new Configuration("dledger", "async", Map.of());
+    Configuration dledgerAsync = new Configuration(Topology.DLEDGER, Flush.ASYNC, Map.of());
     assertThat(documented(dledgerAsync, entry(1, "kill", "all", "n0", "n1", "n2")).keeps())
         .isTrue();
     Promise promise =
@@ -166,7 +178,7 @@ class PromisesTest {
 
   @Test
   void shouldNameEveryFaultThatAPromiseIsGivenFor() {
-    Configuration dledgerSync = new Configuration("dledger", "sync", Map.of());
+    Configuration dledgerSync = new Configuration(Topology.DLEDGER, Flush.SYNC, Map.of());
     assertThat(
             documented(
                     dledgerSync,
@@ -180,7 +192,7 @@ class PromisesTest {
                 + " power loss of a majority or all replicas, kill of nameserver and slow-fsync.");
     assertThat(
             documented(
-                    new Configuration("single", "async", Map.of()),
+                    new Configuration(Topology.SINGLE, Flush.ASYNC, Map.of()),
                     entry(1, "power-loss", "one", "n0"),
                     entry(40_000, "truncate", "one", "n0"),
                     entry(60_000, "kill", "one", "n0"))
@@ -193,7 +205,7 @@ class PromisesTest {
   @Test
   void shouldCountPowerLossesThatComeCloseTogetherAsOne() {
     Configuration syncMaster =
-        new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2"));
+        new Configuration(Topology.SYNC_MASTER, Flush.ASYNC, Map.of("inSyncReplicas", "2"));
     assertThat(documented(syncMaster, entry(1_000, "power-loss", "one", "n0")).keeps()).isTrue();
     assertThat(
             documented(
@@ -213,7 +225,7 @@ class PromisesTest {
 
   @Test
   void shouldPromiseNothingWhereDisksAreLostBeforeTheFirstIsFilledAgain() {
-    Configuration dledger = new Configuration("dledger", "sync", Map.of());
+    Configuration dledger = new Configuration(Topology.DLEDGER, Flush.SYNC, Map.of());
     Schedule.Entry first = entry(1_000, "disk-loss", "one", "n0");
     assertThat(documented(dledger, first).keeps()).isTrue();
     assertThat(documented(dledger, first, entry(4_000, "disk-loss", "one", "n1")).keeps())
@@ -228,7 +240,7 @@ class PromisesTest {
   @Test
   void shouldTellWhichOfSeveralLikeFaultsMayCostMessages() {
     Configuration syncMaster =
-        new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2"));
+        new Configuration(Topology.SYNC_MASTER, Flush.ASYNC, Map.of("inSyncReplicas", "2"));
     Promise promise =
         documented(
             syncMaster,
@@ -241,7 +253,7 @@ class PromisesTest {
   @Test
   void shouldCountADiskErrorAsWhatAPowerLossTakesFromAReplica() {
     Configuration syncMaster =
-        new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2"));
+        new Configuration(Topology.SYNC_MASTER, Flush.ASYNC, Map.of("inSyncReplicas", "2"));
     assertThat(documented(syncMaster, entry(1_000, "disk-error", "one", "n0")).keeps()).isTrue();
     assertThat(documented(syncMaster, entry(1_000, "disk-error", "all", "n0", "n1")).sentence())
         .isEqualTo(
@@ -265,16 +277,16 @@ class PromisesTest {
 
   @Test
   void shouldPromiseEverythingUnderFaultsOfNameServersAndClients() {
-    Configuration async = new Configuration("async-master", "async", Map.of());
+    Configuration async = new Configuration(Topology.ASYNC_MASTER, Flush.ASYNC, Map.of());
     assertThat(documented(async, entry(1, "kill", "nameserver", "ns0")).keeps()).isTrue();
     assertThat(documented(async, entry(1, "kill", "client", "c0")).keeps()).isTrue();
   }
 
   @Test
   void shouldLetAControllerGroupLoseAtAnyFailOverUnlessAllReplicasAcknowledge() {
-    Configuration defaults = new Configuration("controller", "sync", Map.of());
+    Configuration defaults = new Configuration(Topology.CONTROLLER, Flush.SYNC, Map.of());
     Configuration hardened =
-        new Configuration("controller", "sync", Topology.CONTROLLER.hardened());
+        new Configuration(Topology.CONTROLLER, Flush.SYNC, Topology.CONTROLLER.hardened());
     for (Schedule.Entry fault :
         List.of(
             entry(1, "partition", "leader", "n0"),
@@ -294,17 +306,17 @@ class PromisesTest {
   @Test
   void shouldLetRequireOverrideTheDocumentation() {
     Promise may = new Promise(false, "It may lose.");
-    assertThat(Promises.required("documented", may)).isSameAs(may);
-    assertThat(Promises.required("keeps", may).keeps()).isTrue();
-    assertThat(Promises.required("none", new Promise(true, "Keeps.")).keeps()).isFalse();
-    assertThatThrownBy(() -> Promises.required("keep", may))
+    assertThat(Promises.required(Requirement.DOCUMENTED, may)).isSameAs(may);
+    assertThat(Promises.required(Requirement.KEEPS, may).keeps()).isTrue();
+    assertThat(Promises.required(Requirement.NONE, new Promise(true, "Keeps.")).keeps()).isFalse();
+    assertThatThrownBy(() -> UsageException.parse("requirement", Requirement.class, "keep"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("Did you mean keeps?");
   }
 
   @Test
   void shouldTellALinkThatFailsRequestsFromOneThatIsSlow() {
-    Configuration async = new Configuration("single", "async", Map.of());
+    Configuration async = new Configuration(Topology.SINGLE, Flush.ASYNC, Map.of());
     for (Map<String, Object> slow :
         List.<Map<String, Object>>of(
             Map.of(),
@@ -332,12 +344,12 @@ class PromisesTest {
                     .declaring(OlderFaults.traits("kill", Map.of())),
                 new Schedule.Entry(5_000, 1_000, "kill", FaultTarget.ONE, List.of("n1"), Map.of())
                     .declaring(OlderFaults.traits("kill", Map.of()))));
-    for (String topology : List.of("controller", "sync-master")) {
+    for (Topology topology : List.of(Topology.CONTROLLER, Topology.SYNC_MASTER)) {
       for (boolean pool : new boolean[] {true, false}) {
         Configuration configuration =
             new Configuration(
                 topology,
-                "async",
+                Flush.ASYNC,
                 Map.of(
                     "inSyncReplicas",
                     "2",
@@ -348,22 +360,22 @@ class PromisesTest {
                     "transientStorePoolEnable",
                     String.valueOf(pool)));
         assertThat(Promises.documented(configuration, both, List.of(List.of("n0", "n1"))).keeps())
-            .isEqualTo(!pool || topology.equals("sync-master"));
+            .isEqualTo(!pool || topology == Topology.SYNC_MASTER);
       }
     }
   }
 
   @ParameterizedTest
   @CsvSource({
-    "reference, single, flushCommitLogThoroughInterval, false",
-    "reference, dledger, flushIntervalCommitLog, true",
-    "rocketmq:5.5.0, dledger, flushIntervalCommitLog, false"
+    "reference, SINGLE, flushCommitLogThoroughInterval, false",
+    "reference, DLEDGER, flushIntervalCommitLog, true",
+    "rocketmq:5.5.0, DLEDGER, flushIntervalCommitLog, false"
   })
   void shouldWidenNoExcuseByASettingThatTheBrokerIgnores(
-      String system, String topology, String key, boolean longer) {
+      String system, Topology topology, String key, boolean longer) {
     assertThat(
-            new Configuration(topology, "async", Map.of(key, "60000"))
-                .longerFlushInterval(system)
+            traits(system)
+                .longerFlushInterval(new Configuration(topology, Flush.ASYNC, Map.of(key, "60000")))
                 .isPresent())
         .isEqualTo(longer);
   }
@@ -373,7 +385,8 @@ class PromisesTest {
   void shouldKnowThatAStaticMasterIsTheSameNodeEachTime(String second, boolean keeps) {
     assertThat(
             documented(
-                    new Configuration("sync-master", "async", Map.of("inSyncReplicas", "2")),
+                    new Configuration(
+                        Topology.SYNC_MASTER, Flush.ASYNC, Map.of("inSyncReplicas", "2")),
                     new Schedule.Entry(
                             1, 1_000, "power-loss", FaultTarget.LEADER, List.of(), Map.of())
                         .declaring(OlderFaults.traits("power-loss", Map.of())),
@@ -391,20 +404,20 @@ class PromisesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "async, flushIntervalCommitLog, 500, 0",
-    "async, flushIntervalCommitLog, 0, 0",
-    "async, flushIntervalCommitLog, 9000, 18000",
-    "async, flushIntervalCommitLog, 60000, 60000",
-    "async, flushCommitLogThoroughInterval, 45000, 45000",
-    "async, commitIntervalCommitLog, 60000, 0",
-    "async, transientStorePoolEnable, true, 10200",
-    "sync, flushIntervalCommitLog, 60000, 0"
+    "ASYNC, flushIntervalCommitLog, 500, 0",
+    "ASYNC, flushIntervalCommitLog, 0, 0",
+    "ASYNC, flushIntervalCommitLog, 9000, 18000",
+    "ASYNC, flushIntervalCommitLog, 60000, 60000",
+    "ASYNC, flushCommitLogThoroughInterval, 45000, 45000",
+    "ASYNC, commitIntervalCommitLog, 60000, 0",
+    "ASYNC, transientStorePoolEnable, true, 10200",
+    "SYNC, flushIntervalCommitLog, 60000, 0"
   })
   void shouldTakeTheFlushIntervalFromTheSettings(
-      String flush, String key, String value, long millis) {
+      Flush flush, String key, String value, long millis) {
     assertThat(
-            new Configuration("single", flush, Map.of(key, value))
-                .longerFlushInterval("rocketmq:5.5.0")
+            traits("rocketmq:5.5.0")
+                .longerFlushInterval(new Configuration(Topology.SINGLE, flush, Map.of(key, value)))
                 .orElse(Duration.ZERO))
         .hasMillis(millis);
   }
@@ -420,8 +433,8 @@ class PromisesTest {
   void shouldRelyOnThePageCacheOfAStaticSlave(String ofMaster, String ofSlave, boolean keeps) {
     Configuration pooled =
         new Configuration(
-            "sync-master",
-            "async",
+            Topology.SYNC_MASTER,
+            Flush.ASYNC,
             Map.of("inSyncReplicas", "2", "transientStorePoolEnable", "true"));
     assertThat(Promises.of(pooled, FaultImpact.KILL_ALL).keeps()).isTrue();
     assertThat(
@@ -451,5 +464,11 @@ class PromisesTest {
     return new Schedule.Entry(
             at, 1_000, fault, FaultTarget.named(target).orElseThrow(), List.of(nodes), Map.of())
         .declaring(OlderFaults.traits(fault, Map.of()));
+  }
+
+  private static SystemTraits traits(String system) {
+    return system.startsWith("rocketmq:")
+        ? SystemTraits.apache(system, "")
+        : SystemTraits.reference(system);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.model.configuration.Unpromised;
 
 /** Compares the table in the documentation with the one that verdicts follow. */
 class UnpromisedTableTest {

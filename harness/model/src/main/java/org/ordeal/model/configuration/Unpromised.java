@@ -1,4 +1,4 @@
-package org.ordeal.verdict.promise;
+package org.ordeal.model.configuration;
 
 import java.time.Duration;
 import java.util.EnumSet;

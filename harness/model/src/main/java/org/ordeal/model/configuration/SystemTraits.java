@@ -1,0 +1,206 @@
+package org.ordeal.model.configuration;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * The behaviour that a system declares of itself. A run stores it, so that its verdict needs no
+ * provider. Immutable.
+ *
+ * @param title the name for people, such as {@code Apache RocketMQ 5.5.0}
+ * @param lineage the code that the system is built from
+ * @param release version of Apache RocketMQ; empty where the system's name does not tell it
+ * @param leaderTimeoutMillis time after which a Raft group replaces a silent leader; 0 where no
+ *     fault has to be prolonged for that
+ * @param behaviours properties that a run has to allow for
+ * @param unpromised anomalies that break no promise of the system
+ * @param defects promises that the system is known to break; a run still holds it to them
+ */
+public record SystemTraits(
+    String title,
+    Lineage lineage,
+    String release,
+    long leaderTimeoutMillis,
+    Set<Behaviour> behaviours,
+    Set<Unpromised> unpromised,
+    Set<Defect> defects) {
+
+  /** The code that a system is built from. */
+  public enum Lineage {
+    /** Ordeal's reference broker, or a mutant of it. */
+    REFERENCE,
+    /** Apache RocketMQ, or a fork of it. */
+    APACHE,
+    /** Another broker, whose provider declares its traits. */
+    OTHER,
+    /** A broker of which nothing is known. */
+    UNDECLARED
+  }
+
+  /** A property of a system that a run has to allow for. */
+  public enum Behaviour {
+    /** Controllers and masters notice silence only after Apache's configurable time-outs. */
+    CONTROLLER_TIMEOUTS,
+    /** A write of less than a few pages is synced only once in the "thorough" interval. */
+    THOROUGH_FLUSH,
+    /** The commit log may be written through memory maps, where a full disk raises SIGBUS. */
+    MAPPED_LOG,
+    /** Slaves of a fixed master ask for its topics only once a minute. */
+    SLAVES_POLL_TOPICS
+  }
+
+  /** A promise that is known to be broken in some topologies; see {@code docs/findings.md}. */
+  public enum Defect {
+    /** No replica syncs before the acknowledgement, whatever {@code flushDiskType} says. */
+    ACKNOWLEDGES_UNSYNCED(topology -> topology == Topology.DLEDGER),
+    /** A leader that was killed serves messages of other queues. */
+    WRONG_MESSAGES_AFTER_KILL(topology -> topology == Topology.DLEDGER),
+    /** Slaves confirm messages that they have not synced, and such a slave may be elected. */
+    ELECTS_UNSYNCED_SLAVE(topology -> topology == Topology.CONTROLLER),
+    /** A master that is cut off from the others acknowledges alone. */
+    ISOLATED_MASTER_ACKNOWLEDGES(topology -> topology == Topology.CONTROLLER),
+    /** A slave that was ahead of its master never catches up. */
+    SLAVES_STAY_WRONG(Topology::hasFixedMaster);
+
+    @SuppressWarnings("ImmutableEnumChecker") // stateless
+    private final Predicate<Topology> affects;
+
+    Defect(Predicate<Topology> affects) {
+      this.affects = affects;
+    }
+  }
+
+  /** Apache's DLedger waits for three heartbeats of 2 s. */
+  private static final long DLEDGER_TIMEOUT_MILLIS = 6_000;
+
+  /** Time for an election, and for the new leader to take some messages. */
+  private static final long ELECTION_MILLIS = 4_000;
+
+  /** Settings can turn a time-out off by a huge value, which no run should wait for. */
+  private static final long LONGEST_REACTION_MILLIS = 300_000;
+
+  /** Apache's default, and the time that the checks assume unless a fault records another. */
+  private static final int THOROUGH_FLUSH_MILLIS = 10_000;
+
+  public SystemTraits {
+    behaviours = Collections.unmodifiableSet(new TreeSet<>(behaviours));
+    unpromised = Collections.unmodifiableSet(new TreeSet<>(unpromised));
+    defects = Collections.unmodifiableSet(new TreeSet<>(defects));
+  }
+
+  /** Returns the traits of the reference broker or a mutant: it promises everything. */
+  public static SystemTraits reference(String title) {
+    return new SystemTraits(title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), Set.of());
+  }
+
+  /**
+   * Returns the traits of Apache RocketMQ or a build of it.
+   *
+   * @param release such as {@code 5.1.0}; empty for a release that may have any known defect
+   */
+  public static SystemTraits apache(String title, String release) {
+    Set<Defect> defects = EnumSet.allOf(Defect.class);
+    if (release.matches("(4|5\\.[01])\\..*")) {
+      defects.remove(Defect.WRONG_MESSAGES_AFTER_KILL);
+    }
+    return new SystemTraits(
+        title,
+        Lineage.APACHE,
+        release,
+        DLEDGER_TIMEOUT_MILLIS,
+        EnumSet.allOf(Behaviour.class),
+        EnumSet.allOf(Unpromised.class),
+        defects);
+  }
+
+  /**
+   * Returns the traits of a broker that declares nothing. It gets no excuse, and no fault that a
+   * fault disk imitates only for some brokers.
+   */
+  public static SystemTraits undeclared(String title) {
+    return new SystemTraits(
+        title, Lineage.UNDECLARED, "", 0, Set.of(Behaviour.MAPPED_LOG), Set.of(), Set.of());
+  }
+
+  /** Returns whether the system declares a behaviour. */
+  public boolean has(Behaviour behaviour) {
+    return behaviours.contains(behaviour);
+  }
+
+  /** Returns whether the system is known to have a defect in a topology. */
+  public boolean has(Defect defect, Topology topology) {
+    return defects.contains(defect) && defect.affects.test(topology);
+  }
+
+  /**
+   * Returns the time in which the system replaces a leader, or gives up on a slave, that has fallen
+   * silent; at most five minutes. Empty where nobody is elected, or no such time is declared.
+   */
+  public Optional<Duration> reactionToSilence(Configuration configuration) {
+    long timeoutMillis =
+        switch (configuration.topology()) {
+          case DLEDGER -> leaderTimeoutMillis;
+          case CONTROLLER ->
+              has(Behaviour.CONTROLLER_TIMEOUTS) ? controllerTimeoutMillis(configuration) : 0;
+          case SINGLE, ASYNC_MASTER, SYNC_MASTER -> 0;
+        };
+    return timeoutMillis <= 0
+        ? Optional.empty()
+        : Optional.of(
+            Duration.ofMillis(Math.min(LONGEST_REACTION_MILLIS, timeoutMillis + ELECTION_MILLIS)));
+  }
+
+  private static long controllerTimeoutMillis(Configuration configuration) {
+    long master =
+        (long) configuration.number("controllerHeartBeatTimeoutMills", 10_000)
+            + configuration.number("scanNotActiveBrokerInterval", 5_000);
+    long slave =
+        Math.max(
+            (long) configuration.number("haMaxTimeSlaveNotCatchup", 15_000)
+                + configuration.number("checkSyncStateSetPeriod", 5_000),
+            configuration.number("haHousekeepingInterval", 20_000));
+    return Math.max(master, slave);
+  }
+
+  /**
+   * Returns the longest time for which a broker leaves an acknowledged message unsynced, if the
+   * settings make it longer than Apache's default. Settings that the system ignores do not count.
+   */
+  public Optional<Duration> longerFlushInterval(Configuration configuration) {
+    int interval = configuration.number("flushIntervalCommitLog", 500);
+    long longest =
+        has(Behaviour.THOROUGH_FLUSH) ? thoroughFlushMillis(configuration, interval) : interval;
+    return configuration.sync() || longest <= THOROUGH_FLUSH_MILLIS
+        ? Optional.empty()
+        : Optional.of(Duration.ofMillis(longest));
+  }
+
+  /**
+   * Apache's flush thread wakes once in an interval, and syncs less than a few pages only once in
+   * the thorough interval. DLedger has a thread of its own, which heeds neither.
+   */
+  private static long thoroughFlushMillis(Configuration configuration, int intervalMillis) {
+    if (configuration.topology() == Topology.DLEDGER) {
+      return 0;
+    }
+    long pooled =
+        configuration.forgetsWhenKilled()
+            ? firstWakeUpSince(
+                configuration.number("commitCommitLogThoroughInterval", 200),
+                configuration.number("commitIntervalCommitLog", 200))
+            : 0;
+    int thorough = configuration.number("flushCommitLogThoroughInterval", THOROUGH_FLUSH_MILLIS);
+    return pooled + firstWakeUpSince(thorough, intervalMillis);
+  }
+
+  private static long firstWakeUpSince(long millis, long intervalMillis) {
+    return intervalMillis <= 0
+        ? millis
+        : Math.max(1, Math.ceilDiv(millis, intervalMillis)) * intervalMillis;
+  }
+}
