@@ -75,8 +75,10 @@
     <awaitility.version>4.3.0</awaitility.version>
     <errorprone.version>2.50.0</errorprone.version>
     <googlejavaformat.version>1.35.0</googlejavaformat.version>
+    <guava.version>32.1.2-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.21.8</jackson.version>
+    <jib.version>0.28.1</jib.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jraft.version>1.4.1</jraft.version>

@@ -34,12 +34,12 @@
   <profiles>
     <profile>
       <!-- A second opinion on linearizability. Knossos (Eclipse Public License) is on Clojars only, so it is
-           never a dependency of the default build. -->
+           never a dependency of the default build. -Dclojars.url=URL names that repository, or your mirror of it. -->
       <id>knossos</id>
       <repositories>
         <repository>
           <id>clojars</id>
-          <url>https://repo.clojars.org</url>
+          <url>${clojars.url}</url>
         </repository>
       </repositories>
       <dependencies>

@@ -229,7 +229,7 @@ class ProcessClusterIT {
 
   @Test
   void shouldLeaveAnotherFaultOnTheSameLinkWhenOneIsHealed() throws Exception {
-    Injection latency = inject("latency", "one", Map.of("latency_ms", 1200, "jitter_ms", 0), "n1");
+    Injection latency = inject("latency", "one", Map.of("latency_ms", 600, "jitter_ms", 0), "n1");
     Injection partition = inject("partition", "one", "n1");
     partition.heal();
     Link.Probe probe = link("n0", "n1").probe(0, PATIENCE);

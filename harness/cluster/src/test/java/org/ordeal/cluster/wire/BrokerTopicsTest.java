@@ -19,13 +19,16 @@ import org.apache.rocketmq.remoting.netty.NettyServerConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 /** Against one node of RocketMQ's own remoting, which plays master and slave. */
 @Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BrokerTopicsTest implements NettyRequestProcessor {
 
   private static final String TOPICS =
@@ -34,21 +37,36 @@ class BrokerTopicsTest implements NettyRequestProcessor {
         "attributes": {"message.type": "FIFO"}}}}
       """;
 
+  private static final Duration BOUND = Duration.ofSeconds(30);
+
+  /** An address at which nobody listens. */
+  private static final InetSocketAddress NOBODY =
+      new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 1);
+
   private static final String READERS = ", \"readers\": {\"groupName\": \"readers\"}";
 
   private final ExecutorService threads = Executors.newSingleThreadExecutor();
   private final NettyRemotingServer server = new NettyRemotingServer(loopback());
   private final List<Map<String, String>> created = new CopyOnWriteArrayList<>();
   private final AtomicInteger groupLists = new AtomicInteger();
-  private volatile String status = "{\"haConnectionInfo\": [{}]}";
+  private volatile String status = "";
+  private volatile String topics = "";
 
   @BeforeEach
+  void reset() {
+    created.clear();
+    groupLists.set(0);
+    status = "{\"haConnectionInfo\": [{}]}";
+    topics = TOPICS;
+  }
+
+  @BeforeAll
   void start() {
     server.registerDefaultProcessor(this, threads);
     server.start();
   }
 
-  @AfterEach
+  @AfterAll
   void stop() {
     server.shutdown();
     threads.shutdownNow();
@@ -85,16 +103,32 @@ class BrokerTopicsTest implements NettyRequestProcessor {
     status = "no JSON";
     copy("A");
     status = "{\"haConnectionInfo\": [{}]}";
-    server.shutdown();
-    copy("A");
+    BrokerTopics.copy(NOBODY, List.of(node()), List.of("A"), BOUND);
 
     assertThat(created).isEmpty();
   }
 
-  private void copy(String... topics) {
-    InetSocketAddress node =
-        new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.localListenPort());
-    BrokerTopics.copy(node, List.of(node), List.of(topics), Duration.ofSeconds(30));
+  @Test
+  void shouldTellABrokerThatKnowsEveryTopicFromOneThatLacksAny() {
+    assertThat(BrokerTopics.knows(node(), List.of("A"), BOUND)).isTrue();
+    assertThat(BrokerTopics.knows(node(), List.of("A", "other"), BOUND)).isTrue();
+    assertThat(BrokerTopics.knows(node(), List.of("A", "C"), BOUND)).isFalse();
+  }
+
+  @Test
+  void shouldNotTakeARefusalOrSilenceForKnowledge() {
+    topics = "";
+    assertThat(BrokerTopics.knows(node(), List.of("A"), BOUND)).isFalse();
+    assertThat(BrokerTopics.knows(node(), List.of(), BOUND)).isFalse();
+    assertThat(BrokerTopics.knows(NOBODY, List.of("A"), BOUND)).isFalse();
+  }
+
+  private void copy(String... names) {
+    BrokerTopics.copy(node(), List.of(node()), List.of(names), BOUND);
+  }
+
+  private InetSocketAddress node() {
+    return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.localListenPort());
   }
 
   private static NettyServerConfig loopback() {
@@ -119,7 +153,8 @@ class BrokerTopicsTest implements NettyRequestProcessor {
           case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
               "{\"subscriptionGroupTable\": {\"tools\": {}%s}}"
                   .formatted(groupLists.getAndIncrement() == 0 ? "" : READERS);
-          default -> TOPICS;
+          case RequestCode.GET_ALL_TOPIC_CONFIG -> topics;
+          default -> "{}";
         };
     RemotingCommand answer =
         RemotingCommand.createResponseCommand(
