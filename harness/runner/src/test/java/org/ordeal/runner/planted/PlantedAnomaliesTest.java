@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,7 +37,12 @@ import org.ordeal.workloads.Workloads;
  * One anomaly in a history that is otherwise sound is found under its name, and fails a run that
  * may lose messages where no fault explains it; sound histories of every workload pass.
  */
+@Tag("generated")
 class PlantedAnomaliesTest {
+
+  private static final boolean EXHAUSTIVE = Boolean.getBoolean("ordeal.exhaustive");
+  private static final int SOUND_HISTORIES = EXHAUSTIVE ? 1_000 : 50;
+  private static final int HISTORIES_PER_PLANT = EXHAUSTIVE ? 10 : 1;
 
   private static final Map<String, HistoryCheck> CHECKS = HistoryChecks.byName();
 
@@ -70,10 +76,10 @@ class PlantedAnomaliesTest {
 
   @ParameterizedTest
   @MethodSource("workloads")
-  void shouldBeQuietAboutAThousandSoundHistories(String workload) throws IOException {
+  void shouldBeQuietAboutSoundHistories(String workload) throws IOException {
     int undecided = 0;
     List<String> checks = checks(Workloads.named(workload));
-    for (long seed = 0; seed < 1_000; seed++) {
+    for (long seed = 0; seed < SOUND_HISTORIES; seed++) {
       SimulatedCluster cluster = SimulatedLoad.of(workload, seed, _ -> {});
       for (String name : checks) {
         CheckResult result = check(name, cluster);
@@ -84,13 +90,13 @@ class PlantedAnomaliesTest {
       }
     }
     // In a few nothing succeeds that a check could judge.
-    assertThat(undecided).isLessThanOrEqualTo(20);
+    assertThat(undecided).isLessThanOrEqualTo(EXHAUSTIVE ? 20 : 3);
   }
 
   @ParameterizedTest
   @MethodSource("plants")
   void shouldFindOneUnderItsName(Plant plant) throws IOException {
-    for (long seed = 0; seed < 10; seed++) {
+    for (long seed = 0; seed < HISTORIES_PER_PLANT; seed++) {
       CheckResult result =
           check(plant.check(), SimulatedLoad.of(plant.workload(), seed, plant.anomaly()));
       assertThat(result.count(plant.kind())).as("seed %d: %s", seed, result).isPositive();
@@ -101,7 +107,7 @@ class PlantedAnomaliesTest {
   @ParameterizedTest
   @MethodSource("harmfulPlants")
   void shouldFailOverOneInQuietTimesWhereLossesArePermitted(Plant plant) throws IOException {
-    for (long seed = 0; seed < 10; seed++) {
+    for (long seed = 0; seed < HISTORIES_PER_PLANT; seed++) {
       CheckResult result =
           check(plant.check(), SimulatedLoad.of(plant.workload(), seed, plant.anomaly()));
       Judgement judgement = judge(result.only(Set.of(plant.kind())));

@@ -37,7 +37,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.workloads.Workload;
 
 /** The page on plug-ins, compiled and used as it stands there. */
-class AddingDocumentTest {
+class AddingDocumentIT {
 
   private static final Pattern SOURCE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
   private static final Pattern CLASS = Pattern.compile("public final class (\\w+)");

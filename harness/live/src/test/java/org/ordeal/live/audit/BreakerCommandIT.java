@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BreakerCommandTest {
+class BreakerCommandIT {
 
   @TempDir private Path directory;
 
