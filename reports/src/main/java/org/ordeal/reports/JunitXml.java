@@ -16,7 +16,6 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.AtomicFile;
 
@@ -46,7 +45,7 @@ public final class JunitXml {
   }
 
   /** Writes the same for documents that are at hand. */
-  public static void write(RunInfo info, Results results, Writer out) throws IOException {
+  static void write(RunHeading info, Results results, Writer out) throws IOException {
     try {
       XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(out);
       xml.writeStartDocument("UTF-8", "1.0");
@@ -58,7 +57,7 @@ public final class JunitXml {
     }
   }
 
-  private static void suite(XMLStreamWriter xml, RunInfo info, Results results)
+  private static void suite(XMLStreamWriter xml, RunHeading info, Results results)
       throws XMLStreamException {
     List<CheckResult> checks = new ArrayList<>(new TreeMap<>(results.checks()).values());
     long failures = checks.stream().filter(check -> check.verdict() == Verdict.FAIL).count();
@@ -100,7 +99,7 @@ public final class JunitXml {
     xml.writeEndElement();
   }
 
-  private static void properties(XMLStreamWriter xml, RunInfo info) throws XMLStreamException {
+  private static void properties(XMLStreamWriter xml, RunHeading info) throws XMLStreamException {
     xml.writeStartElement("properties");
     property(xml, "command", String.join(" ", info.command()));
     property(xml, "seed", String.valueOf(info.seed()));

@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
 
 /**
@@ -20,7 +19,7 @@ import org.ordeal.history.Schedule;
  * @param info {@code run.json}
  * @param results {@code results.json}
  */
-record RunFiles(Path directory, RunInfo info, Results results) {
+record RunFiles(Path directory, RunHeading info, Results results) {
   private static final ObjectMapper JSON =
       JsonMapper.builder()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -35,7 +34,7 @@ record RunFiles(Path directory, RunInfo info, Results results) {
   static RunFiles read(Path directory) throws IOException {
     return new RunFiles(
         directory,
-        read(directory.resolve("run.json"), RunInfo.class),
+        read(directory.resolve("run.json"), RunHeading.class),
         read(directory.resolve("results.json"), Results.class));
   }
 

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Badges;
 import org.ordeal.reports.html.Figures;
@@ -137,18 +136,18 @@ final class RunList {
 
   /** A run in progress, or one that was cut short. */
   private static void withoutResults(Html html, Entry entry) throws IOException {
-    Optional<RunInfo> known = info(entry.directory());
+    Optional<RunHeading> known = info(entry.directory());
     String state = known.filter(RunList::goesOn).isPresent() ? "running" : "no results";
     html.open("td").element("span", state, "class", "badge plain").close("td");
     html.open("th", "scope", "row")
         .element(
             "a",
-            known.map(RunInfo::workload).orElse(entry.path()),
+            known.map(RunHeading::workload).orElse(entry.path()),
             "href",
             FileLinks.relative(entry.path() + "/"))
         .close("th");
     if (known.isPresent()) {
-      RunInfo info = known.get();
+      RunHeading info = known.get();
       html.element("td", info.system()).element("td", info.topology() + ", " + info.flush());
       html.element("td", "", "colspan", "4");
       html.element("td", String.valueOf(info.seed()), "class", "number");
@@ -159,16 +158,16 @@ final class RunList {
     html.close("tr");
   }
 
-  private static Optional<RunInfo> info(Path directory) {
+  private static Optional<RunHeading> info(Path directory) {
     try {
-      return Optional.of(RunFiles.read(directory.resolve("run.json"), RunInfo.class));
+      return Optional.of(RunFiles.read(directory.resolve("run.json"), RunHeading.class));
     } catch (IOException cut) {
       return Optional.empty();
     }
   }
 
   /** Returns whether the process that carries a run out is still there. */
-  private static boolean goesOn(RunInfo info) {
+  private static boolean goesOn(RunHeading info) {
     try {
       return ProcessHandle.of(Long.parseLong(info.machine().getOrDefault("process", "0")))
           .flatMap(process -> process.info().startInstant())
@@ -185,7 +184,7 @@ final class RunList {
       withoutResults(html, entry);
       return;
     }
-    RunInfo info = entry.run().get().info();
+    RunHeading info = entry.run().get().info();
     Results results = entry.run().get().results();
     html.open("td");
     Badges.verdict(html, results.verdict());

@@ -13,7 +13,6 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Unavailability;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Badges;
@@ -34,6 +33,7 @@ final class RunPage {
       List.of(
           "results.json",
           "run.json",
+          "evidence.json",
           "history.jsonl",
           "history.jsonl.gz",
           "schedule.json",
@@ -99,7 +99,7 @@ final class RunPage {
   }
 
   private void header(Html html) throws IOException {
-    RunInfo info = run.info();
+    RunHeading info = run.info();
     Results results = run.results();
     boolean permittedLoss = results.verdict() == Verdict.PASS && missing(results.messages()) > 0;
     html.open(
@@ -149,9 +149,13 @@ final class RunPage {
     }
     String told = String.join(" ", failures.stream().map(Failure::sentence).toList());
     if (reason.length() > told.length() && reason.startsWith(told)) {
-      html.open("details", "class", "card").element("summary", "More details");
-      html.element("p", reason.substring(told.length()).strip(), "class", "mono");
-      html.close("details");
+      String rest = reason.substring(told.length()).strip();
+      if (rest.length() <= MOST_REASON / 3) {
+        html.element("p", rest, "class", "muted");
+      } else {
+        html.open("details", "class", "card").element("summary", "More details");
+        html.element("p", rest, "class", "mono").close("details");
+      }
     }
   }
 
@@ -357,8 +361,20 @@ final class RunPage {
     html.close("section");
   }
 
+  /** Shows nested data, one fact for each part that has no parts with names itself. */
+  private static void details(Html html, String prefix, Map<?, ?> parts) throws IOException {
+    for (Map.Entry<?, ?> part : new TreeMap<>(parts).entrySet()) {
+      if (part.getValue() instanceof Map<?, ?> nested
+          && nested.values().stream().anyMatch(Map.class::isInstance)) {
+        details(html, prefix + part.getKey() + ".", nested);
+      } else {
+        fact(html, prefix + part.getKey(), Figures.brief(String.valueOf(part.getValue()), 2_000));
+      }
+    }
+  }
+
   private void setting(Html html) throws IOException {
-    RunInfo info = run.info();
+    RunHeading info = run.info();
     html.open("section", "aria-labelledby", "setting");
     html.element("h2", "Setting", "id", "setting");
     html.open("dl", "class", "facts wide");
@@ -372,9 +388,7 @@ final class RunPage {
     for (Map.Entry<String, String> one : new TreeMap<>(info.machine()).entrySet()) {
       fact(html, one.getKey(), Figures.brief(one.getValue(), 2_000));
     }
-    for (Map.Entry<String, Object> one : new TreeMap<>(info.options()).entrySet()) {
-      fact(html, one.getKey(), Figures.brief(String.valueOf(one.getValue()), 2_000));
-    }
+    details(html, "", info.details());
     html.close("dl");
     html.open("p", "class", "lead")
         .text("The same seed gives the same plan and inputs, not the same interleaving. ")

@@ -26,7 +26,6 @@ import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Unavailability;
 import org.ordeal.history.Verdict;
 
@@ -77,7 +76,7 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
     return text.isEmpty() ? ordinary : ordinary + text;
   }
 
-  RunInfo info() {
+  RunHeading info() {
     Map<String, String> machine = new TreeMap<>();
     machine.put("processors", "8");
     machine.put("memory", or("32 GiB"));
@@ -86,7 +85,7 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
     options.put("rate", (long) ratePerSecond);
     options.put("clients", 2L);
     options.put(or("conf"), or("broker.properties"));
-    return new RunInfo(
+    return new RunHeading(
         List.of(
             "ordeal",
             "run",

@@ -21,9 +21,9 @@ import org.ordeal.cluster.Runtimes;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.workloads.Workloads;
 
 class KnownBugRunsTest {
@@ -42,14 +42,17 @@ class KnownBugRunsTest {
       return;
     }
     Console console = Console.of(Main.commandLine(silent(), silent()).getCommandSpec(), false);
-    RunRequest request =
+    RunSpec request =
         new KnownBugRuns(List.of(bug), null, 1, Path.of("runs"), console)
             .request(bug, bug.broken());
 
     assertThat(request.system()).isEqualTo(bug.broken()).isNotEqualTo(bug.sound());
-    assertThat(request.store()).isEqualTo(Path.of("runs/known-bugs"));
+
     RunPlan.of(
-        request, Workloads.all(), FaultCatalogue.ofClassPath(), Runtimes.named(request.runtime()));
+        request,
+        Workloads.all(),
+        FaultCatalogue.ofClassPath(),
+        Runtimes.named(request.cluster().runtime()));
     assertThat(bug.anomaly().equals(UNRECOVERED) || AnomalyKind.named(bug.anomaly()).isPresent())
         .isTrue();
   }
@@ -70,6 +73,7 @@ class KnownBugRunsTest {
     assertThat(
             new KnownBugRuns(List.of(bug), null, 1, Path.of("runs"), console)
                 .request(bug, bug.broken())
+                .cluster()
                 .properties())
         .isEqualTo(Map.of("maxMessageSize", "65536", "inSyncReplicas", "2"));
   }

@@ -11,12 +11,13 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.FaultRequest;
-import org.ordeal.runner.plan.LoadShape;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.Run;
 import org.ordeal.runner.run.RunOutcome;
@@ -43,7 +44,9 @@ public record MutantRuns(Path store, ClusterRuntime runtime, Interruption interr
     RunPlan plan =
         RunPlan.of(
             request(subject, mode, seed), Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
-    RunOutcome outcome = Run.of(plan, runtime, system, Progress.silent(), interruption).execute();
+    RunOutcome outcome =
+        Run.of(plan, runtime, system, Progress.silent(), interruption)
+            .execute(new Invocation(List.of("ordeal", "detect", subject.id()), store));
     if (outcome.results().verdict() == Verdict.UNKNOWN) {
       stopIfAsked();
     }
@@ -75,29 +78,27 @@ public record MutantRuns(Path store, ClusterRuntime runtime, Interruption interr
     }
   }
 
-  RunRequest request(Subject subject, Mode mode, long seed) {
+  RunSpec request(Subject subject, Mode mode, long seed) {
     Subject.Scenario scenario = subject.scenario();
-    boolean directed = mode == Mode.DIRECTED;
-    return new RunRequest(
-        List.of("ordeal", "detect", subject.id()),
-        scenario.workload(),
-        "mutant:" + subject.id(),
-        scenario.topology(),
-        scenario.flush(),
-        null,
-        1,
-        scenario.nameServers(),
-        directed ? List.of() : List.of(FaultRequest.MIXED),
-        directed ? scenario.schedule(seed) : null,
-        directed ? Duration.ofSeconds(scenario.seconds()) : BLIND_TIME,
-        scenario.rate(),
-        scenario.clients(),
-        new LoadShape(null, null, scenario.messageBytes()),
-        runtime.name(),
-        scenario.properties(),
-        directed ? scenario.require() : Requirement.DOCUMENTED,
-        store,
-        RECOVERY,
-        seed);
+    RunSpec blind =
+        new RunSpec(
+            "mutant:" + subject.id(),
+            RunSpec.Cluster.of(scenario.topology(), scenario.flush())
+                .withNameServers(scenario.nameServers())
+                .withRuntime(runtime.name())
+                .withProperties(scenario.properties()),
+            new RunSpec.Load(
+                scenario.workload(),
+                BLIND_TIME,
+                scenario.rate(),
+                scenario.clients(),
+                new LoadShape(null, null, scenario.messageBytes())),
+            new RunSpec.Faults(
+                mode == Mode.DIRECTED ? List.of() : List.of(FaultRequest.MIXED), null, RECOVERY),
+            Requirement.DOCUMENTED,
+            seed);
+    return mode == Mode.DIRECTED
+        ? blind.withSchedule(scenario.schedule(seed)).withRequirement(scenario.require())
+        : blind;
   }
 }

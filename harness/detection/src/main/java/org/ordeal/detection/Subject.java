@@ -10,7 +10,7 @@ import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.runner.plan.FaultRequest;
+import org.ordeal.model.run.FaultRequest;
 
 /**
  * A mutant, which Ordeal must catch, or a control, in which it must find nothing.

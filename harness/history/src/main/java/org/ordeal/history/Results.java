@@ -62,6 +62,22 @@ public record Results(
     return names;
   }
 
+  /** Returns the same results of a command that ended with another exit code. */
+  public Results withExitCode(int code) {
+    return new Results(
+        verdict,
+        code,
+        reason,
+        messages,
+        unrecovered,
+        unavailability,
+        checks,
+        faults,
+        failures,
+        doubts,
+        notes);
+  }
+
   /** Returns how many acknowledged messages a follower serves and its leader does not. */
   public long followerOnly() {
     return checks.values().stream()

@@ -24,34 +24,24 @@ import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.runner.plan.LoadShape;
-import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.RunSpec;
 
 /** The test that {@code ordeal reproduce} writes fits the annotations of this module. */
 class GeneratedTestTest {
 
-  private final RunRequest request =
-      new RunRequest(
-          List.of("ordeal"),
-          "durability",
-          "exec:sh \"start\" \\1",
-          Topology.DLEDGER,
-          Flush.ASYNC,
-          null,
-          1,
-          2,
-          List.of(),
-          null,
-          Duration.ofSeconds(20),
-          null,
-          null,
-          new LoadShape(null, 2, 4096),
-          "process",
-          Map.of("brokerRole", "SYNC_MASTER"),
-          Requirement.KEEPS,
-          Path.of("store"),
-          Duration.ofSeconds(60),
-          7);
+  private final RunSpec request =
+      RunSpec.of("durability")
+          .withSystem("exec:sh \"start\" \\1")
+          .withCluster(
+              RunSpec.Cluster.of(Topology.DLEDGER, Flush.ASYNC)
+                  .withNameServers(2)
+                  .withProperties(Map.of("brokerRole", "SYNC_MASTER")))
+          .withLoad(
+              new RunSpec.Load(
+                  "durability", Duration.ofSeconds(20), null, null, new LoadShape(null, 2, 4096)))
+          .withRequirement(Requirement.KEEPS)
+          .withSeed(7);
 
   private final Candidate candidate = new Candidate(new Schedule(7, 20_000, List.of()), 3, 1, 300);
 

@@ -23,14 +23,16 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
   /** Judges a history; a check that cannot is unknown and says why. */
   public Map<String, CheckResult> judge(HistorySource history, CheckBudget budget) {
     Map<String, CheckResult> results = new TreeMap<>();
-    for (String name : names) {
-      try {
-        results.put(name, judge(name, history, budget));
-      } catch (IOException | HistoryFormatException | IllegalArgumentException corrupt) {
-        results.put(name, unknown(name, "It could not judge the history: " + corrupt.getMessage()));
-      }
-    }
+    names.forEach(name -> results.put(name, judgeOrDoubt(name, history, budget)));
     return results;
+  }
+
+  CheckResult judgeOrDoubt(String name, HistorySource history, CheckBudget budget) {
+    try {
+      return judge(name, history, budget);
+    } catch (IOException | HistoryFormatException | IllegalArgumentException corrupt) {
+      return unknown(name, "It could not judge the history: " + corrupt.getMessage());
+    }
   }
 
   /**

@@ -23,9 +23,9 @@ import org.ordeal.history.LossCause;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.run.Promise;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.verdict.promise.Promise;
 
 /** Tests the limits of permitted losses. */
 class JudgementTest {

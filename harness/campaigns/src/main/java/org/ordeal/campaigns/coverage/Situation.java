@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.ScheduleFile;
 
@@ -36,11 +35,7 @@ public record Situation(
   public static List<Situation> of(RunDirectory run, RunInfo info, Results results) {
     return results.verdict() == Verdict.UNKNOWN || !Files.exists(run.executed())
         ? List.of()
-        : of(
-            info.workload(),
-            UsageException.parse("flush mode", Flush.class, info.flush()),
-            ScheduleFile.read(run.executed()),
-            results.faults());
+        : of(info.workload(), info.flush(), ScheduleFile.read(run.executed()), results.faults());
   }
 
   static List<Situation> of(

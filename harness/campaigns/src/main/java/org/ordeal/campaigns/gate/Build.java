@@ -24,7 +24,7 @@ public record Build(String system, String digest, String from, String to, int ru
   private static final int DATE_LETTERS = "2026-12-31".length();
 
   private static final Comparator<StoredRun> BY_START =
-      Comparator.comparing(run -> run.info().startedAt());
+      Comparator.comparing(run -> run.info().origin().startedAt());
 
   static Build of(Collection<StoredRun> runs) {
     StoredRun last = runs.stream().max(BY_START).orElseThrow();
@@ -37,7 +37,7 @@ public record Build(String system, String digest, String from, String to, int ru
   }
 
   private static String date(StoredRun run) {
-    String started = run.info().startedAt();
+    String started = run.info().origin().startedAt();
     return started.substring(0, Math.min(DATE_LETTERS, started.length()));
   }
 

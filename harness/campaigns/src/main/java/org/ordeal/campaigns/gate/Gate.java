@@ -9,12 +9,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.coverage.Coverage;
 import org.ordeal.campaigns.coverage.Situation;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 
 /** Weighs stored runs against a policy. Stateless; safe for use by several threads. */
@@ -84,12 +85,16 @@ public final class Gate {
 
   Decision decide(
       Policy policy,
-      List<StoredRun> runs,
+      List<StoredRun> stored,
       List<StoredRun> baseline,
       List<String> builds,
       LocalDate today) {
     Set<String> systems = systems(policy);
-    Map<String, Build> judged = Build.newest(systems, Build.only(builds, runs));
+    Map<String, Build> judged = Build.newest(systems, Build.only(builds, stored));
+    Predicate<StoredRun> counts = run -> judged.values().stream().anyMatch(b -> b.made(run));
+    // Judging takes seconds for each run: those of other builds and of the baseline decide nothing.
+    List<StoredRun> runs =
+        stored.stream().map(run -> counts.test(run) ? run.judged() : run).toList();
     Set<RunInfo> same = new HashSet<>();
     runs.forEach(run -> same.add(run.info()));
     List<StoredRun> earlier = baseline.stream().filter(run -> !same.contains(run.info())).toList();
@@ -108,8 +113,7 @@ public final class Gate {
       asked.addAll(matching);
       review.control(demand, matching);
     }
-    List<StoredRun> weighed =
-        runs.stream().filter(run -> judged.values().stream().anyMatch(b -> b.made(run))).toList();
+    List<StoredRun> weighed = runs.stream().filter(counts).toList();
     for (StoredRun run : weighed) {
       if (!asked.contains(run) && run.results().verdict() != Verdict.PASS) {
         review.refuse(0, "No line of the policy asks for this run, but it did not pass", run);

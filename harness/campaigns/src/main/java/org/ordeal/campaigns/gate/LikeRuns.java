@@ -1,17 +1,14 @@
 package org.ordeal.campaigns.gate;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.failure.UsageException;
 
 /**
  * Properties that two runs must share before their times are compared.
@@ -33,19 +30,17 @@ record LikeRuns(
 
   static LikeRuns of(StoredRun run) {
     Set<String> faults = new TreeSet<>();
-    if (run.info().options().get("faults") instanceof Collection<?> asked) {
-      asked.forEach(fault -> faults.add(Objects.toString(fault)));
-    }
+    run.info().spec().faults().requests().forEach(fault -> faults.add(fault.toString()));
     if (faults.isEmpty()) {
       run.results().faults().stream().map(FaultRecord::fault).forEach(faults::add);
     }
     return new LikeRuns(
         run.info().workload(),
-        UsageException.parse("topology", Topology.class, run.info().topology()),
-        UsageException.parse("flush mode", Flush.class, run.info().flush()),
+        run.info().topology(),
+        run.info().flush(),
         run.info().runtime(),
         faults,
-        run.info().machine().getOrDefault("processors", ""));
+        run.info().origin().machine().getOrDefault("processors", ""));
   }
 
   /** Groups runs by what they share, in the order in which they come. */

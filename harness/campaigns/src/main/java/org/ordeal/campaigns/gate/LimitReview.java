@@ -3,6 +3,7 @@ package org.ordeal.campaigns.gate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import org.ordeal.campaigns.Median;
 import org.ordeal.campaigns.compare.Comparison;
@@ -110,11 +111,7 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
   private static double rate(List<StoredRun> runs) {
     double[] rates =
         runs.stream()
-            .mapToDouble(
-                run ->
-                    run.info().options().get("rate") instanceof Number rate
-                        ? rate.doubleValue()
-                        : 0)
+            .mapToDouble(run -> Objects.requireNonNullElse(run.info().spec().load().rate(), 0))
             .toArray();
     return rates.length == 0 ? 0 : Median.of(rates);
   }

@@ -13,20 +13,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.matrix.MatrixDirectory;
+import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.AuditInfo;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.run.LiveVerdict;
-import org.ordeal.verdict.Judgement;
-import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.verdict.promise.Promise;
 
 /**
  * A run as a gate sees it.
@@ -70,7 +66,7 @@ record StoredRun(Path path, RunInfo info, Results results) {
     Map<RunInfo, StoredRun> seen = new HashMap<>();
     for (Path directory : directories) {
       RunDirectory run = RunDirectory.existing(directory);
-      if (run.info().runtime().equals(LiveVerdict.RUNTIME)) {
+      if (run.info().runtime().equals(AuditInfo.RUNTIME)) {
         continue; // an audit judges somebody's cluster, not a build
       }
       if (!Files.exists(run.results())) {
@@ -145,12 +141,20 @@ record StoredRun(Path path, RunInfo info, Results results) {
     return runs;
   }
 
+  /** Returns the run as its history is judged now; one without a history keeps its results. */
+  StoredRun judged() {
+    RunDirectory run = new RunDirectory(path);
+    return Files.exists(run.history())
+        ? new StoredRun(path, info, Judge.of(run).judge(CheckBudget.standard()))
+        : this;
+  }
+
   /** Returns whether a demand is about this run. */
   boolean in(Policy.Scope scope) {
     return fits(scope.workload(), info.workload())
         && (scope.system() == null || of(scope.system()))
-        && fits(scope.topology(), UsageException.parse("topology", Topology.class, info.topology()))
-        && fits(scope.flush(), UsageException.parse("flush mode", Flush.class, info.flush()))
+        && fits(scope.topology(), info.topology())
+        && fits(scope.flush(), info.flush())
         && fits(scope.runtime(), info.runtime())
         && scope.faults().stream().allMatch(this::planned);
   }
@@ -167,21 +171,13 @@ record StoredRun(Path path, RunInfo info, Results results) {
   }
 
   Excuses excuses() {
-    return Excuses.of(
-            Excuses.traitsOf(info.system()),
-            UsageException.parse("topology", Topology.class, info.topology()),
-            Promise.of(info),
-            UsageException.parse(
-                "requirement",
-                Requirement.class,
-                String.valueOf(info.options().getOrDefault("require", Requirement.DOCUMENTED))))
-        .with(info.properties());
+    return Excuses.of(info);
   }
 
   /** Returns whether the run would have failed by the loss of an acknowledged message. */
   boolean promisesToKeep() {
     Excuses excuses = excuses();
-    return configurationKeeps()
+    return info.criteria().promise().keeps()
         && results.checks().keySet().stream().noneMatch(excuses::waivesLosses);
   }
 
@@ -196,7 +192,7 @@ record StoredRun(Path path, RunInfo info, Results results) {
         results.failures().isEmpty()
             && results.doubts().isEmpty()
             && results.checks().values().stream().allMatch(c -> c.verdict() == Verdict.PASS)
-            && (missing == 0 || !configurationKeeps());
+            && (missing == 0 || !info.criteria().promise().keeps());
     if (results.verdict() == Verdict.PASS && !sound) {
       throw new UsageException(
           "The results of %s contradict themselves: they say pass, and name %s. Run it again, or leave it out."
@@ -208,13 +204,9 @@ record StoredRun(Path path, RunInfo info, Results results) {
     }
   }
 
-  private boolean configurationKeeps() {
-    return Boolean.TRUE.equals(info.options().get("promiseKeeps"));
-  }
-
   /** Returns the promise of a run that does not promise to keep messages, in a sentence. */
   String weakPromise() {
-    return configurationKeeps()
+    return info.criteria().promise().keeps()
         ? "%s never promised to keep what the workload %s reads."
             .formatted(info.system(), info.workload())
         : info.promise();
@@ -225,22 +217,7 @@ record StoredRun(Path path, RunInfo info, Results results) {
    * been required of it.
    */
   boolean passesAsDocumented() {
-    Promise documented = Promise.of(info).documented();
-    return Judgement.of(
-                new Judgement.Evidence(
-                    Excuses.of(
-                            Excuses.traitsOf(info.system()),
-                            UsageException.parse("topology", Topology.class, info.topology()),
-                            documented,
-                            Requirement.DOCUMENTED)
-                        .with(info.properties()),
-                    results.checks(),
-                    results.faults(),
-                    results.unrecovered(),
-                    new MissingMessages(Map.of()),
-                    results.doubts()))
-            .verdict()
-        == Verdict.PASS;
+    return Judge.passesAsDocumented(info, results);
   }
 
   private boolean planned(String fault) {

@@ -7,7 +7,7 @@ import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.runner.plan.FaultRequest;
+import org.ordeal.model.run.FaultRequest;
 
 /**
  * One configuration under one fault.

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.ordeal.model.configuration.Secrets;
 
 /**
  * Settings of the clusters of a matrix. Runs with different ones are never summed up.
@@ -19,7 +20,7 @@ public record MatrixSettings(boolean hardened, Map<String, String> properties) {
 
   /** Returns a name such as {@code default} or {@code hardened, controllerType=jRaft}. */
   public String label() {
-    return properties.entrySet().stream()
+    return Secrets.hidden(properties).entrySet().stream()
         .map(property -> ", " + property)
         .collect(Collectors.joining("", hardened ? "hardened" : "default", ""));
   }

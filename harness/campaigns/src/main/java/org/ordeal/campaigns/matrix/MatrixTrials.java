@@ -2,7 +2,6 @@ package org.ordeal.campaigns.matrix;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,21 +16,20 @@ import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.runner.plan.DiskFaultSpacing;
 import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.FaultRequest;
 import org.ordeal.runner.plan.LaggingReplicas;
-import org.ordeal.runner.plan.LoadShape;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.pool.ClusterPool;
 import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.Run;
 import org.ordeal.runner.run.RunOutcome;
@@ -87,7 +85,9 @@ public record MatrixTrials(
         sut,
         matrix,
         interruption,
-        plan -> Run.of(plan, clusters, sut, Progress.silent(), interruption).execute(pool));
+        plan ->
+            Run.of(plan, clusters, sut, Progress.silent(), interruption)
+                .execute(Invocation.of(plan.request(), directory.resolve("runs")), pool));
   }
 
   /** The same, with the runs carried out by somebody else. */
@@ -148,9 +148,9 @@ public record MatrixTrials(
           "disk-full is left out for %s: it writes its log through memory maps, and a fault disk cannot answer a store to a map with SIGBUS, as a full local disk does."
               .formatted(system));
     }
-    RunRequest request = request(cell, seed);
+    RunSpec request = request(cell, seed);
     RunPlan plan = RunPlan.of(request, Workloads.all(), catalogue, clusters);
-    if (request.faults().contains(FaultRequest.MIXED)) {
+    if (request.faults().requests().contains(FaultRequest.MIXED)) {
       throw new UsageException(
           "mixed is no column of a matrix, since its promise differs from seed to seed: use 'ordeal run --faults mixed'.");
     }
@@ -162,7 +162,7 @@ public record MatrixTrials(
     }
     return schedule.equals(plan.schedule())
         ? plan
-        : RunPlan.of(request.with(request.seed(), schedule), Workloads.all(), catalogue, clusters);
+        : RunPlan.of(request.withSchedule(schedule), Workloads.all(), catalogue, clusters);
   }
 
   private MatrixEntry entry(
@@ -193,45 +193,21 @@ public record MatrixTrials(
     return results.notes().stream().noneMatch(note -> note.kind() == Note.Kind.NO_FAIL_OVER);
   }
 
-  private RunRequest request(MatrixCell cell, long seed) {
-    List<String> command = new ArrayList<>(List.of("ordeal", "run", workload));
-    command.addAll(List.of("--system", system));
-    command.addAll(List.of("--topology", cell.topology().label(), "--flush", cell.flush().label()));
-    command.addAll(List.of("--faults", String.join(",", cell.words())));
-    command.addAll(List.of("--seed", Long.toString(seed)));
+  private RunSpec request(MatrixCell cell, long seed) {
     // One controller alone could not fail over.
     int nameServers = cell.topology() == Topology.CONTROLLER ? 3 : 1;
-    command.addAll(List.of("--nameservers", Integer.toString(nameServers)));
-    command.addAll(List.of("--time", time.toMillis() + "ms"));
-    if (rate != null) {
-      command.addAll(List.of("--rate", rate.toString()));
-    }
-    if (settings.hardened()) {
-      command.add("--hardened");
-    }
-    settings
-        .properties()
-        .forEach((name, value) -> command.addAll(List.of("--property", name + "=" + value)));
-    return new RunRequest(
-        command,
-        workload,
-        system,
-        cell.topology(),
-        cell.flush(),
-        null,
-        1,
-        nameServers,
-        FaultRequest.parse(cell.words()),
-        null,
-        time,
-        rate,
-        null,
-        LoadShape.DEFAULT,
-        runtime,
-        SystemOptions.properties(cell.topology(), settings.hardened(), null, settings.properties()),
-        Requirement.DOCUMENTED,
-        directory.resolve("runs"),
-        recovery,
-        seed);
+    return RunSpec.of(workload)
+        .withSystem(system)
+        .withCluster(
+            RunSpec.Cluster.of(cell.topology(), cell.flush())
+                .withNameServers(nameServers)
+                .withRuntime(runtime)
+                .withProperties(
+                    SystemOptions.properties(
+                        cell.topology(), settings.hardened(), null, settings.properties())))
+        .withFaults(FaultRequest.parse(cell.words()), time)
+        .withRate(rate)
+        .withRecovery(recovery)
+        .withSeed(seed);
   }
 }

@@ -1,8 +1,8 @@
 package org.ordeal.campaigns.reproduce;
 
 import org.ordeal.history.Schedule;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 
 /**
  * Parts of a run that the search varies. Immutable.
@@ -21,8 +21,12 @@ public record Candidate(Schedule schedule, int nodes, int clients, int rate) {
   }
 
   /** Returns a request with the values of this candidate. */
-  public RunRequest of(RunRequest request) {
-    return request.with(request.seed(), schedule).sized(nodes, clients, rate);
+  public RunSpec of(RunSpec request) {
+    return request
+        .withSchedule(schedule)
+        .withCluster(request.cluster().withNodes(nodes))
+        .withClients(clients)
+        .withRate(rate);
   }
 
   /** Returns the same run with other faults. */

@@ -6,10 +6,11 @@ import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.Run;
 import org.ordeal.runner.run.RunOutcome;
@@ -23,7 +24,8 @@ import org.ordeal.workloads.Workloads;
  * @param say takes a line for each run
  */
 public record ClusterTrials(
-    RunRequest request,
+    RunSpec request,
+    Invocation invocation,
     Signature signature,
     SystemUnderTest system,
     ClusterRuntime runtime,
@@ -40,7 +42,7 @@ public record ClusterTrials(
     try {
       RunPlan plan =
           RunPlan.of(candidate.of(request), Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
-      outcome = Run.of(plan, runtime, system, Progress.silent(), interruption).execute();
+      outcome = Run.of(plan, runtime, system, Progress.silent(), interruption).execute(invocation);
     } catch (UsageException impossible) {
       say.accept("A variant was left out: " + impossible.getMessage());
       return new Attempt(Result.INCONCLUSIVE, (System.nanoTime() - begun) / 1e9);

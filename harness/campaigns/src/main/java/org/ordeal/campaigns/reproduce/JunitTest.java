@@ -4,7 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.run.RunSpec;
 
 /** Source of a JUnit test that repeats a run, for the annotations of {@code harness/junit}. */
 public final class JunitTest {
@@ -23,7 +24,7 @@ public final class JunitTest {
    * @param candidate their size
    * @param frequency how often it fails; the lower end of its interval decides the repetitions
    */
-  public static String source(RunRequest request, Candidate candidate, Frequency frequency) {
+  public static String source(RunSpec request, Candidate candidate, Frequency frequency) {
     int repetitions = repetitions(frequency.low());
     return """
     import org.junit.jupiter.api.%1$s;
@@ -58,22 +59,22 @@ public final class JunitTest {
         .formatted(
             repetitions == 1 ? "Test" : "RepeatedTest",
             literal(request.system()),
-            literal(request.topology().label()),
-            literal(request.flush().label()),
+            literal(request.cluster().topology().label()),
+            literal(request.cluster().flush().label()),
             candidate.nodes(),
-            request.groups(),
-            request.nameServers(),
-            literal(request.runtime()),
-            properties(request.properties()),
+            request.cluster().groups(),
+            request.cluster().nameServers(),
+            literal(request.cluster().runtime()),
+            properties(Secrets.hidden(request.cluster().properties())),
             repetitions == 1 ? "Test" : "RepeatedTest(%d)".formatted(repetitions),
-            literal(request.workload()),
+            literal(request.load().workload()),
             candidate.clients(),
             candidate.rate(),
-            literal(request.require().label()),
-            request.recovery().toMillis(),
-            attribute("topics", request.shape().topics())
-                + attribute("queues", request.shape().queues())
-                + attribute("messageBytes", request.shape().messageBytes()));
+            literal(request.requirement().label()),
+            request.faults().recovery().toMillis(),
+            attribute("topics", request.load().shape().topics())
+                + attribute("queues", request.load().shape().queues())
+                + attribute("messageBytes", request.load().shape().messageBytes()));
   }
 
   private static String attribute(String name, @Nullable Integer value) {

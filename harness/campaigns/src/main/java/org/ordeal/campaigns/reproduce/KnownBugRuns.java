@@ -14,11 +14,12 @@ import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.workloads.Workloads;
 import picocli.CommandLine;
 
@@ -130,12 +131,18 @@ public record KnownBugRuns(
               console::say);
       return trials::run;
     }
-    RunRequest request = request(bug, on);
-    ClusterRuntime runtime = Runtimes.named(request.runtime());
+    RunSpec request = request(bug, on);
+    ClusterRuntime runtime = Runtimes.named(request.cluster().runtime());
     RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
     ClusterTrials trials =
         new ClusterTrials(
-            request, new Signature(bug.anomaly()), resolved, runtime, interruption, console::say);
+            request,
+            Invocation.of(request, store.resolve(RunDirectory.KNOWN_BUGS)),
+            new Signature(bug.anomaly()),
+            resolved,
+            runtime,
+            interruption,
+            console::say);
     return () -> trials.run(Candidate.of(plan));
   }
 
@@ -147,14 +154,12 @@ public record KnownBugRuns(
   }
 
   /** Returns what {@code ordeal run} makes of the command of a bug. */
-  public RunRequest request(KnownBug bug, String on) {
+  public RunSpec request(KnownBug bug, String on) {
     List<String> words = new ArrayList<>(words(bug));
-    words.addAll(
-        List.of("--system", on, "--store", store.resolve(RunDirectory.KNOWN_BUGS).toString()));
+    words.addAll(List.of("--system", on));
     RunCommand command = new RunCommand();
     new CommandLine(command).parseArgs(words.toArray(String[]::new));
-    words.addAll(0, List.of("ordeal", "run"));
-    return command.request(words);
+    return command.request();
   }
 
   /** Returns the words behind the name of the command. */

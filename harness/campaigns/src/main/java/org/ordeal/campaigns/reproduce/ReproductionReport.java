@@ -1,13 +1,12 @@
 package org.ordeal.campaigns.reproduce;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
-import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.runner.run.Invocation;
 
 /**
  * Files that repeat a failure: the schedule, a page with the command and a JUnit test, and the
@@ -17,7 +16,7 @@ import org.ordeal.runner.plan.RunRequest;
  * @param signature its failure
  * @param result what the search found
  */
-public record ReproductionReport(RunRequest request, Signature signature, Reproduction result) {
+public record ReproductionReport(RunSpec request, Signature signature, Reproduction result) {
 
   private static final String SCHEDULE = "repro.json";
   private static final String PROPERTIES = "repro.properties";
@@ -42,13 +41,12 @@ public record ReproductionReport(RunRequest request, Signature signature, Reprod
    */
   public Path write(Path directory) {
     Documents.save(directory.resolve(SCHEDULE), result.candidate().schedule());
-    if (!request.properties().isEmpty()) {
+    if (!request.cluster().properties().isEmpty()) {
       Documents.saveText(
           directory.resolve(PROPERTIES),
-          new TreeMap<>(request.properties())
-              .entrySet().stream()
-                  .map(property -> property.getKey() + "=" + property.getValue() + "\n")
-                  .collect(Collectors.joining()));
+          Secrets.hidden(request.cluster().properties()).entrySet().stream()
+              .map(property -> property.getKey() + "=" + property.getValue() + "\n")
+              .collect(Collectors.joining()));
     }
     Path page = directory.resolve("repro.md");
     Documents.saveText(page, page(directory));
@@ -87,34 +85,11 @@ public record ReproductionReport(RunRequest request, Signature signature, Reprod
 
   /** Returns the command that runs the schedule once. */
   String command(Path directory) {
-    Candidate smallest = result.candidate();
-    List<String> words = new ArrayList<>(List.of("ordeal", "run", request.workload()));
-    option(words, "--system", request.system());
-    option(words, "--topology", request.topology());
-    option(words, "--flush", request.flush());
-    option(words, "--nodes", smallest.nodes());
-    option(words, "--groups", request.groups());
-    option(words, "--nameservers", request.nameServers());
-    option(words, "--clients", smallest.clients());
-    option(words, "--rate", smallest.rate());
-    option(words, "--topics", request.shape().topics());
-    option(words, "--queues", request.shape().queues());
-    option(words, "--message-size", request.shape().messageBytes());
-    option(words, "--runtime", request.runtime());
-    option(words, "--require", request.require());
-    option(words, "--recovery", request.recovery().toMillis() + "ms");
-    if (!request.properties().isEmpty()) {
-      option(words, "--conf", directory.resolve(PROPERTIES));
+    List<String> words = Invocation.words(result.candidate().of(request));
+    if (!request.cluster().properties().isEmpty()) {
+      words.addAll(List.of("--conf", directory.resolve(PROPERTIES).toString()));
     }
-    option(words, "--schedule", directory.resolve(SCHEDULE));
-    return String.join(" ", words);
-  }
-
-  private static void option(List<String> words, String name, @Nullable Object value) {
-    if (value == null) {
-      return;
-    }
-    words.add(name);
-    words.add(ShellWords.quoted(String.valueOf(value)));
+    words.addAll(List.of("--schedule", directory.resolve(SCHEDULE).toString()));
+    return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
   }
 }

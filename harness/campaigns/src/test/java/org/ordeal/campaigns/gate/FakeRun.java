@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -22,10 +23,18 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Unavailability;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.OlderRuns;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.MissingMessages;
 
@@ -171,7 +180,7 @@ final class FakeRun {
       run = Files.createDirectory(store.resolve("run%04d".formatted(runs.count())));
     }
     ObjectMapper json = new ObjectMapper();
-    json.writeValue(run.resolve("run.json").toFile(), info());
+    new RunDirectory(run).write(info());
     json.writeValue(run.resolve("results.json").toFile(), results());
     json.writeValue(run.resolve("executed.json").toFile(), executed());
     if (latencyMillis > 0) {
@@ -201,21 +210,29 @@ final class FakeRun {
   }
 
   private RunInfo info() {
+    Requirement requirement = UsageException.parse("requirement", Requirement.class, require);
     return new RunInfo(
-        List.of("ordeal", "run"),
-        "1",
-        "25",
-        "durability",
-        system,
+        new RunInfo.Origin(List.of("ordeal", "run"), "1", "25", started, Map.of("processors", "2")),
+        RunSpec.of("durability")
+            .withSystem(system)
+            .withCluster(
+                RunSpec.Cluster.of(
+                    UsageException.parse("topology", Topology.class, topology),
+                    UsageException.parse("flush mode", Flush.class, flush)))
+            .withRate((int) rate)
+            .withRequirement(requirement)
+            .withSeed(seed),
         digest,
-        topology,
-        flush,
-        "process",
-        seed,
-        keeps ? "It keeps them." : "Waived by --require %s.".formatted(require),
-        started,
-        Map.of("processors", "2"),
-        Map.of("require", require, "promiseKeeps", keeps, "mayLoseTo", mayLoseTo, "rate", rate));
+        OlderRuns.traits(system),
+        RunInfo.Setup.of(Map.of()),
+        RunInfo.Criteria.of(
+            new Promise(
+                keeps,
+                requirement == Requirement.NONE,
+                Set.copyOf(mayLoseTo),
+                keeps ? "It keeps them." : "Waived by --require %s.".formatted(require)),
+            List.of("durability")),
+        null);
   }
 
   private Results results() {

@@ -39,7 +39,9 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.ImpossibleException;
-import org.ordeal.model.store.Documents;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -290,15 +292,8 @@ class MatrixTrialsTest {
     RunDirectory run = new RunDirectory(directory.resolve("runs/x"));
     try {
       Files.createDirectories(run.path());
-      Documents.write(
-          run.file("run.json"),
-          Map.of(
-              "command",
-              List.of(),
-              "machine",
-              Map.of(),
-              "options",
-              Map.of("carriedPerSecond", 900)));
+      run.write(
+          SampleRuns.info(RunSpec.of("durability"), new Promise(true, "")).measured(900, 450));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -3,6 +3,7 @@ package org.ordeal.cli.console;
 import java.io.PrintWriter;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.run.Progress;
@@ -53,9 +54,9 @@ public final class Console {
     progress.say(line);
   }
 
-  /** The first line of every run. */
-  public void seed(long seed) {
-    (json ? err : out).println("seed " + seed);
+  /** Prints the first line of every run. */
+  public void seed(long seed, SystemTraits system) {
+    (json ? err : out).println("seed %d, on %s".formatted(seed, system.title()));
   }
 
   public void result(String text) {

@@ -28,12 +28,12 @@ import org.ordeal.checks.linearizability.Models;
 import org.ordeal.cli.options.Durations;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.verdict.Judgement;
-import org.ordeal.verdict.Recheck;
+import org.ordeal.verdict.Judge;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -195,7 +195,12 @@ public final class CheckCommand implements Callable<Integer> {
     }
     Verdict worst = Verdict.PASS;
     for (RunDirectory run : runs) {
-      Judgement judgement = Recheck.of(run, CheckBudget.ofTime(budget));
+      if (!Files.isRegularFile(run.history())) {
+        throw new UsageException(
+            "The run %s has no history.jsonl: it ended before anything was recorded."
+                .formatted(run.path()));
+      }
+      Results judgement = Judge.of(run).judgeOrRefuse(CheckBudget.ofTime(budget));
       List<CheckResult> results = new ArrayList<>(new TreeMap<>(judgement.checks()).values());
       if (json) {
         results.add(verdict(judgement));
@@ -219,7 +224,7 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /** Returns the verdict of a run beside its checks: these may all pass, and prove nothing. */
-  private static CheckResult verdict(Judgement judgement) {
+  private static CheckResult verdict(Results judgement) {
     return new CheckResult(
         "verdict",
         judgement.verdict(),

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.run.Reporting;
+import org.ordeal.runner.run.RunResults;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -29,7 +29,9 @@ public final class ReportCommand implements Callable<Integer> {
     stored.info();
     stored.readResults();
     try {
-      Reporting.write(stored);
+      for (RunResults.Report report : RunResults.REPORTS) {
+        report.write(stored.path());
+      }
     } catch (IOException unwritable) {
       throw new EnvironmentException(
           "The report of %s cannot be written: %s.".formatted(run, unwritable.getMessage()),

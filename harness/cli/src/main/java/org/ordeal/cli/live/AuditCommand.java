@@ -13,7 +13,7 @@ import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.Audits;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.verdict.promise.Promise;
+import org.ordeal.model.run.Promise;
 import org.ordeal.verdict.promise.Promises;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

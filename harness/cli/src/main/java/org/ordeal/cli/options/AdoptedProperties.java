@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.ordeal.lint.deployment.Deployment;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.plan.GivenProperties;
 
@@ -43,11 +44,6 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
           "authorizationEnabled",
           "tlsTestModeEnable",
           "brokerPermission");
-
-  /** Parts of the names of keys that hold passwords, in Apache's broker and in forks. */
-  private static final Pattern SECRET =
-      Pattern.compile(
-          "(?i)passw|secret|credential|accessKey|token$|header$|initAuthenticationUser");
 
   /** Keys that name the operator's own services, ports or members, or bypass the proxies. */
   private static final Pattern FOREIGN =
@@ -87,7 +83,7 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
     List<String> changes = new ArrayList<>();
     given.forEach(
         (name, value) -> {
-          if (SECRET.matcher(name).find()) {
+          if (Secrets.isSecret(name)) {
             changes.add(
                 "%s is left out: it may hold a secret, and a run stores its settings."
                     .formatted(name));

@@ -17,9 +17,9 @@ import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.deployment.Finding;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.runner.plan.FaultRequest;
-import org.ordeal.runner.plan.LoadShape;
-import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -140,7 +140,7 @@ public final class RunOptions {
       paramLabel = "DIR",
       defaultValue = "store",
       description = "Where run directories go. Default: ${DEFAULT-VALUE}.")
-  Path store;
+  public Path store;
 
   @Option(
       names = "--recovery",
@@ -155,11 +155,10 @@ public final class RunOptions {
   /**
    * Turns the words into values.
    *
-   * @param command the command line, word by word
    * @param seed null to draw one
    * @throws UsageException where a file is missing or corrupt, or options exclude each other
    */
-  public RunRequest request(List<String> command, String workload, @Nullable Long seed) {
+  public RunSpec request(String workload, @Nullable Long seed) {
     Schedule given = schedule == null ? null : ScheduleFile.read(schedule);
     if (faults.isEmpty()) {
       throw new UsageException("--faults is empty; write --faults none for a run without faults.");
@@ -176,26 +175,20 @@ public final class RunOptions {
     properties.putAll(tested.properties());
     long drawn =
         seed != null ? seed : given != null ? given.seed() : new SecureRandom().nextLong(1L << 48);
-    return new RunRequest(
-        command,
-        workload,
+    return new RunSpec(
         tested.system,
-        tested.topology,
-        tested.flush,
-        size.nodes,
-        size.groups,
-        size.nameServers,
-        requests,
-        given,
-        time,
-        rate,
-        clients,
-        new LoadShape(topics, queues, messageBytes),
-        runtime,
-        properties,
+        new RunSpec.Cluster(
+            tested.topology,
+            tested.flush,
+            size.nodes,
+            size.groups,
+            size.nameServers,
+            runtime,
+            properties),
+        new RunSpec.Load(
+            workload, time, rate, clients, new LoadShape(topics, queues, messageBytes)),
+        new RunSpec.Faults(requests, given, recovery),
         require,
-        store,
-        recovery,
         drawn);
   }
 

@@ -18,11 +18,12 @@ import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.Run;
 import org.ordeal.runner.run.RunOutcome;
@@ -143,9 +144,9 @@ public final class CompareCommand implements Callable<Integer> {
   private RunPlan plan(
       String system, long runSeed, @Nullable Integer rate, ClusterRuntime runtime) {
     options.tested.system = system;
-    RunRequest request = options.request(List.of("ordeal", "compare"), workload, runSeed);
+    RunSpec request = options.request(workload, runSeed);
     if (rate != null) {
-      request = request.at(rate);
+      request = request.withRate(rate);
     }
     RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
     Systems.outline(system).ifPresent(plan::check);
@@ -162,7 +163,7 @@ public final class CompareCommand implements Callable<Integer> {
     return other.durationMillis() <= own.schedule().durationMillis()
         ? own
         : RunPlan.of(
-            own.request().with(runSeed, other),
+            own.request().withSchedule(other),
             Workloads.all(),
             FaultCatalogue.ofClassPath(),
             runtime);
@@ -183,7 +184,8 @@ public final class CompareCommand implements Callable<Integer> {
       for (Contender next : pair % 2 == 0 ? List.of(first, second) : List.of(second, first)) {
         RunPlan plan = paired(next.name(), seed + pair, rate, runtime);
         RunOutcome outcome =
-            Run.of(plan, runtime, next.system(), Progress.silent(), interruption).execute();
+            Run.of(plan, runtime, next.system(), Progress.silent(), interruption)
+                .execute(new Invocation(List.of("ordeal", "compare"), options.store));
         if (interruption.asked()) {
           console.say("The comparison was interrupted.");
           return ExitCode.INCONCLUSIVE;
@@ -194,9 +196,8 @@ public final class CompareCommand implements Callable<Integer> {
         RunCost cost = RunCost.of(outcome.directory(), outcome.results());
         next.costs().add(cost);
         console.say(line(next, cost, outcome));
-        if (rate == null
-            && outcome.directory().info().options().get("rate") instanceof Number found) {
-          rate = found.intValue();
+        if (rate == null) {
+          rate = outcome.directory().info().spec().load().rate();
           console.say("All further runs have its rate, %d operations a second.".formatted(rate));
         }
       }

@@ -218,7 +218,7 @@ public final class MatrixCommand implements Callable<Integer> {
       throw new UsageException("--seeds must be at least 1.");
     }
     int[] share = share();
-    console.seed(firstSeed);
+    console.seed(firstSeed, Systems.traits(system));
     ClusterRuntime clusters = Runtimes.named(runtime);
     MatrixTrials trials =
         new MatrixTrials(

@@ -10,14 +10,15 @@ import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.runner.plan.StoredRequest;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -65,6 +66,8 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
   private boolean json;
 
+  @Mixin private SecretOptions secrets;
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -78,21 +81,24 @@ public final class ReplayCommand implements Callable<Integer> {
               executed.durationMillis(),
               executed.faults().stream().map(Schedule.Entry::byName).toList());
     }
-    RunRequest request =
-        StoredRequest.of(
-            stored.info(), executed, List.of("ordeal", "replay", run.toString()), store);
-    ClusterRuntime runtime = Runtimes.named(request.runtime());
+    RunSpec request = secrets.repeat(stored, executed);
+    ClusterRuntime runtime = Runtimes.named(request.cluster().runtime());
     RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
     Systems.outline(request.system()).ifPresent(plan::check);
     Console console = Console.of(spec, json || dryRun);
     List<Note> caveats = caveats(stored);
     caveats.forEach(note -> console.say(note.sentence()));
     if (dryRun) {
-      console.seed(request.seed());
+      console.seed(request.seed(), plan.traits());
       console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
       return 0;
     }
-    return new Runs(console).run(plan, runtime, caveats);
+    return new Runs(console)
+        .run(
+            plan,
+            new Invocation(List.of("ordeal", "replay", run.toString()), store),
+            runtime,
+            caveats);
   }
 
   /** A replay has the cluster of its run, and so its differences from the user's files. */

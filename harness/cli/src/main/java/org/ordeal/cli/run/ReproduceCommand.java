@@ -26,19 +26,20 @@ import org.ordeal.cluster.systems.Digests;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.runner.plan.StoredRequest;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -97,6 +98,8 @@ public final class ReproduceCommand implements Callable<Integer> {
           "Where the run directories go. Default: repro-runs in the failed run's directory; store for published bugs.")
   private @Nullable Path store;
 
+  @Mixin private SecretOptions secrets;
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -135,12 +138,9 @@ public final class ReproduceCommand implements Callable<Integer> {
               .formatted(run, failed.verdict().name().toLowerCase(Locale.ROOT)));
     }
     RunInfo info = stored.info();
-    RunRequest request =
-        StoredRequest.of(
-            info,
-            ScheduleFile.read(stored.executed()),
-            info.command(),
-            store == null ? stored.file("repro-runs") : store);
+    RunSpec request = secrets.repeat(stored, ScheduleFile.read(stored.executed()));
+    Invocation invocation =
+        new Invocation(info.origin().command(), store == null ? stored.file("repro-runs") : store);
     ClusterRuntime runtime = Runtimes.named(info.runtime());
     RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
     runtime
@@ -149,7 +149,7 @@ public final class ReproduceCommand implements Callable<Integer> {
             sentence -> {
               throw new EnvironmentException(sentence);
             });
-    console.seed(plan.schedule().seed());
+    console.seed(plan.schedule().seed(), plan.traits());
     SystemUnderTest system = Systems.resolve(info.system(), console::say);
     String build =
         Digests.ofClassPath(System.getProperty("java.class.path"))
@@ -167,7 +167,13 @@ public final class ReproduceCommand implements Callable<Integer> {
                       stored.file("repro-runs.json"),
                       build,
                       new ClusterTrials(
-                          request, signature, system, runtime, interruption, console::say));
+                          request,
+                          invocation,
+                          signature,
+                          system,
+                          runtime,
+                          interruption,
+                          console::say));
               return search(stored, plan, signature, trials, console);
             });
   }

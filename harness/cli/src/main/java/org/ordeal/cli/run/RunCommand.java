@@ -11,10 +11,11 @@ import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
 import org.ordeal.live.manual.LiveServer;
 import org.ordeal.live.manual.RunWatch;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,9 +69,10 @@ public final class RunCommand implements Callable<Integer> {
         spec.commandLine().getParseResult().originalArgs().isEmpty()
             ? List.of("run", workload)
             : spec.root().commandLine().getParseResult().originalArgs());
-    RunRequest request = request(command);
+    RunSpec request = request();
+    Invocation invocation = new Invocation(command, options.store);
     Systems.check(request.system());
-    ClusterRuntime runtime = Runtimes.named(request.runtime());
+    ClusterRuntime runtime = Runtimes.named(request.cluster().runtime());
     RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
     plan.upgradeTo().ifPresent(Systems::check);
     Systems.outline(request.system()).ifPresent(plan::check);
@@ -78,22 +80,22 @@ public final class RunCommand implements Callable<Integer> {
     Console console = Console.of(spec, json || dryRun);
     options.likeness().forEach(console::say);
     if (dryRun) {
-      console.seed(request.seed());
+      console.seed(request.seed(), plan.traits());
       console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
       return 0;
     }
     if (!watch) {
-      return new Runs(console).run(plan, runtime, options.caveats());
+      return new Runs(console).run(plan, invocation, runtime, options.caveats());
     }
     RunWatch watched = new RunWatch(console.progress());
     try (LiveServer page = LiveServer.start(watched, 0)) {
       console.say("live page " + page.address());
-      return new Runs(console, watched).run(plan, runtime, options.caveats());
+      return new Runs(console, watched).run(plan, invocation, runtime, options.caveats());
     }
   }
 
   /** Returns the request of the words that were parsed. */
-  public RunRequest request(List<String> command) {
-    return options.request(command, workload, seed);
+  public RunSpec request() {
+    return options.request(workload, seed);
   }
 }

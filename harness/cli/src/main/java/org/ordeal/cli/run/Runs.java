@@ -2,7 +2,6 @@ package org.ordeal.cli.run;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,11 +12,13 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.Note;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.Run;
 import org.ordeal.runner.run.RunOutcome;
@@ -49,8 +50,8 @@ public final class Runs {
    *
    * @param notes for its results
    */
-  int run(RunPlan plan, ClusterRuntime runtime, List<Note> notes) {
-    console.seed(plan.request().seed());
+  int run(RunPlan plan, Invocation invocation, ClusterRuntime runtime, List<Note> notes) {
+    console.seed(plan.request().seed(), plan.traits());
     console.say(plan.promise().sentence());
     runtime
         .missing()
@@ -64,11 +65,13 @@ public final class Runs {
       console.say(
           "Settings of NameServers and controllers: " + words(plan.spec().nameServerProperties()));
     }
-    GivenProperties.unknown(plan.request().properties()).forEach(console::say);
+    GivenProperties.unknown(plan.request().cluster().properties()).forEach(console::say);
     return interruptible(
             interruption -> {
               RunOutcome outcome =
-                  Run.of(plan, runtime, system, progress, interruption).noting(notes).execute();
+                  Run.of(plan, runtime, system, progress, interruption)
+                      .noting(notes)
+                      .execute(invocation);
               console.outcome(outcome, interruption.asked());
               return outcome.exitCode();
             })
@@ -76,10 +79,9 @@ public final class Runs {
   }
 
   private static String words(Map<String, String> settings) {
-    return new TreeMap<>(settings)
-        .entrySet().stream()
-            .map(setting -> setting.getKey() + "=" + setting.getValue())
-            .collect(Collectors.joining(", "));
+    return Secrets.hidden(settings).entrySet().stream()
+        .map(setting -> setting.getKey() + "=" + setting.getValue())
+        .collect(Collectors.joining(", "));
   }
 
   /**

@@ -1,7 +1,6 @@
 package org.ordeal.cli.run;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.ordeal.cli.console.Console;
@@ -11,14 +10,13 @@ import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.Schedule;
-import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.LoadShape;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.plan.SmokeSchedule;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,8 +34,6 @@ import picocli.CommandLine.Spec;
     },
     footer = "  ordeal smoke --system rocketmq:5.5.0 --topology controller")
 public final class SmokeCommand implements Callable<Integer> {
-
-  private static final Duration RECOVERY = Duration.ofSeconds(60);
 
   @Mixin private SystemOptions tested;
 
@@ -83,34 +79,23 @@ public final class SmokeCommand implements Callable<Integer> {
             Workloads.all(),
             FaultCatalogue.ofClassPath(),
             runtime);
-    return new Runs(console).run(plan, runtime, List.of());
+    return new Runs(console)
+        .run(plan, new Invocation(List.of("ordeal", "smoke"), store), runtime, List.of());
   }
 
   private boolean replicated() {
     return tested.topology != Topology.SINGLE;
   }
 
-  private RunRequest request(Schedule schedule) {
-    return new RunRequest(
-        List.of("ordeal", "smoke"),
-        "durability",
-        tested.system,
-        tested.topology,
-        tested.flush,
-        null,
-        1,
-        1,
-        List.of(),
-        schedule,
-        Duration.ofMillis(schedule.durationMillis()),
-        null,
-        1,
-        LoadShape.DEFAULT,
-        "process",
-        tested.properties(),
-        Requirement.DOCUMENTED,
-        store,
-        RECOVERY,
-        seed);
+  private RunSpec request(Schedule schedule) {
+    return RunSpec.of("durability")
+        .withSystem(tested.system)
+        .withCluster(
+            RunSpec.Cluster.of(tested.topology, tested.flush)
+                .withNameServers(1)
+                .withProperties(tested.properties()))
+        .withClients(1)
+        .withSchedule(schedule)
+        .withSeed(seed);
   }
 }

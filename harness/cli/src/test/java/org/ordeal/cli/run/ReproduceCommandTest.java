@@ -28,8 +28,8 @@ import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.runner.plan.LoadShape;
-import org.ordeal.runner.plan.RunRequest;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.ScheduleFile;
 
 class ReproduceCommandTest {
@@ -52,27 +52,18 @@ class ReproduceCommandTest {
 
   private final ReproductionReport report =
       new ReproductionReport(
-          new RunRequest(
-              List.of("ordeal"),
-              "durability",
-              "reference",
-              Topology.DLEDGER,
-              Flush.SYNC,
-              3,
-              1,
-              1,
-              List.of(),
-              schedule,
-              Duration.ofSeconds(20),
-              300,
-              1,
-              new LoadShape(null, 2, 4096),
-              "process",
-              Map.of("maxMessageSize", "65536"),
-              Requirement.KEEPS,
-              Path.of("store"),
-              Duration.ofSeconds(60),
-              7),
+          RunSpec.of("durability")
+              .withCluster(
+                  RunSpec.Cluster.of(Topology.DLEDGER, Flush.SYNC)
+                      .withNameServers(1)
+                      .withNodes(3)
+                      .withProperties(Map.of("maxMessageSize", "65536")))
+              .withLoad(
+                  new RunSpec.Load(
+                      "durability", Duration.ofSeconds(20), 300, 1, new LoadShape(null, 2, 4096)))
+              .withRequirement(Requirement.KEEPS)
+              .withSeed(7)
+              .withSchedule(schedule),
           new Signature("lost"),
           new Reproduction(
               new Candidate(schedule, 3, 1, 300),

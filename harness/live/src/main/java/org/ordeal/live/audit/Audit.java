@@ -18,14 +18,15 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.store.Documents;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
-import org.ordeal.runner.run.LiveVerdict;
+import org.ordeal.runner.run.HistoryFile;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
-import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.verdict.promise.Promise;
+import org.ordeal.runner.run.RunResults;
+import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.verdict.promise.Promises;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.control.Reply;
@@ -39,9 +40,6 @@ import org.ordeal.workloads.control.ServingNode;
  * who may not have mended it yet.
  */
 public final class Audit {
-
-  /** Checks of an audit. */
-  private static final List<String> CHECKS = List.of("durability", "availability");
 
   private static final Duration WHOLE_BOUND = Duration.ofSeconds(60);
   private static final Duration LOOK_INTERVAL = Duration.ofMillis(500);
@@ -62,6 +60,7 @@ public final class Audit {
   private final RunClock clock;
   private final long startMillis;
   private final Disturbances watch = new Disturbances();
+  private final Set<String> toDrain = new HashSet<>();
   private final List<Doubt> doubts = new ArrayList<>();
   private final Set<FaultRecord.Evidence> told = new HashSet<>();
 
@@ -104,7 +103,7 @@ public final class Audit {
         new AuditDescription(request, cluster.name(), topics, promise, startMillis);
     progress.say(description.words(first));
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
-      Documents.write(run.file("run.json"), description.info(promise.under(List.of()), List.of()));
+      run.write(description.info(promise.under(List.of()), List.of()));
       return onCluster(run, topics, promise, description);
     } catch (IOException ours) {
       throw new EnvironmentException(
@@ -157,15 +156,29 @@ public final class Audit {
           .ifPresent(why -> doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why)));
       Promise documented = promise.under(faults);
       Promise wanted = Promises.required(request.require(), documented);
-      Documents.write(run.file("run.json"), description.info(wanted, faults));
-      return new LiveVerdict(
-              new LiveVerdict.Load(List.of(directory), startMillis, endNanos, acknowledged),
-              ClusterEvents.of(faults, watch.roles(), promise::longerFlushInterval),
-              new LiveVerdict.Seen(faults, doubts, List.of()),
-              CHECKS,
-              Excuses.of(
-                  LivePromise.SYSTEM, promise.weakest().topology(), wanted, request.require()))
-          .close(run, progress);
+      run.write(description.info(wanted, faults));
+      // A broker that came back under another name was read under that name.
+      List<String> withoutMessages =
+          watch.names().values().stream()
+              .flatMap(List::stream)
+              .filter(broker -> !toDrain.contains(broker))
+              .sorted()
+              .toList();
+      return RunResults.of(run, progress)
+          .conclude(
+              new HistoryFile(
+                  List.of(directory),
+                  ClusterEvents.of(faults, watch.roles(), promise::longerFlushInterval),
+                  Phases.of(faults, endNanos),
+                  endNanos,
+                  startMillis),
+              new RunEvidence(
+                  faults,
+                  new RunEvidence.Nodes(List.of(), List.of(), withoutMessages),
+                  acknowledged,
+                  List.of(),
+                  doubts,
+                  List.of()));
     }
   }
 
@@ -249,7 +262,7 @@ public final class Audit {
     Promise wanted = Promises.required(request.require(), promise.under(faults));
     long before = LivePromise.atRiskBefore(wanted, faults);
     if (before != atRiskBeforeNanos) {
-      Documents.write(run.file("run.json"), description.info(wanted, faults));
+      run.write(description.info(wanted, faults));
       atRiskBeforeNanos = before;
     }
   }
@@ -297,6 +310,7 @@ public final class Audit {
       notRead(run, String.valueOf(silent.getMessage()));
     }
     List<ServingNode> nodes = look.serving(topics.layout().groups());
+    nodes.forEach(node -> toDrain.add(node.node()));
     if (nodes.isEmpty()) {
       notRead(run, "No broker answers.");
       return;

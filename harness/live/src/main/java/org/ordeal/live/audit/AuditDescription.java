@@ -1,16 +1,17 @@
 package org.ordeal.live.audit;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.RunInfo;
-import org.ordeal.runner.run.LiveVerdict;
-import org.ordeal.runner.run.RunDescription;
-import org.ordeal.verdict.promise.Promise;
+import org.ordeal.model.run.AuditInfo;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
 
 /**
  * Makes {@code run.json} of an audit. The secrets of an account are not in it.
@@ -24,19 +25,7 @@ import org.ordeal.verdict.promise.Promise;
 record AuditDescription(
     AuditRequest request, String cluster, TopicPlan topics, LivePromise promise, long startMillis) {
 
-  /** Options that {@code ordeal audit resume} reads. */
-  static final String NAMESERVERS = "nameservers";
-
-  static final String CLUSTER = "cluster";
-  static final String TOPIC = "topic";
-
-  /** Topic to which the messages were sent, where they were last read from another. */
-  static final String SENT_TOPIC = "sentTopic";
-
-  static final String GROUP = "group";
-  static final String MEMBERS = "brokers";
-  static final String RESERVED_HOURS = "fileReservedTime";
-  static final String RESERVED_HOURS_BY_GROUP = "fileReservedTimeByGroup";
+  private static final List<String> CHECKS = List.of("durability", "availability");
 
   /** Settings that decide what is promised; the others may say more than a report should. */
   private static final List<String> TOLD =
@@ -52,8 +41,8 @@ record AuditDescription(
           "transientStorePoolEnable",
           "fileReservedTime");
 
-  /** Returns the system's name in documents. */
-  String system() {
+  /** Returns the name of a cluster as a system in documents. */
+  static String system(String cluster) {
     return "live:" + cluster;
   }
 
@@ -81,38 +70,43 @@ record AuditDescription(
   RunInfo info(Promise known, List<FaultRecord> faults) {
     Map<String, String> settings = new TreeMap<>(promise.weakest().properties());
     settings.keySet().retainAll(TOLD);
-    Map<String, Object> options = new TreeMap<>();
-    options.put(NAMESERVERS, request.target().nameServers());
-    options.put(CLUSTER, cluster);
-    options.put(TOPIC, topics.layout().topics().getFirst());
-    options.put(GROUP, topics.group());
-    options.put(MEMBERS, new TreeMap<>(promise.groups()));
-    options.put(RESERVED_HOURS, promise.reserved().toHours());
-    Map<String, Long> hours = new TreeMap<>();
-    promise.reservedByGroup().forEach((group, time) -> hours.put(group, time.toHours()));
-    options.put(RESERVED_HOURS_BY_GROUP, hours);
-    options.put("rate", (long) request.load().ratePerSecond());
-    options.put("timeMillis", request.load().time().toMillis());
-    options.put("recoveryMillis", request.load().recovery().toMillis());
-    options.put("require", request.require().label());
-    options.put("brokerSettings", settings);
-    options.put("promiseKeeps", known.keeps());
-    options.put("mayLoseTo", List.copyOf(new TreeSet<>(known.losesTo())));
-    options.put(Ledger.AT_RISK_BEFORE, LivePromise.atRiskBefore(known, faults));
+    Map<String, AuditInfo.Group> groups = new TreeMap<>();
+    promise
+        .groups()
+        .forEach(
+            (group, brokers) -> {
+              Duration reserved = promise.reservedByGroup().getOrDefault(group, promise.reserved());
+              groups.put(group, new AuditInfo.Group(brokers, reserved.toHours()));
+            });
+    List<String> nameServers = request.target().nameServers();
+    AuditRequest.Load load = request.load();
     return new RunInfo(
-        request.command(),
-        RunDescription.version(),
-        Runtime.version().toString(),
-        "durability",
-        system(),
+        RunInfo.Origin.here(request.command(), Instant.ofEpochMilli(startMillis)),
+        new RunSpec(
+            system(cluster),
+            new RunSpec.Cluster(
+                promise.weakest().topology(),
+                promise.weakest().flush(),
+                null,
+                groups.size(),
+                nameServers.size(),
+                AuditInfo.RUNTIME,
+                Map.of()),
+            new RunSpec.Load("durability", load.time(), load.ratePerSecond(), 1, LoadShape.DEFAULT),
+            new RunSpec.Faults(List.of(), null, load.recovery()),
+            request.require(),
+            0),
         "",
-        promise.weakest().topology().label(),
-        promise.weakest().flush().label(),
-        LiveVerdict.RUNTIME,
-        0,
-        known.sentence(),
-        Instant.ofEpochMilli(startMillis).toString(),
-        RunDescription.machine(),
-        options);
+        LivePromise.SYSTEM,
+        RunInfo.Setup.of(settings),
+        RunInfo.Criteria.of(known, CHECKS),
+        new AuditInfo(
+            cluster,
+            nameServers,
+            topics.layout().topics().getFirst(),
+            topics.group(),
+            groups,
+            LivePromise.atRiskBefore(known, faults),
+            null));
   }
 }

@@ -58,7 +58,7 @@ public final class Audits {
     }
     AuditRequest there =
         request.target().nameServers().isEmpty()
-            ? request.at(ledger.nameServers(), ledger.cluster())
+            ? request.at(ledger.audit().nameServers(), ledger.audit().cluster())
             : request;
     RunClock clock = RunClock.startingNow();
     try (LiveCluster cluster = open(there, clock)) {

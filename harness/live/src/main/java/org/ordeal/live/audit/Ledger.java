@@ -3,30 +3,25 @@ package org.ordeal.live.audit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.history.FaultRecord;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.AuditInfo;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.workloads.recorder.HistoryMerge;
@@ -41,10 +36,8 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  * @param atRiskBeforeNanos messages that were acknowledged before this time of the audit may have
  *     been lost as permitted, without its having found out which; 0 for none
  */
-record Ledger(RunDirectory run, RunInfo info, Set<String> lost, long atRiskBeforeNanos) {
-
-  /** Option in {@code run.json} that has this time; older audits lack it. */
-  static final String AT_RISK_BEFORE = "atRiskBeforeNanos";
+record Ledger(
+    RunDirectory run, RunInfo info, AuditInfo audit, Set<String> lost, long atRiskBeforeNanos) {
 
   Ledger {
     lost = Set.copyOf(lost);
@@ -58,32 +51,26 @@ record Ledger(RunDirectory run, RunInfo info, Set<String> lost, long atRiskBefor
    */
   static Ledger open(RunDirectory run) throws IOException {
     RunInfo info = run.info();
-    if (!(info.options().get(AuditDescription.TOPIC) instanceof String)) {
+    AuditInfo audit = info.audit();
+    if (audit == null) {
       throw new UsageException(
           "%s is no audit: its run.json names no topic.".formatted(run.path()));
     }
-    return new Ledger(run, info, lost(run), atRiskBefore(run, info));
+    return new Ledger(run, info, audit, lost(run), atRiskBefore(run, info, audit));
   }
 
   /** Returns until when the last fault may have cost messages, unless the audit has passed. */
-  private static long atRiskBefore(RunDirectory run, RunInfo info) throws IOException {
+  private static long atRiskBefore(RunDirectory run, RunInfo info, AuditInfo audit) {
     Results results = Files.isRegularFile(run.results()) ? run.readResults() : null;
     if (results != null && results.verdict() == Verdict.PASS) {
       return 0;
     }
-    if (info.options().get(AT_RISK_BEFORE) instanceof Number known) {
-      return known.longValue();
+    if (audit.atRiskBeforeNanos() != null) {
+      return audit.atRiskBeforeNanos();
     }
-    if (results == null || !(info.options().get("mayLoseTo") instanceof List<?> positions)) {
-      return 0;
-    }
-    return IntStream.range(0, results.faults().size())
-        .filter(i -> positions.stream().anyMatch(p -> p instanceof Number n && n.intValue() == i))
-        .mapToObj(results.faults()::get)
-        .map(FaultRecord::endNanos)
-        .mapToLong(end -> end == null ? Long.MAX_VALUE : end + FaultTimeline.SETTLING.toNanos())
-        .max()
-        .orElse(0);
+    return results == null
+        ? 0
+        : LivePromise.atRiskBefore(info.criteria().promise(), results.faults());
   }
 
   /**
@@ -100,54 +87,9 @@ record Ledger(RunDirectory run, RunInfo info, Set<String> lost, long atRiskBefor
         : Set.of();
   }
 
-  String topic() {
-    return String.valueOf(info.options().get(AuditDescription.TOPIC));
-  }
-
-  /** Returns the topic in the keys of the sends. */
-  String sentTopic() {
-    return String.valueOf(info.options().getOrDefault(AuditDescription.SENT_TOPIC, topic()));
-  }
-
-  String group() {
-    return String.valueOf(info.options().getOrDefault(AuditDescription.GROUP, TopicPlan.GROUP));
-  }
-
-  String cluster() {
-    return String.valueOf(info.options().get(AuditDescription.CLUSTER));
-  }
-
-  List<String> nameServers() {
-    return info.options().get(AuditDescription.NAMESERVERS) instanceof List<?> servers
-        ? servers.stream().map(String::valueOf).toList()
-        : List.of();
-  }
-
-  /** Returns how many brokers each group had. */
-  Map<String, Integer> members() {
-    Map<String, Integer> members = new TreeMap<>();
-    if (info.options().get(AuditDescription.MEMBERS) instanceof Map<?, ?> groups) {
-      groups.forEach(
-          (group, brokers) ->
-              members.put(String.valueOf(group), brokers instanceof List<?> l ? l.size() : 1));
-    }
-    return members;
-  }
-
-  /** Returns how long a group kept messages. */
-  Duration reserved(String group) {
-    if (info.options().get(AuditDescription.RESERVED_HOURS_BY_GROUP) instanceof Map<?, ?> groups
-        && groups.get(group) instanceof Number hours) {
-      return Duration.ofHours(hours.longValue());
-    }
-    return info.options().get(AuditDescription.RESERVED_HOURS) instanceof Number hours
-        ? Duration.ofHours(hours.longValue())
-        : Duration.ofHours(LivePromise.RESERVED_HOURS);
-  }
-
   /** Returns the start of the audit, in milliseconds since 1970. */
   long startMillis() {
-    return Instant.parse(info.startedAt()).toEpochMilli();
+    return Instant.parse(info.origin().startedAt()).toEpochMilli();
   }
 
   /**
@@ -188,7 +130,7 @@ record Ledger(RunDirectory run, RunInfo info, Set<String> lost, long atRiskBefor
     Set<String> keys = new HashSet<>();
     sends().forEachRemaining(send -> keys.add(String.valueOf(send.key())));
     return keys.stream()
-        .flatMap(key -> LogOperations.groupOf(key, members().keySet()).stream())
+        .flatMap(key -> LogOperations.groupOf(key, audit.groups().keySet()).stream())
         .collect(Collectors.toSet());
   }
 

@@ -24,7 +24,7 @@ import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.verdict.promise.Promise;
+import org.ordeal.model.run.Promise;
 import org.ordeal.verdict.promise.Promises;
 
 /**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ordeal.checks.delivery.LedgerCheck;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
@@ -20,20 +20,19 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
-import org.ordeal.history.RunInfo;
 import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
-import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.store.Documents;
+import org.ordeal.model.run.AuditInfo;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
-import org.ordeal.runner.run.LiveVerdict;
+import org.ordeal.runner.run.HistoryFile;
 import org.ordeal.runner.run.Progress;
-import org.ordeal.runner.run.RunDescription;
 import org.ordeal.runner.run.RunOutcome;
-import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.verdict.promise.Promise;
+import org.ordeal.runner.run.RunResults;
+import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
@@ -102,15 +101,14 @@ public final class Resume {
     LivePromise now = LivePromise.of(look, new Properties());
     RunDirectory run = RunDirectory.create(request.store(), "audit");
     String named = request.load().topic();
-    String topic = named == null ? ledger.topic() : named;
+    String topic = named == null ? ledger.audit().topic() : named;
     progress.say(
         "reading the topic %s of the cluster %s for the messages of %s"
             .formatted(topic, cluster.name(), ledger.run().path()));
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
       // What is missing is so all the same: this is no reason to think that queues were not read.
       ledger.incomplete().ifPresent(told -> doubts.add(new Doubt(Doubt.Kind.HARNESS, told)));
-      RunInfo info = info(topic);
-      Documents.write(run.file("run.json"), info);
+      run.write(info(topic));
       aheadNanos = Math.max(0, ledger.lastNanos() + 1 - sinceStart());
       long start = sinceStart();
       try {
@@ -122,19 +120,17 @@ public final class Resume {
       context.interruption().done(Thread.currentThread());
       Thread.interrupted(); // files cannot be written by a thread that is interrupted
       List<Operation> after = new ArrayList<>(absences(look, topic));
-      ledger.members().keySet().forEach(group -> after.add(expiry(group, now)));
+      ledger.audit().groups().forEach((group, then) -> after.add(expiry(group, then, now)));
       after.add(new MessagesAtRisk(ledger.atRiskBeforeNanos(), "").at(0, sinceStart()));
-      return new LiveVerdict(
-              new LiveVerdict.Load(List.of(run.node(CLIENT)), ledger.startMillis(), start, 0),
-              () -> sendsAnd(after),
-              new LiveVerdict.Seen(List.of(), doubts, List.of()),
-              List.of(LedgerCheck.NAME),
-              Excuses.of(
-                  LivePromise.SYSTEM,
-                  UsageException.parse("topology", Topology.class, info.topology()),
-                  promise(),
-                  Requirement.DOCUMENTED))
-          .close(run, progress);
+      return RunResults.of(run, progress)
+          .conclude(
+              new HistoryFile(
+                  List.of(run.node(CLIENT)),
+                  () -> sendsAnd(after),
+                  Phases.of(List.of(), start),
+                  start,
+                  ledger.startMillis()),
+              RunEvidence.of(List.of(), doubts));
     } catch (IOException | UncheckedIOException ours) {
       throw new EnvironmentException(
           "The messages of %s could not be read back: %s"
@@ -178,7 +174,8 @@ public final class Resume {
               .formatted(cluster.name(), topic));
       return;
     }
-    String group = request.load().group() == null ? ledger.group() : request.load().group();
+    String group =
+        request.load().group() == null ? ledger.audit().consumerGroup() : request.load().group();
     cluster.createGroup(
         group, routed.stream().filter(name -> look.leader(name).isPresent()).toList());
     ClusterAccess access =
@@ -219,7 +216,7 @@ public final class Resume {
    */
   private List<Operation> absences(ClusterLook look, String topic) throws IOException {
     List<Operation> absences = new ArrayList<>();
-    Map<String, Integer> members = copy ? Map.of() : ledger.members();
+    Map<String, AuditInfo.Group> members = copy ? Map.of() : ledger.audit().groups();
     boolean another = look.groups().stream().noneMatch(members::containsKey);
     Set<String> groups = new TreeSet<>(another ? look.groups() : members.keySet());
     routed.stream().filter(look.groups()::contains).forEach(groups::add);
@@ -227,7 +224,8 @@ public final class Resume {
     groups.forEach(
         group -> {
           long answering = look.of(group).stream().filter(ClusterLook.Broker::answers).count();
-          int brokers = members.getOrDefault(group, 0);
+          AuditInfo.Group then = members.get(group);
+          int brokers = then == null ? 0 : then.brokers().size();
           List<String> amiss = new ArrayList<>(look.amiss(List.of(group)));
           if (expected.contains(group) && !routed.contains(group)) {
             amiss.add("It has no topic %s.".formatted(topic));
@@ -257,12 +255,12 @@ public final class Resume {
   }
 
   /** Returns the event that says which messages of a group of then may have expired. */
-  private Operation expiry(String group, LivePromise present) {
+  private Operation expiry(String group, AuditInfo.Group then, LivePromise present) {
     // Where the group is no more, its messages may be in any other.
     Duration kept = present.reservedByGroup().getOrDefault(group, present.reserved());
-    Duration reserved = Collections.min(List.of(kept, ledger.reserved(group)));
+    Duration reserved = Collections.min(List.of(kept, Duration.ofHours(then.reservedHours())));
     long now = sinceStart();
-    return new MessagesExpired(now - reserved.toNanos(), ledger.sentTopic() + "-" + group)
+    return new MessagesExpired(now - reserved.toNanos(), ledger.audit().sentTopic() + "-" + group)
         .at(0, now);
   }
 
@@ -290,31 +288,23 @@ public final class Resume {
   /** The description of the audit, for what is done now. */
   private RunInfo info(String topic) {
     RunInfo then = ledger.info();
-    Map<String, Object> options = new TreeMap<>(then.options());
-    options.put(AuditDescription.NAMESERVERS, request.target().nameServers());
-    options.put(AuditDescription.CLUSTER, cluster.name());
-    options.put(AuditDescription.TOPIC, topic);
-    options.put(AuditDescription.SENT_TOPIC, ledger.sentTopic());
-    options.put(LiveVerdict.CHECKS, List.of(LedgerCheck.NAME));
-    options.put("ledger", ledger.run().path().toString());
-    options.put(Ledger.AT_RISK_BEFORE, ledger.atRiskBeforeNanos());
-    options.put("promiseKeeps", true);
-    options.put("mayLoseTo", List.of());
-    options.put("require", Requirement.DOCUMENTED.label());
+    AuditInfo audit = ledger.audit();
     return new RunInfo(
-        request.command(),
-        RunDescription.version(),
-        Runtime.version().toString(),
-        then.workload(),
-        "live:" + cluster.name(),
+        RunInfo.Origin.here(request.command(), Instant.ofEpochMilli(ledger.startMillis())),
+        then.spec()
+            .withSystem(AuditDescription.system(cluster.name()))
+            .withRequirement(Requirement.DOCUMENTED),
         "",
-        then.topology(),
-        then.flush(),
-        then.runtime(),
-        then.seed(),
-        promise().sentence(),
-        then.startedAt(),
-        RunDescription.machine(),
-        options);
+        then.traits(),
+        then.setup(),
+        RunInfo.Criteria.of(promise(), List.of(LedgerCheck.NAME)),
+        new AuditInfo(
+            cluster.name(),
+            request.target().nameServers(),
+            topic,
+            audit.consumerGroup(),
+            audit.groups(),
+            ledger.atRiskBeforeNanos(),
+            new AuditInfo.Resumed(ledger.run().path().toString(), audit.sentTopic())));
   }
 }

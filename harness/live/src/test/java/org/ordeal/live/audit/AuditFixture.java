@@ -22,7 +22,7 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
-import org.ordeal.verdict.Recheck;
+import org.ordeal.verdict.Judge;
 
 /** Audits and resumptions of a cluster that exists in memory only. */
 abstract class AuditFixture {
@@ -130,7 +130,7 @@ abstract class AuditFixture {
 
   /** Returns the results, which a second look at the directory must confirm. */
   static Results judge(RunOutcome outcome) throws IOException {
-    assertThat(Recheck.of(outcome.directory(), CheckBudget.standard()).verdict())
+    assertThat(Judge.of(outcome.directory()).judge(CheckBudget.standard()).verdict())
         .as(outcome.results().reason())
         .isEqualTo(outcome.results().verdict());
     return outcome.results();

@@ -16,7 +16,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.verdict.promise.Promise;
+import org.ordeal.model.run.Promise;
 import org.ordeal.verdict.promise.Promises;
 
 class LivePromiseTest {

@@ -2,9 +2,14 @@ package org.ordeal.model.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
+import com.fasterxml.jackson.databind.util.StdConverter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -12,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
@@ -27,6 +33,11 @@ public final class Documents {
           .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+          .addModule(
+              new SimpleModule()
+                  .addSerializer(Duration.class, new StdDelegatingSerializer(new ToMillis()))
+                  .addDeserializer(
+                      Duration.class, new StdDelegatingDeserializer<>(new FromMillis())))
           .build();
 
   private Documents() {}
@@ -38,6 +49,15 @@ public final class Documents {
     } catch (JsonProcessingException impossible) {
       throw new UncheckedIOException(impossible);
     }
+  }
+
+  /**
+   * Converts a part of a document.
+   *
+   * @throws IllegalArgumentException where it is none of that type
+   */
+  static <T> T convert(JsonNode part, Class<T> type) {
+    return JSON.convertValue(part, type);
   }
 
   /** Writes a document. */
@@ -97,6 +117,20 @@ public final class Documents {
     } catch (IOException unreadable) {
       throw new UsageException(
           "%s cannot be read: %s".formatted(file, unreadable.getMessage()), unreadable);
+    }
+  }
+
+  private static final class ToMillis extends StdConverter<Duration, Long> {
+    @Override
+    public Long convert(Duration time) {
+      return time.toMillis();
+    }
+  }
+
+  private static final class FromMillis extends StdConverter<Long, Duration> {
+    @Override
+    public Duration convert(Long millis) {
+      return Duration.ofMillis(millis);
     }
   }
 }

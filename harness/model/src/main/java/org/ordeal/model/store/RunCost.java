@@ -36,9 +36,7 @@ public record RunCost(
     OptionalDouble p99 = sendP99Millis(run.path());
     OptionalDouble quiet = p99Millis(run.path(), "send-before");
     return new RunCost(
-        run.info().options().get("carriedPerSecond") instanceof Number carried
-            ? carried.longValue()
-            : null,
+        run.info().setup().carriedPerSecond(),
         p99.isPresent() ? p99.getAsDouble() : null,
         quiet.isPresent() ? quiet.getAsDouble() : null,
         results.longestOutageMillis(),

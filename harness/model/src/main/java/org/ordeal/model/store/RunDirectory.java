@@ -1,5 +1,6 @@
 package org.ordeal.model.store;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -9,10 +10,13 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunInfo;
 
 /**
  * The directory of one run: {@code store/<workload>/<timestamp>/}. Immutable.
@@ -164,12 +168,45 @@ public record RunDirectory(Path path) {
     return path.resolve("nodes").resolve(name);
   }
 
-  /** {@code run.json}. */
+  /**
+   * Reads {@code run.json}, of whichever version.
+   *
+   * @throws UsageException where it is missing or corrupt
+   */
   public RunInfo info() {
-    return Documents.read(file("run.json"), RunInfo.class);
+    Path file = file("run.json");
+    JsonNode document = Documents.read(file, JsonNode.class);
+    try {
+      return document.has("spec")
+          ? Documents.convert(document, RunInfo.class)
+          : OlderRuns.info(
+              document, () -> Files.exists(results()) ? readResults().checks().keySet() : Set.of());
+    } catch (IllegalArgumentException corrupt) {
+      throw new UsageException("%s is corrupt: %s".formatted(file, corrupt.getMessage()), corrupt);
+    }
   }
 
-  /** {@code results.json}. */
+  /** Writes {@code run.json}. */
+  public void write(RunInfo info) throws IOException {
+    Documents.write(file("run.json"), info);
+  }
+
+  /** Writes {@code evidence.json}. */
+  public void write(RunEvidence evidence) throws IOException {
+    Documents.write(file("evidence.json"), evidence);
+  }
+
+  /** Reads the evidence, of whichever version; empty if the run was ended before it had any. */
+  public Optional<RunEvidence> evidence() {
+    if (Files.exists(file("evidence.json"))) {
+      return Optional.of(Documents.read(file("evidence.json"), RunEvidence.class));
+    }
+    return Files.exists(results())
+        ? Optional.of(OlderRuns.evidence(readResults()))
+        : Optional.empty();
+  }
+
+  /** Reads {@code results.json}. */
   public Results readResults() {
     return Documents.read(results(), Results.class);
   }

@@ -46,7 +46,7 @@ public record FaultCatalogue(List<Fault> faults) {
   }
 
   /** Returns the error for a target that a fault does not offer. */
-  static UsageException unknownTarget(Fault fault, String label) {
+  public static UsageException unknownTarget(Fault fault, String label) {
     return UsageException.unknownName(
         "target of " + fault.name(),
         label,

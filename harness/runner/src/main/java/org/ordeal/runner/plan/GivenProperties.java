@@ -19,6 +19,7 @@ import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 
@@ -156,6 +157,11 @@ public final class GivenProperties {
       return Optional.of(
           "Ordeal lays out names, addresses and paths, to put a fault disk under each store and a"
               + " proxy before each port.");
+    }
+    if (Secrets.isSecret(name) && value.equals(Secrets.HIDDEN)) {
+      return Optional.of(
+          "this is a secret, which no run stores; give it again with --property %s=VALUE."
+              .formatted(name));
     }
     if (TOPOLOGY.contains(name)) {
       return Optional.of("--topology %s decides this.".formatted(topology.label()));

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.runner.plan.FaultPattern.Step;
 
 /**

@@ -21,6 +21,7 @@ import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 
 /** Draws a schedule of faults from a seed. Immutable and safe for use by several threads. */
 public final class Planner {

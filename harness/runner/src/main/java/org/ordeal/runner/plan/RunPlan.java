@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +24,19 @@ import org.ordeal.faults.storage.PowerLossFault;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.verdict.promise.Promise;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.promise.Promises;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.Workload;
+import org.ordeal.workloads.control.Layout;
 
 /**
  * Everything that is decided before anything runs. Making one refuses, by name, what is unknown or
@@ -45,7 +52,7 @@ import org.ordeal.workloads.Workload;
  * @param needs what the faults need
  */
 public record RunPlan(
-    RunRequest request,
+    RunSpec request,
     Workload workload,
     ClusterSpec spec,
     Schedule schedule,
@@ -70,59 +77,56 @@ public record RunPlan(
    * @throws UsageException where the request cannot be carried out, whatever the machine
    */
   public static RunPlan of(
-      RunRequest request,
-      List<Workload> workloads,
-      FaultCatalogue catalogue,
-      ClusterRuntime runtime) {
+      RunSpec request, List<Workload> workloads, FaultCatalogue catalogue, ClusterRuntime runtime) {
     Workload workload =
         workloads.stream()
-            .filter(w -> w.name().equals(request.workload()))
+            .filter(w -> w.name().equals(request.load().workload()))
             .findFirst()
             .orElseThrow(
                 () ->
                     UsageException.unknownName(
                         "workload",
-                        request.workload(),
+                        request.load().workload(),
                         workloads.stream().map(Workload::name).toList()));
     ClusterSpec spec = spec(request, workload);
     GivenProperties.check(
-        request.properties(),
+        request.cluster().properties(),
         spec.topology(),
         spec.flush(),
         workload.brokerProperties(),
-        request.time());
-    if (request.rate() != null && request.rate() < 1) {
+        request.load().time());
+    if (request.load().rate() != null && request.load().rate() < 1) {
       throw new UsageException(
-          "--rate %d would send nothing; give at least 1.".formatted(request.rate()));
+          "--rate %d would send nothing; give at least 1.".formatted(request.load().rate()));
     }
-    if (request.rate() != null && request.rate() > MOST_RATE) {
+    if (request.load().rate() != null && request.load().rate() > MOST_RATE) {
       throw new UsageException(
           "--rate %d is more than clients can send; give at most %d."
-              .formatted(request.rate(), MOST_RATE));
+              .formatted(request.load().rate(), MOST_RATE));
     }
-    if (request.time().compareTo(LONGEST) > 0) {
+    if (request.load().time().compareTo(LONGEST) > 0) {
       throw new UsageException(
           "A load of %d h is longer than a run can be; give at most %d h."
-              .formatted(request.time().toHours(), LONGEST.toHours()));
+              .formatted(request.load().time().toHours(), LONGEST.toHours()));
     }
-    if (request.recovery().compareTo(LEAST_RECOVERY) < 0) {
+    if (request.faults().recovery().compareTo(LEAST_RECOVERY) < 0) {
       throw new UsageException(
           "--recovery must be at least %d s, or a sound cluster would count as one that never comes back."
               .formatted(LEAST_RECOVERY.toSeconds()));
     }
-    if (request.time().toMillis() < 1_000 && request.schedule() == null) {
+    if (request.load().time().toMillis() < 1_000 && request.faults().schedule() == null) {
       throw new UsageException("--time must be at least 1s, or the run would prove nothing.");
     }
     Planner planner =
         new Planner(
             catalogue, spec.members(), runtime.offers(), workload.beforeFaults().toMillis());
     Configuration configuration =
-        new Configuration(request.topology(), request.flush(), settings(spec));
+        new Configuration(request.cluster().topology(), request.cluster().flush(), settings(spec));
     Schedule schedule;
-    if (request.schedule() == null) {
+    if (request.faults().schedule() == null) {
       schedule = draw(planner, request, configuration, groups(spec));
     } else {
-      schedule = planner.declare(request.schedule());
+      schedule = planner.declare(request.faults().schedule());
     }
     checkControllers(spec, schedule);
     checkDisks(schedule);
@@ -133,17 +137,23 @@ public record RunPlan(
         workload,
         spec,
         schedule,
-        Promises.required(request.require(), documented),
-        request.rate() == null ? workload.defaults().ratePerSecond() : request.rate(),
+        Promises.required(request.requirement(), documented),
+        request.load().rate() == null ? workload.defaults().ratePerSecond() : request.load().rate(),
         needs(schedule, catalogue));
   }
 
   private static Schedule draw(
-      Planner planner, RunRequest request, Configuration configuration, List<List<String>> groups) {
-    Schedule drawn = planner.plan(request.seed(), request.time().toMillis(), request.faults());
+      Planner planner, RunSpec request, Configuration configuration, List<List<String>> groups) {
+    Schedule drawn =
+        planner.plan(request.seed(), request.load().time().toMillis(), request.faults().requests());
     return Systems.traits(request.system())
         .reactionToSilence(configuration)
-        .filter(_ -> !request.faults().contains(FaultRequest.MIXED)) // its steps wait for events
+        .filter(
+            _ ->
+                !request
+                    .faults()
+                    .requests()
+                    .contains(FaultRequest.MIXED)) // its steps wait for events
         .map(reaction -> SilentFaults.outlasting(drawn, reaction))
         // Two losses with nothing but a longer partition between them still count as one.
         .filter(
@@ -157,6 +167,52 @@ public record RunPlan(
   /** Returns how the system behaves. */
   public SystemTraits traits() {
     return Systems.traits(request.system());
+  }
+
+  /** Returns the topics and queues of the load, in these broker groups. */
+  public Layout layout(String topicPrefix, List<String> groups) {
+    LoadShape shape = request.load().shape();
+    return Layout.of(
+        topicPrefix,
+        Objects.requireNonNullElse(shape.topics(), workload.defaults().topics()),
+        groups,
+        Objects.requireNonNullElse(shape.queues(), workload.defaults().queues()));
+  }
+
+  /**
+   * Returns {@code run.json}, which has no secret.
+   *
+   * @param upgrade the system that {@link #upgradeTo} names
+   */
+  public RunInfo describe(
+      RunInfo.Origin origin, SystemUnderTest system, @Nullable SystemUnderTest upgrade) {
+    Map<String, String> given = request.cluster().properties();
+    StoreDisks disks = disks();
+    return new RunInfo(
+        origin,
+        request
+            .withSystem(system.name())
+            .withCluster(
+                request.cluster().withNodes(spec.nodes()).withProperties(Secrets.hidden(given)))
+            .withClients(spec.clients())
+            .withRate((int) ratePerSecond)
+            .withTime(Duration.ofMillis(schedule.durationMillis())),
+        system.digest(),
+        traits(),
+        new RunInfo.Setup(
+            Secrets.hidden(system.settings(spec)),
+            GivenProperties.unknown(given),
+            upgrade == null ? null : new RunInfo.Upgrade(upgrade.name(), upgrade.digest()),
+            disks == null
+                ? null
+                : new RunInfo.Disks(
+                    disks.writeBack().metadata().label(),
+                    disks.writeBack().dataAgeMillis(),
+                    disks.writeBack().metadataAgeMillis(),
+                    disks.linked()),
+            null),
+        RunInfo.Criteria.of(promise, workload.checks()),
+        null);
   }
 
   /** Returns whether another broker can take the place of a leader. */
@@ -214,28 +270,32 @@ public record RunPlan(
 
   /** Returns the settings that the promise depends on. */
   public Configuration configuration() {
-    return new Configuration(request.topology(), request.flush(), settings(spec));
+    return new Configuration(
+        request.cluster().topology(), request.cluster().flush(), settings(spec));
   }
 
-  private static ClusterSpec spec(RunRequest request, Workload workload) {
+  private static ClusterSpec spec(RunSpec request, Workload workload) {
     LoadDefaults defaults = workload.defaults();
 
     Map<String, String> properties = new LinkedHashMap<>(workload.brokerProperties());
-    properties.putAll(GivenProperties.ofBrokers(request.properties()));
-    int clients = request.clients() == null ? defaults.clientNodes() : request.clients();
+    properties.putAll(GivenProperties.ofBrokers(request.cluster().properties()));
+    int clients =
+        request.load().clients() == null ? defaults.clientNodes() : request.load().clients();
     if (clients < 1) {
       throw new UsageException("--clients %d would send nothing; give 1 to 20.".formatted(clients));
     }
     try {
       return new ClusterSpec(
-          request.topology(),
-          request.flush(),
-          request.groups(),
-          request.nodes() == null ? request.topology().defaultNodes() : request.nodes(),
-          request.nameServers(),
+          request.cluster().topology(),
+          request.cluster().flush(),
+          request.cluster().groups(),
+          request.cluster().nodes() == null
+              ? request.cluster().topology().defaultNodes()
+              : request.cluster().nodes(),
+          request.cluster().nameServers(),
           clients,
           properties,
-          GivenProperties.ofNameServers(request.properties()));
+          GivenProperties.ofNameServers(request.cluster().properties()));
     } catch (IllegalArgumentException impossible) {
       throw new UsageException(String.valueOf(impossible.getMessage()), impossible);
     }

@@ -56,7 +56,7 @@ public final class ClusterPool implements AutoCloseable {
 
   /** Returns whether a run may have a cluster in common with others. */
   static boolean mayShare(RunPlan plan) {
-    return plan.request().runtime().equals("process")
+    return plan.request().cluster().runtime().equals("process")
         && WORKLOADS.contains(plan.workload().name())
         && PLAIN.containsAll(plan.needs())
         && plan.schedule().faults().stream().noneMatch(entry -> leavesDamage(entry.traits()))
@@ -86,7 +86,7 @@ public final class ClusterPool implements AutoCloseable {
       throws ClusterException, IOException, InterruptedException {
     PooledCluster running = idle.poll();
     if (running != null) {
-      if (mayShare(plan) && running.fits(plan.request().faults(), launch)) {
+      if (mayShare(plan) && running.fits(plan.request().faults().requests(), launch)) {
         try {
           running.renew(launch);
           return running;
@@ -106,7 +106,7 @@ public final class ClusterPool implements AutoCloseable {
     try {
       PooledCluster started =
           new PooledCluster(
-              plan.request().faults(),
+              plan.request().faults().requests(),
               launch.in(home),
               runtime.launch(launch.in(home)),
               launch.directory(),

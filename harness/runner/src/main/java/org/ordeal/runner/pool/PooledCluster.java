@@ -18,9 +18,9 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.runner.load.ClientLaunch;
-import org.ordeal.runner.plan.FaultRequest;
 import org.ordeal.workloads.client.ClientConfig;
 
 /**

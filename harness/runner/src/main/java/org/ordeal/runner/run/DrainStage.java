@@ -1,6 +1,7 @@
 package org.ordeal.runner.run;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -39,7 +40,11 @@ record DrainStage(
       throws IOException, InterruptedException {
     progress.phase("drain");
     findings.drained(drainOnce(cluster, fleet, layout));
-    findings.merge(run, plan, startMillis);
+    try {
+      findings.history(startMillis).write(run);
+    } catch (UncheckedIOException unreadable) {
+      throw unreadable.getCause();
+    }
     WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), parts.checks());
     Collection<CheckResult> results =
         checks.judge(HistorySource.of(run.history()), CheckBudget.standard()).values();
@@ -55,7 +60,7 @@ record DrainStage(
             + " and reading once more, since what is on disk and not readable is not lost.");
     searchFiles(run, cluster, layout);
     recovery.restartBrokers();
-    Recovery.Outcome back = recovery.await(plan.request().recovery());
+    Recovery.Outcome back = recovery.await(plan.request().faults().recovery());
     findings.recovered(back);
     findings.drained(drainOnce(cluster, fleet, layout));
   }
@@ -96,7 +101,7 @@ record DrainStage(
     }
     try {
       findings.toDrain(nodes.stream().map(ServingNode::node).toList());
-      return fleet.drain(plan.workload().name(), layout, nodes, plan.request().recovery());
+      return fleet.drain(plan.workload().name(), layout, nodes, plan.request().faults().recovery());
     } catch (IOException ours) {
       findings.doubt("The drain broke off: %s".formatted(ours.getMessage()));
       return null;

@@ -18,56 +18,30 @@ import org.ordeal.workloads.recorder.HistoryMerge;
 /**
  * Makes {@code history.jsonl} and {@code latency.hlog} of what client nodes and the fault runner
  * wrote down, in one pass.
+ *
+ * @param clients directories of the client nodes
+ * @param events of the fault runner, or of whoever else is no client, in order of time
+ * @param loadEndNanos when the load had ended; later operations are the drain's
+ * @param startMillis wall-clock time of the start of the run
  */
-final class HistoryFile {
+public record HistoryFile(
+    List<Path> clients,
+    Iterable<Operation> events,
+    Phases phases,
+    long loadEndNanos,
+    long startMillis) {
 
-  private HistoryFile() {}
-
-  /**
-   * Counts made while merging; operations of the drain do not count.
-   *
-   * @param operations events in the history
-   * @param invoked operations that the load began
-   * @param sends sends, or writes of a register, that were begun
-   * @param sendsAcknowledged sends that certainly took effect
-   * @param medianMillisBefore median latency of the sends that were due before the first fault,
-   *     from when they were due; those that certainly failed do not count. 0 where there were none
-   */
-  record Counts(
-      long operations, long invoked, long sends, long sendsAcknowledged, long medianMillisBefore) {
-    static final Counts NONE = new Counts(0, 0, 0, 0, 0);
-  }
-
-  /**
-   * Merges.
-   *
-   * @param clients directories of the client nodes
-   * @param nemesis the fault runner's events, in order of time
-   * @param loadEndNanos when the load had ended; later operations are the drain's
-   * @param startMillis wall-clock time of the start of the run
-   */
-  static Counts write(
-      RunDirectory run,
-      List<Path> clients,
-      Iterable<Operation> nemesis,
-      Phases phases,
-      long loadEndNanos,
-      long startMillis)
-      throws IOException {
+  /** Writes the files, and returns how the cluster took the load before the first fault. */
+  Saturation write(RunDirectory run) throws IOException {
     Map<Integer, Long> intended = new HashMap<>();
-    long operations = 0;
-    long invoked = 0;
-    long sends = 0;
-    long acknowledged = 0;
     Histogram before = new Histogram(2);
-    IntactMessages intact = new IntactMessages(nemesis);
+    IntactMessages intact = new IntactMessages(events);
     try (HistoryWriter writer = HistoryWriter.create(run.file("history.jsonl"));
         LatencyLog latency = new LatencyLog(run.latency(), startMillis)) {
-      HistoryMerge merge = HistoryMerge.open(clients, nemesis.iterator());
+      HistoryMerge merge = HistoryMerge.open(clients, events.iterator());
       while (merge.hasNext()) {
         Operation operation = intact.take(merge.next());
         writer.write(operation);
-        operations++;
         if (operation.byNemesis()) {
           continue;
         }
@@ -76,8 +50,6 @@ final class HistoryFile {
           if (operation.time() <= loadEndNanos) {
             long due = merge.intendedNanos();
             intended.put(operation.process(), due < 0 ? operation.time() : due);
-            invoked++;
-            sends += send ? 1 : 0;
           }
           continue;
         }
@@ -92,11 +64,10 @@ final class HistoryFile {
           before.recordValue(Math.max(0, operation.time() - due) / 1_000_000);
         }
         if (operation.type() == OperationType.OK) {
-          acknowledged += send ? 1 : 0;
           latency.record(operation.f(), phases.at(due), operation.time() - due, operation.time());
         }
       }
     }
-    return new Counts(operations, invoked, sends, acknowledged, before.getValueAtPercentile(50));
+    return new Saturation(before.getValueAtPercentile(50));
   }
 }

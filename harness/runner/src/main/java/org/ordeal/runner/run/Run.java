@@ -18,9 +18,9 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.model.failure.EnvironmentException;
-import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
@@ -117,35 +117,33 @@ public final class Run {
    * @throws UsageException where the system cannot be run in this way; a run directory may be there
    * @throws EnvironmentException where the machine lacks something
    */
-  public RunOutcome execute() {
-    return execute(ClusterPool.none());
+  public RunOutcome execute(Invocation invocation) {
+    return execute(invocation, ClusterPool.none());
   }
 
   /**
-   * Carries the run out as {@link #execute()} does, on a running cluster if the pool has one that
-   * fits.
+   * Carries the run out as {@link #execute(Invocation)} does, on a running cluster if the pool has
+   * one that fits.
    */
-  public RunOutcome execute(ClusterPool pool) {
+  public RunOutcome execute(Invocation invocation, ClusterPool pool) {
     interruption.runBy(Thread.currentThread());
     plan.check(parts.system());
     var upgrade = parts.upgrade();
     if (upgrade != null) {
       plan.checkUpgrade(parts.system(), upgrade);
     }
-    RunDirectory run = RunDirectory.create(plan.request().store(), plan.workload().name());
+    RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
-      return execute(run, pool);
+      return execute(run, invocation.command(), pool);
     }
   }
 
-  private RunOutcome execute(RunDirectory run, ClusterPool pool) {
-    RunVerdict closing = new RunVerdict(plan, parts, run, progress, findings, startMillis);
+  private RunOutcome execute(RunDirectory run, List<String> command, ClusterPool pool) {
+    RunResults results = new RunResults(run, parts.checks(), parts.reports(), progress);
     @Nullable ClusterLease lease = null;
     try {
-      Documents.write(
-          run.file("run.json"),
-          RunDescription.of(
-              plan, parts.system(), parts.upgrade(), Instant.ofEpochMilli(startMillis)));
+      RunInfo.Origin origin = RunInfo.Origin.here(command, Instant.ofEpochMilli(startMillis));
+      run.write(plan.describe(origin, parts.system(), parts.upgrade()));
       Documents.write(run.schedule(), plan.schedule());
       progress.phase("start");
       try {
@@ -165,7 +163,7 @@ public final class Run {
     } catch (OrdealException refused) {
       findings.doubt(String.valueOf(refused.getMessage()));
       interruption.done(Thread.currentThread());
-      closing.abandon(refused.exitCode());
+      results.abandon(findings.history(startMillis), findings.evidence(), refused.exitCode());
       throw refused;
     } catch (IOException ours) {
       findings.doubt("The run broke off: %s.".formatted(ours.getMessage()));
@@ -173,11 +171,11 @@ public final class Run {
     interruption.done(Thread.currentThread());
     // Files cannot be written by a thread that is interrupted.
     Thread.interrupted();
-    Results results = closing.close();
+    RunOutcome outcome = results.conclude(findings.history(startMillis), findings.evidence());
     if (lease != null) {
-      giveBack(lease, results);
+      giveBack(lease, outcome.results());
     }
-    return new RunOutcome(run, results, ExitCode.of(results.verdict()));
+    return outcome;
   }
 
   private void giveBack(ClusterLease lease, Results results) {
@@ -258,7 +256,7 @@ public final class Run {
       return true;
     }
     List<String> without =
-        LogPlacement.brokersWithout(cluster.nodes(), clock, plan.request().recovery());
+        LogPlacement.brokersWithout(cluster.nodes(), clock, plan.request().faults().recovery());
     if (!without.isEmpty()) {
       findings.doubt(
           Doubt.Kind.NOTHING_AT_STAKE,
@@ -291,7 +289,7 @@ public final class Run {
       throws IOException, InterruptedException {
     RunningCluster cluster = lease.cluster();
     LoadDefaults defaults = plan.workload().defaults();
-    Layout layout = plan.request().shape().layout(lease.topicPrefix(), defaults, cluster.groups());
+    Layout layout = plan.layout(lease.topicPrefix(), cluster.groups());
     progress.phase("set up");
     fleet.awaitReady(SETUP_BOUND);
     fleet.setUp(plan.workload().name(), layout, SETUP_BOUND);
@@ -317,7 +315,7 @@ public final class Run {
               defaults.processesPerQueue(),
               start,
               plan.schedule().durationMillis() + Overtime.mostMillis(plan.schedule()),
-              plan.request().shape().workloadOptions());
+              plan.request().load().shape().workloadOptions());
       fleet.start(order);
       nemesis.start(start);
       watch(cluster, fleet, nemesis, events, start);
@@ -326,7 +324,7 @@ public final class Run {
       progress.phase("heal");
       findings.unhealed(nemesis.healAll(HEAL_BOUND.toNanos()), nemesis.leftInForce());
       Documents.write(run.executed(), nemesis.executed());
-      Recovery.Outcome back = recovery.await(plan.request().recovery());
+      Recovery.Outcome back = recovery.await(plan.request().faults().recovery());
       findings.recovered(back);
       if (back.unrecovered().isEmpty() && !plan.schedule().faults().isEmpty()) {
         epilogue(cluster, fleet, order);
@@ -360,7 +358,7 @@ public final class Run {
     long beforeNanos = startNanos;
     long latestNanos = endNanos + Overtime.mostMillis(plan.schedule()) * 1_000_000L;
     while (cluster.nanos()
-        < (nemesis.needsOvertime(plan.request().recovery()) ? latestNanos : endNanos)) {
+        < (nemesis.needsOvertime(plan.request().faults().recovery()) ? latestNanos : endNanos)) {
       long rest = (latestNanos - cluster.nanos()) / 1_000_000;
       clock.sleep(Duration.ofMillis(Math.clamp(rest, 1, events.pollInterval().toMillis())));
       Reply.Progress now = fleet.progress();

@@ -1,6 +1,5 @@
 package org.ordeal.runner.run;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -12,7 +11,6 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.history.NodeKind;
-import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.load.ClientFleet;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -26,7 +24,7 @@ import org.ordeal.runner.plan.FaultCatalogue;
  * @param catalogue the faults
  * @param checks every check there is, by name
  * @param fleets makes the fleet of a running cluster
- * @param reports write what people read, each on its own: one that fails does not stop the next
+ * @param reports write what people read
  */
 record RunContext(
     ClusterRuntime runtime,
@@ -35,13 +33,7 @@ record RunContext(
     FaultCatalogue catalogue,
     Map<String, HistoryCheck> checks,
     Function<RunningCluster, Fleet> fleets,
-    List<ReportWriter> reports) {
-
-  /** Writes one report of a finished run into its directory. */
-  @FunctionalInterface
-  interface ReportWriter {
-    void write(RunDirectory run) throws IOException;
-  }
+    List<RunResults.Report> reports) {
 
   RunContext {
     checks = Map.copyOf(checks);
@@ -58,7 +50,7 @@ record RunContext(
         FaultCatalogue.ofClassPath(),
         HistoryChecks.byName(),
         RunContext::clientFleet,
-        Reporting.all());
+        RunResults.REPORTS);
   }
 
   private static Fleet clientFleet(RunningCluster cluster) {

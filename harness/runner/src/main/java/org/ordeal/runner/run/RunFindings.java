@@ -1,7 +1,5 @@
 package org.ordeal.runner.run;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -14,15 +12,14 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Note;
 import org.ordeal.history.Operation;
-import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.run.RunEvidence;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
-import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.control.Reply;
 
-/** Results of a run so far; filled stage by stage, by one thread. */
+/** Evidence of a run so far; filled stage by stage, by one thread. */
 final class RunFindings {
 
   private final List<Doubt> doubts = new ArrayList<>();
@@ -43,7 +40,6 @@ final class RunFindings {
   private long acknowledged;
   private long skippedBefore;
   private long skipped;
-  private HistoryFile.Counts counts = HistoryFile.Counts.NONE;
 
   void begin(Nemesis runner, NemesisJournal written, Fleet fleet, HostDisk disk) {
     nemesis = runner;
@@ -59,10 +55,6 @@ final class RunFindings {
 
   void doubt(Doubt.Kind kind, String sentence) {
     doubts.add(new Doubt(kind, sentence));
-  }
-
-  List<Doubt> doubts() {
-    return List.copyOf(doubts);
   }
 
   /**
@@ -109,26 +101,12 @@ final class RunFindings {
     proof = result;
   }
 
-  /** The check of the fault disks; empty in a run without. */
-  Optional<CheckResult> proof() {
-    return Optional.ofNullable(proof);
-  }
-
   List<String> unrecovered() {
     return List.copyOf(unrecovered);
   }
 
-  List<String> recoveryReasons() {
-    return List.copyOf(recoveryReasons);
-  }
-
   void note(Note note) {
     notes.add(note);
-  }
-
-  /** Returns observations that decide nothing. */
-  List<Note> notes() {
-    return List.copyOf(notes);
   }
 
   void loadEnded(long nanos) {
@@ -214,24 +192,9 @@ final class RunFindings {
     }
   }
 
-  /** Notes that queues were not read to their end, where nothing has said so yet. */
-  void drainEnded() {
-    if (!drained && doubts.stream().noneMatch(doubt -> doubt.kind() == Doubt.Kind.NOT_DRAINED)) {
-      doubt(Doubt.Kind.NOT_DRAINED, "The queues were not read to their end.");
-    }
-  }
-
-  List<FaultRecord> faults() {
+  private List<FaultRecord> faults() {
     Nemesis runner = nemesis;
     return runner == null ? List.of() : runner.records();
-  }
-
-  HistoryFile.Counts counts() {
-    return counts;
-  }
-
-  Phases phases() {
-    return Phases.of(faults(), endNanos);
   }
 
   /** Messages that were missing and stand in a node's files. */
@@ -242,35 +205,25 @@ final class RunFindings {
     }
   }
 
-  /** Writes the history of what is known by now. */
-  void merge(RunDirectory run, RunPlan plan, long startMillis) throws IOException {
+  /** Returns the history of what is known by now. */
+  HistoryFile history(long startMillis) {
     NemesisJournal written = journal;
-    List<Operation> operations = written == null ? List.of() : written.operations();
-    try {
-      counts = HistoryFile.write(run, clients, operations, phases(), loadEndNanos, startMillis);
-    } catch (UncheckedIOException unreadable) {
-      throw unreadable.getCause();
-    }
+    List<Operation> events = written == null ? List.of() : written.operations();
+    return new HistoryFile(
+        clients, events, Phases.of(faults(), endNanos), loadEndNanos, startMillis);
   }
 
-  /** Says, or doubts the run, where the load was more than the cluster carried. */
-  void compareWithCapacity() {
-    Saturation saturation = new Saturation(counts.medianMillisBefore());
-    if (saturation.doubted()) {
-      doubt(Doubt.Kind.SATURATED, saturation.sentence());
-    } else if (saturation.noted()) {
-      notes.add(new Note(Note.Kind.SATURATED, saturation.sentence()));
+  /** Returns what is known beside the history, once the nodes have ended. */
+  RunEvidence evidence() {
+    if (!drained && doubts.stream().noneMatch(doubt -> doubt.kind() == Doubt.Kind.NOT_DRAINED)) {
+      doubt(Doubt.Kind.NOT_DRAINED, "The queues were not read to their end.");
     }
-  }
-
-  /** Doubts a history that lacks sends which the client nodes had counted as acknowledged. */
-  void compareWithCounters() {
-    long counted = acknowledgedBefore + acknowledged;
-    if (counts.sendsAcknowledged() < counted) {
-      doubt(
-          Doubt.Kind.INCOMPLETE_HISTORY,
-          "The history has %d acknowledged sends, and the client nodes had counted %d: some were not recorded."
-              .formatted(counts.sendsAcknowledged(), counted));
-    }
+    return new RunEvidence(
+        faults(),
+        new RunEvidence.Nodes(unrecovered(), List.copyOf(recoveryReasons), List.of()),
+        acknowledgedBefore + acknowledged,
+        proof == null ? List.of() : List.of(proof),
+        doubts,
+        notes);
   }
 }

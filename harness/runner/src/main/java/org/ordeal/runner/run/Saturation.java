@@ -1,5 +1,9 @@
 package org.ordeal.runner.run;
 
+import org.ordeal.history.Doubt;
+import org.ordeal.history.Note;
+import org.ordeal.model.run.RunEvidence;
+
 /**
  * Reaction of a cluster to the load before the first fault. In one that is saturated, messages wait
  * for seconds in the clients: neither the moment of a fault nor the length of an outage means much
@@ -22,6 +26,16 @@ record Saturation(long medianMillis) {
 
   boolean doubted() {
     return medianMillis >= DOUBTED_MILLIS;
+  }
+
+  /**
+   * Returns the evidence with a doubt or a note, where the load was more than the cluster carried.
+   */
+  RunEvidence addTo(RunEvidence evidence) {
+    if (doubted()) {
+      return evidence.with(new Doubt(Doubt.Kind.SATURATED, sentence()));
+    }
+    return noted() ? evidence.with(new Note(Note.Kind.SATURATED, sentence())) : evidence;
   }
 
   String sentence() {

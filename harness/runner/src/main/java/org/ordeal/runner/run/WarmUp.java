@@ -2,7 +2,6 @@ package org.ordeal.runner.run;
 
 import java.io.IOException;
 import java.time.Duration;
-import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.Fleet;
@@ -58,7 +57,7 @@ public final class WarmUp {
    */
   double rate(RunDirectory run, Layout layout, Duration setUpBound)
       throws IOException, InterruptedException {
-    boolean given = plan.request().rate() != null;
+    boolean given = plan.request().load().rate() != null;
     // The rate of a recorded run was carried by warm JVMs, and would saturate cold ones.
     boolean recorded =
         plan.schedule().faults().stream().anyMatch(entry -> !entry.roles().isEmpty());
@@ -85,8 +84,7 @@ public final class WarmUp {
               .formatted(Math.round(carried), rate));
       return rate;
     }
-    Documents.write(
-        run.file("run.json"), RunDescription.measured(run.info(), Math.round(carried), rate));
+    run.write(run.info().measured(Math.round(carried), (int) rate));
     progress.say(
         "the cluster carries %d operations a second on this machine; the load is %d (--rate sets it)"
             .formatted(Math.round(carried), rate));
@@ -125,7 +123,7 @@ public final class WarmUp {
             Math.min(PROCESSES_PER_QUEUE, defaults.processesPerQueue()),
             clock.nanos(),
             LONGEST.toMillis(),
-            plan.request().shape().workloadOptions()));
+            plan.request().load().shape().workloadOptions()));
     SteadyRate rate = new SteadyRate();
     long end = clock.nanos() + LONGEST.toNanos();
     while (!rate.steady() && clock.nanos() < end) {

@@ -3,31 +3,41 @@ package org.ordeal.runner.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.workloads.LoadDefaults;
+import org.ordeal.model.run.LoadShape;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.run.FakeWorld;
+import org.ordeal.workloads.Workloads;
+import org.ordeal.workloads.control.Layout;
 
 class LoadShapeTest {
 
-  private static final LoadDefaults DEFAULTS = new LoadDefaults(100, 1, 1, 4, 1);
+  private static Layout layout(LoadShape shape) {
+    RunSpec spec =
+        RunSpec.of("durability")
+            .withLoad(new RunSpec.Load("durability", Duration.ofSeconds(5), null, null, shape));
+    return RunPlan.of(
+            spec,
+            Workloads.all(),
+            FaultCatalogue.ofClassPath(),
+            new FakeWorld(FakeWorld.Flaw.NONE).runtime())
+        .layout("t", List.of("g0"));
+  }
 
   @Test
   void shouldChangeWhatWasGivenOnly() {
     LoadShape shape = new LoadShape(3, null, 4096);
 
-    assertThat(shape.layout("t", DEFAULTS, List.of("g0")).queues()).hasSize(12);
+    assertThat(layout(shape).topics()).hasSize(3);
+    assertThat(layout(shape).queuesPerGroup())
+        .isEqualTo(layout(LoadShape.DEFAULT).queuesPerGroup());
     assertThat(shape.workloadOptions()).isEqualTo(Map.of("bodyBytes", 4096));
-    assertThat(LoadShape.DEFAULT.layout("t", DEFAULTS, List.of("g0")).queues()).hasSize(4);
+    assertThat(layout(new LoadShape(2, 3, null)).queues()).hasSize(6);
     assertThat(LoadShape.DEFAULT.workloadOptions()).isEmpty();
-  }
-
-  @Test
-  void shouldBeRepeatedByAReplay() {
-    LoadShape shape = new LoadShape(null, 2, 100);
-    assertThat(LoadShape.of(shape.options())).isEqualTo(shape);
-    assertThat(LoadShape.of(Map.of())).isEqualTo(LoadShape.DEFAULT);
   }
 
   @Test

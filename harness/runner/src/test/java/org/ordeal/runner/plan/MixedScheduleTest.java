@@ -21,7 +21,8 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.verdict.promise.Promise;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.Promise;
 import org.ordeal.verdict.promise.Promises;
 
 class MixedScheduleTest {

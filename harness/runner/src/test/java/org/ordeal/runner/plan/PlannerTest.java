@@ -24,6 +24,7 @@ import org.ordeal.history.Schedule.Role;
 import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 
 class PlannerTest {
 

@@ -24,12 +24,12 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.run.Promise;
 import org.ordeal.runner.planted.Plants.Plant;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.verdict.promise.Promise;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 

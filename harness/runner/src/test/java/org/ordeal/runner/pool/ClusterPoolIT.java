@@ -17,14 +17,13 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.Note;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.FaultRequest;
-import org.ordeal.runner.plan.LoadShape;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.Run;
 import org.ordeal.runner.run.RunOutcome;
@@ -71,40 +70,33 @@ class ClusterPoolIT {
 
   private RunOutcome run(ClusterPool pool, String fault) {
     // Two runs of one cell, as far as the pool can tell.
-    RunRequest request =
-        plan("durability", "none").request().with(1, plan("durability", fault).schedule());
+    RunSpec request =
+        plan("durability", "none").request().withSchedule(plan("durability", fault).schedule());
     return Run.of(
             RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime),
             runtime,
             Systems.resolve("reference", _ -> {}),
             Progress.silent(),
             new Interruption())
-        .execute(pool);
+        .execute(Invocation.of(request, store), pool);
   }
 
   private RunPlan plan(String workload, String fault) {
-    RunRequest request =
-        new RunRequest(
-            List.of("ordeal"),
-            workload,
-            "reference",
-            Topology.SINGLE,
-            Flush.ASYNC,
-            null,
-            1,
-            1,
-            FaultRequest.parse(List.of(fault)),
-            null,
-            Duration.ofSeconds(10),
-            100,
-            1,
-            LoadShape.DEFAULT,
-            runtime.name(),
-            Map.of("flushIntervalCommitLog", "60000", "flushCommitLogLeastPages", "1000000"),
-            Requirement.DOCUMENTED,
-            store,
-            Duration.ofSeconds(120),
-            1);
+    RunSpec request =
+        RunSpec.of(workload)
+            .withCluster(
+                RunSpec.Cluster.of(Topology.SINGLE, Flush.ASYNC)
+                    .withNameServers(1)
+                    .withProperties(
+                        Map.of(
+                            "flushIntervalCommitLog",
+                            "60000",
+                            "flushCommitLogLeastPages",
+                            "1000000")))
+            .withFaults(FaultRequest.parse(List.of(fault)), Duration.ofSeconds(10))
+            .withRate(100)
+            .withClients(1)
+            .withRecovery(Duration.ofSeconds(120));
     return RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
   }
 }

@@ -27,10 +27,10 @@ import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 
 /** A cluster, its clients and a check that need no process: what a run does around them is real. */
-final class FakeWorld {
+public final class FakeWorld {
 
   /** Flaw of the cluster. */
-  enum Flaw {
+  public enum Flaw {
     NONE,
     LOSES_MESSAGES,
     SHOWS_MESSAGES_AFTER_A_RESTART,
@@ -71,11 +71,11 @@ final class FakeWorld {
 
   private volatile @Nullable FakeFleet fleet;
 
-  FakeWorld(Flaw flaw) {
+  public FakeWorld(Flaw flaw) {
     this.flaw = flaw;
   }
 
-  ClusterRuntime runtime() {
+  public ClusterRuntime runtime() {
     return new FakeRuntime();
   }
 

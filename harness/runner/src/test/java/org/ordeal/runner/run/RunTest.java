@@ -19,7 +19,6 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Note;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
-import org.ordeal.history.RunInfo;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
@@ -28,13 +27,13 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FakeFault.Conduct;
 import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.LoadShape;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.RunRequest;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.run.FakeWorld.Flaw;
 
@@ -107,16 +106,16 @@ class RunTest {
   @Test
   void shouldLoadHalfOfWhatTheClusterCarriesWhereNobodySetsARate() throws Exception {
     FakeWorld world = new FakeWorld(Flaw.NONE);
-    RunRequest unrated =
+    RunSpec unrated =
         request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, null);
     RunOutcome outcome =
         runWith(world, Conduct.TAKES, unrated, Progress.silent(), new Interruption());
 
     assertThat(outcome.results().verdict()).isEqualTo(Verdict.PASS);
     assertThat(world.ratePerSecond).isBetween(199.0, 201.0);
-    assertThat(outcome.directory().info().options())
-        .containsEntry("rate", (long) world.ratePerSecond)
-        .containsKey("carriedPerSecond");
+    RunInfo info = outcome.directory().info();
+    assertThat(info.spec().load().rate()).isEqualTo((int) world.ratePerSecond);
+    assertThat(info.setup().carriedPerSecond()).isNotNull();
   }
 
   @Test
@@ -510,31 +509,11 @@ class RunTest {
   @Test
   void shouldPromiseOfAControllerGroupWhatItsOwnSettingsPromise() {
     FakeWorld world = new FakeWorld(Flaw.NONE);
-    RunRequest defaults =
+    RunSpec defaults =
         request("durability", Topology.CONTROLLER, Flush.SYNC, KILL, Requirement.DOCUMENTED);
     assertThat(plan(world, defaults).promise().keeps()).isFalse();
-    RunRequest hardened =
-        new RunRequest(
-            defaults.command(),
-            defaults.workload(),
-            defaults.system(),
-            defaults.topology(),
-            defaults.flush(),
-            defaults.nodes(),
-            defaults.groups(),
-            defaults.nameServers(),
-            defaults.faults(),
-            defaults.schedule(),
-            defaults.time(),
-            defaults.rate(),
-            defaults.clients(),
-            LoadShape.DEFAULT,
-            defaults.runtime(),
-            Topology.CONTROLLER.hardened(),
-            defaults.require(),
-            defaults.store(),
-            defaults.recovery(),
-            defaults.seed());
+    RunSpec hardened =
+        defaults.withCluster(defaults.cluster().withProperties(Topology.CONTROLLER.hardened()));
     assertThat(plan(world, hardened).promise().keeps()).isTrue();
   }
 
@@ -547,14 +526,14 @@ class RunTest {
       Progress progress,
       Interruption interruption) {
     Topology topology = flush == Flush.ASYNC ? Topology.SINGLE : Topology.DLEDGER;
-    RunRequest request = request("durability", topology, flush, schedule, require);
+    RunSpec request = request("durability", topology, flush, schedule, require);
     return runWith(world, conduct, request, progress, interruption);
   }
 
   private RunOutcome runWith(
       FakeWorld world,
       Conduct conduct,
-      RunRequest request,
+      RunSpec request,
       Progress progress,
       Interruption interruption) {
     FaultCatalogue catalogue =
@@ -584,10 +563,11 @@ class RunTest {
             Map.of("durability", new FakeCheck()),
             world::fleet,
             List.of());
-    return new Run(plan, parts, progress, interruption, world.clock).execute();
+    return new Run(plan, parts, progress, interruption, world.clock)
+        .execute(new Invocation(List.of("ordeal", "run"), store));
   }
 
-  private static RunPlan plan(FakeWorld world, RunRequest request) {
+  private static RunPlan plan(FakeWorld world, RunSpec request) {
     return RunPlan.of(
         request,
         List.of(FakeWorld.workload()),
@@ -595,39 +575,27 @@ class RunTest {
         world.runtime());
   }
 
-  private RunRequest request(
+  private RunSpec request(
       String workload, Topology topology, Flush flush, Schedule schedule, Requirement require) {
     return request(workload, topology, flush, schedule, require, 500);
   }
 
-  private RunRequest request(
+  private RunSpec request(
       String workload,
       Topology topology,
       Flush flush,
       Schedule schedule,
       Requirement require,
       @Nullable Integer rate) {
-    return new RunRequest(
-        List.of("ordeal", "run"),
-        workload,
-        "fake",
-        topology,
-        flush,
-        null,
-        1,
-        1,
-        List.of(),
-        schedule,
-        Duration.ofSeconds(2),
-        rate,
-        1,
-        LoadShape.DEFAULT,
-        "process",
-        Map.of(),
-        require,
-        store,
-        recovery,
-        42);
+    return RunSpec.of(workload)
+        .withSystem("fake")
+        .withCluster(RunSpec.Cluster.of(topology, flush).withNameServers(1))
+        .withSchedule(schedule)
+        .withRate(rate)
+        .withClients(1)
+        .withRequirement(require)
+        .withRecovery(recovery)
+        .withSeed(42);
   }
 
   private static Schedule schedule(Schedule.Entry... entries) {

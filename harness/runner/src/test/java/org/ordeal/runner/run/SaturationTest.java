@@ -39,15 +39,8 @@ class SaturationTest {
         process.info("n0", "lost" + i, "timeout");
       }
     }
-    HistoryFile.Counts counts =
-        HistoryFile.write(
-            RunDirectory.create(directory.resolve("store"), "durability"),
-            List.of(client),
-            List.of(),
-            phases,
-            Long.MAX_VALUE,
-            0);
-    return new Saturation(counts.medianMillisBefore());
+    return new HistoryFile(List.of(client), List.of(), phases, Long.MAX_VALUE, 0)
+        .write(RunDirectory.create(directory.resolve("store"), "durability"));
   }
 
   @Test

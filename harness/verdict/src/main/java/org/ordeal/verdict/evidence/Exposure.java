@@ -64,6 +64,9 @@ public final class Exposure {
   /** Nodes that were read after the load. */
   private final Set<String> drained = new HashSet<>();
 
+  /** Sends, and writes of registers. */
+  private final Attempts writes = new Attempts();
+
   private boolean readBack;
 
   /** Polls that were answered, and whether any of them returned a message. */
@@ -152,6 +155,9 @@ public final class Exposure {
     if (!NOT_OF_THE_LOAD.contains(operation.f())) {
       operations.computeIfAbsent(operation.f(), f -> new Attempts()).count(operation);
     }
+    if (LogOperations.writes(operation.f())) {
+      writes.count(operation);
+    }
     if (LogOperations.appends(operation.f()) && operation.key() != null) {
       sends.computeIfAbsent(operation.key(), key -> new Attempts()).count(operation);
     }
@@ -175,6 +181,21 @@ public final class Exposure {
   /** Returns whether a successful operation of this name stores something. */
   private static boolean changes(String f) {
     return LogOperations.writes(f) || f.equals("cas");
+  }
+
+  /** Returns whether the clients did nothing at all. */
+  public boolean isEmpty() {
+    return operations.isEmpty() && drained.isEmpty();
+  }
+
+  /** Returns the number of sends, or writes of a register, that were begun. */
+  public long sends() {
+    return writes.begun;
+  }
+
+  /** Returns the number of sends that certainly took effect. */
+  public long sendsAcknowledged() {
+    return writes.succeeded;
   }
 
   /** Returns the names of broker groups by node, as far as the history tells them. */

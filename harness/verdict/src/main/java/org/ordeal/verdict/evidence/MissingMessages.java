@@ -21,6 +21,9 @@ import org.ordeal.history.OperationType;
  */
 public record MissingMessages(Map<String, Acknowledgement> acknowledged) {
 
+  /** No message is missing. */
+  public static final MissingMessages NONE = new MissingMessages(Map.of());
+
   /**
    * The acknowledgement of a message that is missing.
    *

@@ -22,6 +22,8 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.Unpromised;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunInfo;
 
 /**
  * The findings that break no promise of a run. An excuse covers occurrences of one anomaly, never a
@@ -57,26 +59,26 @@ public record Excuses(
     this(system, promise, everything, controllers, Map.of());
   }
 
-  /** Returns the same for a cluster with these properties, which tell where its controllers run. */
-  public Excuses with(Map<String, String> properties) {
-    return new Excuses(
-        system,
-        promise,
-        everything,
-        controllers && !Configuration.standaloneControllers(properties),
-        groups);
+  /** Returns the excuses of a run. */
+  public static Excuses of(RunInfo run) {
+    return of(run, run.criteria().promise(), run.spec().requirement() == Requirement.KEEPS);
+  }
+
+  /** Returns the excuses that a run would have had without {@code --require}. */
+  public static Excuses documented(RunInfo run) {
+    return of(run, run.criteria().promise().documented(), false);
+  }
+
+  private static Excuses of(RunInfo run, Promise promise, boolean everything) {
+    boolean controllers =
+        run.topology() == Topology.CONTROLLER
+            && !Configuration.standaloneControllers(run.spec().cluster().properties());
+    return new Excuses(run.traits(), promise, everything, controllers);
   }
 
   /** Returns the same for a cluster with these groups, by node. */
   public Excuses in(Map<String, String> byNode) {
     return new Excuses(system, promise, everything, controllers, byNode);
-  }
-
-  /** Makes the excuses of a run. */
-  public static Excuses of(
-      SystemTraits system, Topology topology, Promise promise, Requirement require) {
-    return new Excuses(
-        system, promise, require == Requirement.KEEPS, topology == Topology.CONTROLLER);
   }
 
   /**
@@ -119,13 +121,6 @@ public record Excuses(
 
   private Set<Unpromised> unpromised() {
     return everything ? Set.of() : system.unpromised();
-  }
-
-  /** Returns the traits by which a run that stored only the name of its system was judged. */
-  public static SystemTraits traitsOf(String name) {
-    return name.equals("reference") || name.startsWith("mutant:")
-        ? SystemTraits.reference(name)
-        : SystemTraits.apache(name, "");
   }
 
   private Optional<String> unpromised(

@@ -18,6 +18,7 @@ import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.Promise;
 
 /** The table of promises: topology x flush mode x fault. */
 public final class Promises {

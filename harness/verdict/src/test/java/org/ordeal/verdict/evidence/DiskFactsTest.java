@@ -16,9 +16,9 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.run.Promise;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.verdict.promise.Promise;
 
 /** Tests that nothing is judged that a fault disk did and no local disk does. */
 class DiskFactsTest {

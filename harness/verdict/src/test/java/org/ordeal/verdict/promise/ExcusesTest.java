@@ -24,10 +24,14 @@ import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.Unpromised;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.SampleRuns;
 
 /** Tests what no promise covers, by anomaly and by system. */
 class ExcusesTest {
@@ -208,13 +212,11 @@ class ExcusesTest {
 
   @Test
   void shouldExcuseByStandaloneControllersAndThenNotByNameServers() {
-    Excuses embedded =
-        Excuses.of(
-            SystemTraits.apache("Apache", "5.5.0"),
-            Topology.CONTROLLER,
-            new Promise(true, ""),
-            Requirement.DOCUMENTED);
-    controllers = embedded.with(Map.of("enableControllerInNamesrv", "false")).controllers();
+    RunSpec.Cluster standalone =
+        RunSpec.Cluster.of(Topology.CONTROLLER, Flush.SYNC)
+            .withProperties(Map.of("enableControllerInNamesrv", "false"));
+    RunSpec spec = RunSpec.of("log").withSystem("rocketmq:5.5.0").withCluster(standalone);
+    controllers = Excuses.of(SampleRuns.info(spec, new Promise(true, ""))).controllers();
     for (String node : List.of("ctl0", "ns0")) {
       FaultRecord down =
           new FaultRecord(
@@ -248,7 +250,7 @@ class ExcusesTest {
     for (Requirement require : List.of(Requirement.DOCUMENTED, Requirement.NONE)) {
       Promise promise = Promises.required(require, new Promise(false, "It may lose."));
       assertThat(
-              Excuses.of(SystemTraits.reference("reference"), Topology.SINGLE, promise, require)
+              Excuses.of(SampleRuns.info(RunSpec.of("delay").withRequirement(require), promise))
                   .of(stuck, Set.of(kind), List.of())
                   .isPresent())
           .isEqualTo(require == Requirement.NONE);

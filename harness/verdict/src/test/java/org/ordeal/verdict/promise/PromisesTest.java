@@ -19,6 +19,7 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.Promise;
 
 class PromisesTest {
 

@@ -1,12 +1,8 @@
-package org.ordeal.runner.plan;
+package org.ordeal.model.run;
 
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.workloads.LoadDefaults;
-import org.ordeal.workloads.control.Layout;
 
 /**
  * Size of messages and number of queues of a load, where a user wants others than the workload has.
@@ -45,44 +41,8 @@ public record LoadShape(
     }
   }
 
-  /** Reads the shape from the options of a stored run. */
-  static LoadShape of(Map<String, Object> options) {
-    return new LoadShape(
-        number(options.get("topics")),
-        number(options.get("queues")),
-        number(options.get("messageBytes")));
-  }
-
-  /** Returns the topics and queues of a load. */
-  public Layout layout(String prefix, LoadDefaults defaults, List<String> groups) {
-    return Layout.of(
-        prefix,
-        topics == null ? defaults.topics() : topics,
-        groups,
-        queues == null ? defaults.queues() : queues);
-  }
-
   /** Returns the options that tell a workload the length of its messages. */
   public Map<String, Object> workloadOptions() {
     return messageBytes == null ? Map.of() : Map.of("bodyBytes", messageBytes);
-  }
-
-  private static @Nullable Integer number(@Nullable Object value) {
-    return value instanceof Number number ? number.intValue() : null;
-  }
-
-  /** Returns what differs from the workload's own, by the names that {@link #of} reads. */
-  public Map<String, Object> options() {
-    Map<String, Object> options = new TreeMap<>();
-    put(options, "topics", topics);
-    put(options, "queues", queues);
-    put(options, "messageBytes", messageBytes);
-    return options;
-  }
-
-  private static void put(Map<String, Object> options, String name, @Nullable Integer value) {
-    if (value != null) {
-      options.put(name, value.longValue());
-    }
   }
 }

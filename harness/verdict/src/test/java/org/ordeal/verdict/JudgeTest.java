@@ -22,7 +22,7 @@ import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 
 /** Checks stored runs again; each directory in the resources once had the wrong verdict. */
-class RecheckTest {
+class JudgeTest {
 
   @TempDir private Path scratch;
 
@@ -38,7 +38,7 @@ class RecheckTest {
   })
   void shouldReachTheVerdictThatTheHistoryDeserves(String name, Verdict verdict, String why)
       throws IOException {
-    Judgement judgement = judge(copy(name), CheckBudget.standard());
+    Results judgement = judge(copy(name), CheckBudget.standard());
     assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
     if (verdict == Verdict.FAIL) {
       assertThat(judgement.failures())
@@ -55,7 +55,7 @@ class RecheckTest {
     Path run = healthy();
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
     doubt(run, new Doubt(Doubt.Kind.HARNESS, "The machine's disk was full."));
-    Judgement judgement = judge(run, CheckBudget.standard());
+    Results judgement = judge(run, CheckBudget.standard());
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judgement.reason()).contains("The machine's disk was full.");
   }
@@ -71,7 +71,7 @@ class RecheckTest {
   void shouldNotPassAnUnknownRunOfAVersionThatStoredNoDoubts() throws IOException {
     Path run = healthy();
     doubt(run);
-    Judgement judgement = judge(run, CheckBudget.ofTime(Duration.ofSeconds(30)));
+    Results judgement = judge(run, CheckBudget.ofTime(Duration.ofSeconds(30)));
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judgement.reason()).contains("because of something");
   }
@@ -86,13 +86,13 @@ class RecheckTest {
             .formatted(lines.size()));
     Files.write(history, lines);
 
-    Judgement judgement = judge(run, CheckBudget.standard());
+    Results judgement = judge(run, CheckBudget.standard());
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judgement.reason()).contains("no drain of n1");
   }
 
-  private static Judgement judge(Path run, CheckBudget budget) throws IOException {
-    return Recheck.of(RunDirectory.existing(run), budget);
+  private static Results judge(Path run, CheckBudget budget) throws IOException {
+    return Judge.of(RunDirectory.existing(run)).judge(budget);
   }
 
   /** Makes a run of which every promise held: sends that a drain returned. */

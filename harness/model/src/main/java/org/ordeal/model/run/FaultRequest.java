@@ -1,4 +1,4 @@
-package org.ordeal.runner.plan;
+package org.ordeal.model.run;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.plan.FaultCatalogue;
 
 /**
  * One fault as the user asked for it.

@@ -1,4 +1,4 @@
-package org.ordeal.runner.run;
+package org.ordeal.verdict;
 
 import java.util.Collection;
 import java.util.EnumSet;
@@ -30,9 +30,10 @@ final class MessageTotals {
    * of any check stands: what consumers miss is lost, or unreadable if a log holds it, and where a
    * check could not judge, the rest is undecided.
    *
-   * @param load counts of the load, where no check counted
+   * @param attempted sends in the history; stands where no check counted
+   * @param acknowledged those that certainly took effect
    */
-  static MessageCounts of(Map<String, CheckResult> checks, HistoryFile.Counts load) {
+  static MessageCounts of(Map<String, CheckResult> checks, long attempted, long acknowledged) {
     CheckResult accounts = checks.getOrDefault(ACCOUNTS, checks.get("log"));
     Map<String, Long> counts = new HashMap<>();
     if (accounts != null && accounts.counts().containsKey("acknowledged")) {
@@ -41,8 +42,8 @@ final class MessageTotals {
       checks
           .values()
           .forEach(check -> check.counts().forEach((n, c) -> counts.merge(n, c, Math::max)));
-      counts.putIfAbsent("attempted", load.sends());
-      counts.putIfAbsent("acknowledged", load.sendsAcknowledged());
+      counts.putIfAbsent("attempted", attempted);
+      counts.putIfAbsent("acknowledged", acknowledged);
       classify(counts, checks.values());
     }
     MessageCounts messages = MessageCounts.of(counts);

@@ -1,11 +1,10 @@
-package org.ordeal.runner.run;
+package org.ordeal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,20 +12,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
-import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.model.configuration.Topology;
-import org.ordeal.verdict.HistoryJudgement;
-import org.ordeal.verdict.Judgement;
-import org.ordeal.verdict.WorkloadChecks;
-import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.verdict.promise.Promise;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.SampleRuns;
 
 /**
  * Apache's broker may miss, for a moment, what it has just acknowledged; nothing older, and the
@@ -72,25 +69,18 @@ class LateReadsTest {
     return HistorySource.of("test", operations);
   }
 
-  private static Judgement judge(HistorySource history, String system, Requirement require) {
-    Map<String, CheckResult> checks =
-        new WorkloadChecks(List.of("log", "linearizable-log"), HistoryChecks.byName())
-            .judge(history, CheckBudget.standard());
-    return HistoryJudgement.of(
-        history,
-        new HistoryJudgement.Known(
-            Excuses.of(
-                traits(system), Topology.SINGLE, new Promise(true, "It keeps all."), require),
-            List.of(),
-            List.of(),
-            List.of()),
-        checks,
-        1);
+  private static Results judge(HistorySource history, String system, Requirement require) {
+    RunSpec spec = RunSpec.of("log").withSystem(system).withRequirement(require);
+    RunInfo info =
+        SampleRuns.info(spec, new Promise(true, "It keeps all."), "log", "linearizable-log");
+    WorkloadChecks checks = new WorkloadChecks(info.criteria().checks(), HistoryChecks.byName());
+    return new Judge(info, RunEvidence.of(List.of(), List.of()), history, checks)
+        .judge(CheckBudget.standard());
   }
 
   @Test
   void shouldPermitApacheToMissWhatItAcknowledgedAMomentAgo() {
-    Judgement judgement = judge(missedAfter(300), "rocketmq:5.5.0", Requirement.DOCUMENTED);
+    Results judgement = judge(missedAfter(300), "rocketmq:5.5.0", Requirement.DOCUMENTED);
 
     assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.PASS);
     assertThat(judgement.checks().values())
@@ -142,11 +132,5 @@ class LateReadsTest {
   void shouldFailApacheForMissingWhatWasAcknowledgedLongAgo() {
     assertThat(judge(missedAfter(1_500), "rocketmq:5.5.0", Requirement.DOCUMENTED).verdict())
         .isEqualTo(Verdict.FAIL);
-  }
-
-  private static SystemTraits traits(String system) {
-    return system.startsWith("rocketmq:")
-        ? SystemTraits.apache(system, "")
-        : SystemTraits.reference(system);
   }
 }

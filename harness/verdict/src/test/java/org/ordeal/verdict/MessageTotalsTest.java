@@ -1,4 +1,4 @@
-package org.ordeal.runner.run;
+package org.ordeal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,8 +10,6 @@ import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Verdict;
 
 class MessageTotalsTest {
-
-  private static final HistoryFile.Counts LOAD = new HistoryFile.Counts(500, 120, 120, 100, 3);
 
   @Test
   void shouldCountAsLostWhatConsumersMiss() {
@@ -60,12 +58,12 @@ class MessageTotalsTest {
             List.of(),
             List.of(),
             "Not drained.");
-    assertThat(MessageTotals.of(Map.of("delay", check), LOAD).undecided()).isEqualTo(100);
+    assertThat(MessageTotals.of(Map.of("delay", check), 120, 100).undecided()).isEqualTo(100);
   }
 
   private static MessageCounts totals(String name, Verdict verdict, Map<String, Long> counts) {
     CheckResult check =
         new CheckResult(name, verdict, "because", 10, 0, counts, List.of(), Map.of());
-    return MessageTotals.of(Map.of(name, check), LOAD);
+    return MessageTotals.of(Map.of(name, check), 120, 100);
   }
 }

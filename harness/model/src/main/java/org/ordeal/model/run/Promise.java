@@ -1,9 +1,8 @@
-package org.ordeal.verdict.promise;
+package org.ordeal.model.run;
 
-import java.util.Collection;
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
-import org.ordeal.history.RunInfo;
 
 /**
  * Promise of a configuration under the faults of a run.
@@ -20,30 +19,12 @@ import org.ordeal.history.RunInfo;
 public record Promise(boolean keeps, boolean waived, Set<Integer> losesTo, String sentence) {
 
   public Promise {
-    losesTo = Set.copyOf(losesTo);
+    losesTo = Collections.unmodifiableSet(new TreeSet<>(losesTo));
   }
 
   /** Makes one that nobody has waived, and that treats all faults alike. */
   public Promise(boolean keeps, String sentence) {
     this(keeps, false, Set.of(), sentence);
-  }
-
-  /** Returns the promise of a stored run. */
-  public static Promise of(RunInfo run) {
-    // Runs of earlier versions do not say which faults may cost messages: then all may.
-    Set<Integer> losesTo = new TreeSet<>();
-    if (run.options().get("mayLoseTo") instanceof Collection<?> faults) {
-      for (Object fault : faults) {
-        if (fault instanceof Number number) {
-          losesTo.add(number.intValue());
-        }
-      }
-    }
-    return new Promise(
-        !Boolean.FALSE.equals(run.options().get("promiseKeeps")),
-        "none".equals(run.options().get("require")),
-        losesTo,
-        run.promise());
   }
 
   /** Returns what the configuration promises by itself, whatever {@code --require} asked for. */
@@ -52,7 +33,7 @@ public record Promise(boolean keeps, boolean waived, Set<Integer> losesTo, Strin
   }
 
   /** Returns whether messages may be lost to the fault at a position of the schedule. */
-  boolean mayLoseTo(int fault) {
+  public boolean mayLoseTo(int fault) {
     return !keeps && (losesTo.isEmpty() || losesTo.contains(fault));
   }
 

@@ -1,0 +1,180 @@
+package org.ordeal.model.run;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.lang.management.ManagementFactory;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+
+/**
+ * {@code run.json}: what was run, on what, with which promise at stake.
+ *
+ * <p>The document repeats workload, system and some more at its top level, where every version has
+ * had them. Reports and scripts read them there; this class does not.
+ *
+ * @param spec with the numbers of nodes and clients and the rate that the run had
+ * @param systemDigest SHA-256 over the system's jars, in hexadecimal; empty where it is not known
+ * @param traits what the system declares of itself
+ * @param audit null unless the cluster was somebody else's
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RunInfo(
+    @JsonUnwrapped Origin origin,
+    RunSpec spec,
+    String systemDigest,
+    SystemTraits traits,
+    Setup setup,
+    Criteria criteria,
+    @Nullable AuditInfo audit) {
+
+  /** Returns the same run with the rate that a warm-up gave its load, in operations a second. */
+  public RunInfo measured(long carried, int rate) {
+    return new RunInfo(
+        origin,
+        spec.withRate(rate),
+        systemDigest,
+        traits,
+        new Setup(
+            setup.brokerSettings, setup.unknownProperties, setup.upgrade, setup.disks, carried),
+        criteria,
+        audit);
+  }
+
+  @JsonProperty
+  public String workload() {
+    return spec.load().workload();
+  }
+
+  @JsonProperty
+  public String system() {
+    return spec.system();
+  }
+
+  @JsonProperty
+  public Topology topology() {
+    return spec.cluster().topology();
+  }
+
+  @JsonProperty
+  public Flush flush() {
+    return spec.cluster().flush();
+  }
+
+  @JsonProperty
+  public String runtime() {
+    return spec.cluster().runtime();
+  }
+
+  @JsonProperty
+  public long seed() {
+    return spec.seed();
+  }
+
+  /** Returns the promise at stake, in a sentence. */
+  @JsonProperty
+  public String promise() {
+    return criteria.promise.sentence();
+  }
+
+  /**
+   * The command that made a run, and its surroundings.
+   *
+   * @param command word by word
+   * @param startedAt wall-clock time, ISO 8601
+   * @param machine processors, memory, kernel and the like, by name
+   */
+  public record Origin(
+      List<String> command,
+      String ordealVersion,
+      String javaVersion,
+      String startedAt,
+      Map<String, String> machine) {
+
+    public Origin {
+      command = List.copyOf(command);
+      machine = Map.copyOf(machine);
+    }
+
+    /** Returns the origin of a run of this process. */
+    public static Origin here(List<String> command, Instant startedAt) {
+      Map<String, String> machine = new TreeMap<>();
+      machine.put("process", Long.toString(ProcessHandle.current().pid()));
+      machine.put("processors", Integer.toString(Runtime.getRuntime().availableProcessors()));
+      machine.put(
+          "system",
+          String.join(
+              " ",
+              System.getProperty("os.name"),
+              System.getProperty("os.version"),
+              System.getProperty("os.arch")));
+      if (ManagementFactory.getOperatingSystemMXBean()
+          instanceof com.sun.management.OperatingSystemMXBean os) {
+        machine.put("memoryMiB", Long.toString(os.getTotalMemorySize() >> 20));
+      }
+      String version = Origin.class.getPackage().getImplementationVersion();
+      return new Origin(
+          command,
+          Objects.requireNonNullElse(version, "development"),
+          Runtime.version().toString(),
+          startedAt.toString(),
+          machine);
+    }
+  }
+
+  /**
+   * Facts of the cluster that the specification leaves open. No verdict rests on them.
+   *
+   * @param brokerSettings all but names, addresses and paths
+   * @param unknownProperties a sentence for each key that no release of Apache RocketMQ knows
+   * @param upgrade what the fault {@code upgrade} changes to; null without that fault
+   * @param disks null where the stores are not on fault disks
+   * @param carriedPerSecond operations a second in the warm-up; null where they were not measured
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Setup(
+      Map<String, String> brokerSettings,
+      List<String> unknownProperties,
+      @Nullable Upgrade upgrade,
+      @Nullable Disks disks,
+      @Nullable Long carriedPerSecond) {
+
+    /** Makes the setup of a cluster of which only settings are known. */
+    public static Setup of(Map<String, String> brokerSettings) {
+      return new Setup(brokerSettings, List.of(), null, null, null);
+    }
+  }
+
+  /** Name and SHA-256 of the system that brokers are upgraded to. */
+  public record Upgrade(String system, String digest) {}
+
+  /** The way in which fault disks write back what is not synced, and whether they are remote. */
+  public record Disks(
+      String metadata, long dataAgeMillis, long metadataAgeMillis, boolean linked) {}
+
+  /**
+   * The conditions of a pass.
+   *
+   * @param promise under the faults of the run, as its requirement has changed it
+   * @param checks names of the checks that must hold
+   * @param floor number of sends in a phase below which nothing can be said of the phase
+   */
+  public record Criteria(Promise promise, List<String> checks, long floor) {
+
+    public Criteria {
+      checks = List.copyOf(checks);
+    }
+
+    /** Returns the criteria with the floor of this version. */
+    public static Criteria of(Promise promise, List<String> checks) {
+      return new Criteria(promise, checks, 20);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package org.ordeal.model.run;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
+
+/**
+ * Specification of a run. Names in it are not looked up yet. Immutable.
+ *
+ * @param system such as {@code rocketmq:5.1.0}
+ * @param requirement the losses that fail the run
+ * @param seed of the schedule and the messages
+ */
+public record RunSpec(
+    String system, Cluster cluster, Load load, Faults faults, Requirement requirement, long seed) {
+
+  /** Returns the run of a workload with the defaults of {@code ordeal run}, and the seed 1. */
+  public static RunSpec of(String workload) {
+    return new RunSpec(
+        "reference",
+        Cluster.of(Topology.DLEDGER, Flush.SYNC),
+        new Load(workload, Duration.ofMinutes(1), null, null, LoadShape.DEFAULT),
+        new Faults(List.of(), null, Duration.ofMinutes(1)),
+        Requirement.DOCUMENTED,
+        1);
+  }
+
+  public RunSpec withSystem(String other) {
+    return new RunSpec(other, cluster, load, faults, requirement, seed);
+  }
+
+  public RunSpec withCluster(Cluster other) {
+    return new RunSpec(system, other, load, faults, requirement, seed);
+  }
+
+  public RunSpec withLoad(Load other) {
+    return new RunSpec(system, cluster, other, faults, requirement, seed);
+  }
+
+  public RunSpec withFaults(Faults other) {
+    return new RunSpec(system, cluster, load, other, requirement, seed);
+  }
+
+  public RunSpec withRequirement(Requirement other) {
+    return new RunSpec(system, cluster, load, faults, other, seed);
+  }
+
+  public RunSpec withSeed(long other) {
+    return new RunSpec(system, cluster, load, faults, requirement, other);
+  }
+
+  /** Returns the same run for another time, with a schedule of these faults drawn from the seed. */
+  public RunSpec withFaults(List<FaultRequest> requests, Duration time) {
+    return withFaults(new Faults(requests, null, faults.recovery)).withTime(time);
+  }
+
+  /** Returns the same run with exactly these faults, and as long as the schedule says. */
+  public RunSpec withSchedule(Schedule schedule) {
+    return withFaults(new Faults(faults.requests, schedule, faults.recovery))
+        .withTime(Duration.ofMillis(schedule.durationMillis()));
+  }
+
+  public RunSpec withRecovery(Duration recovery) {
+    return withFaults(new Faults(faults.requests, faults.schedule, recovery));
+  }
+
+  public RunSpec withTime(Duration time) {
+    return withLoad(new Load(load.workload, time, load.rate, load.clients, load.shape));
+  }
+
+  public RunSpec withRate(@Nullable Integer rate) {
+    return withLoad(new Load(load.workload, load.time, rate, load.clients, load.shape));
+  }
+
+  public RunSpec withClients(@Nullable Integer clients) {
+    return withLoad(new Load(load.workload, load.time, load.rate, clients, load.shape));
+  }
+
+  /**
+   * The servers of a run.
+   *
+   * @param nodes brokers of each group; null for what the topology needs
+   * @param runtime name of what makes the nodes, such as {@code process}
+   * @param properties of the servers, laid over the topology's own
+   */
+  public record Cluster(
+      Topology topology,
+      Flush flush,
+      @Nullable Integer nodes,
+      int groups,
+      int nameServers,
+      String runtime,
+      Map<String, String> properties) {
+
+    public Cluster {
+      properties = Map.copyOf(properties);
+    }
+
+    /** Returns one group and three NameServers, as processes, with the system's own settings. */
+    public static Cluster of(Topology topology, Flush flush) {
+      return new Cluster(topology, flush, null, 1, 3, "process", Map.of());
+    }
+
+    public Cluster withNodes(@Nullable Integer other) {
+      return new Cluster(topology, flush, other, groups, nameServers, runtime, properties);
+    }
+
+    public Cluster withNameServers(int other) {
+      return new Cluster(topology, flush, nodes, groups, other, runtime, properties);
+    }
+
+    public Cluster withRuntime(String other) {
+      return new Cluster(topology, flush, nodes, groups, nameServers, other, properties);
+    }
+
+    public Cluster withProperties(Map<String, String> other) {
+      return new Cluster(topology, flush, nodes, groups, nameServers, runtime, other);
+    }
+  }
+
+  /**
+   * The work of the clients.
+   *
+   * @param time length of the load; a schedule has its own
+   * @param rate operations a second, all clients together; null for what the cluster carries
+   * @param clients client nodes; null for the workload's own number
+   */
+  public record Load(
+      String workload,
+      @JsonProperty("timeMillis") Duration time,
+      @Nullable Integer rate,
+      @Nullable Integer clients,
+      LoadShape shape) {}
+
+  /**
+   * The faults of a run.
+   *
+   * @param requests what to draw a schedule of, where there is none
+   * @param schedule exact times and targets; null to draw one from the seed
+   * @param recovery time that the cluster may take to come back after all faults are healed
+   */
+  public record Faults(
+      List<FaultRequest> requests,
+      @Nullable Schedule schedule,
+      @JsonProperty("recoveryMillis") Duration recovery) {
+
+    public Faults {
+      requests = List.copyOf(requests);
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package org.ordeal.model.run;
+
+import java.util.List;
+import java.util.Map;
+import org.ordeal.model.store.OlderRuns;
+
+/** Descriptions of runs that never took place. */
+public final class SampleRuns {
+
+  private SampleRuns() {}
+
+  /** Returns {@code run.json} of a run in which one send in each phase is enough. */
+  public static RunInfo info(RunSpec spec, Promise promise, String... checks) {
+    return new RunInfo(
+        new RunInfo.Origin(List.of("ordeal", "run"), "1", "25", "2026-12-01T00:00:00Z", Map.of()),
+        spec,
+        "aa11",
+        OlderRuns.traits(spec.system()),
+        RunInfo.Setup.of(Map.of()),
+        new RunInfo.Criteria(promise, List.of(checks), 1),
+        null);
+  }
+}

@@ -1,0 +1,102 @@
+package org.ordeal.runner.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.HistoryChecks;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.Results;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.JunitXml;
+import org.ordeal.reports.ReportWriter;
+import org.ordeal.verdict.Judge;
+
+/**
+ * The end of a run or an audit: stores history and evidence, asks the {@link Judge}, and writes
+ * results and reports.
+ *
+ * @param checks every check there is, by name
+ * @param reports each is written on its own: one that fails does not stop the next
+ */
+public record RunResults(
+    RunDirectory run, Map<String, HistoryCheck> checks, List<Report> reports, Progress progress) {
+
+  /** The reports that every run gets. */
+  public static final List<Report> REPORTS = List.of(ReportWriter::write, JunitXml::write);
+
+  /** Writes one report of a finished run into its directory. */
+  @FunctionalInterface
+  public interface Report {
+    void write(Path run) throws IOException;
+  }
+
+  /** Returns the end of a run with the checks on the class path and all reports. */
+  public static RunResults of(RunDirectory run, Progress progress) {
+    return new RunResults(run, HistoryChecks.byName(), REPORTS, progress);
+  }
+
+  /**
+   * Judges however much is known, and stores it.
+   *
+   * @throws EnvironmentException where the directory cannot be written
+   */
+  public RunOutcome conclude(HistoryFile history, RunEvidence seen) {
+    progress.phase("check");
+    Results results = judge(history, seen);
+    write(results);
+    progress.phase("report");
+    for (Report report : reports) {
+      try {
+        report.write(run.path());
+      } catch (IOException | RuntimeException failed) {
+        progress.say("A report could not be written: %s".formatted(failed));
+      }
+    }
+    return new RunOutcome(run, results, ExitCode.of(results.verdict()));
+  }
+
+  /** Leaves what is known of a run that the machine could not carry out. */
+  void abandon(HistoryFile history, RunEvidence seen, ExitCode code) {
+    write(judge(history, seen).withExitCode(code.number()));
+  }
+
+  private Results judge(HistoryFile history, RunEvidence seen) {
+    RunEvidence evidence;
+    try {
+      evidence = history.write(run).addTo(seen);
+    } catch (IOException | UncheckedIOException ours) {
+      String why = "The history could not be written: %s.".formatted(ours.getMessage());
+      evidence = seen.with(new Doubt(Doubt.Kind.INCOMPLETE_HISTORY, why));
+    }
+    try {
+      run.write(evidence);
+    } catch (IOException unwritable) {
+      throw unwritable("evidence", unwritable, "");
+    }
+    return Judge.of(run, checks).judge(CheckBudget.standard());
+  }
+
+  private void write(Results results) {
+    try {
+      Documents.write(run.results(), results);
+    } catch (IOException unwritable) {
+      String verdict = " The verdict was %s: %s".formatted(results.verdict(), results.reason());
+      throw unwritable("results", unwritable, verdict);
+    }
+  }
+
+  private EnvironmentException unwritable(String what, IOException cause, String more) {
+    return new EnvironmentException(
+        "The %s could not be written to %s: %s. Free some room, or give another --store.%s"
+            .formatted(what, run.path(), cause.getMessage(), more),
+        cause);
+  }
+}

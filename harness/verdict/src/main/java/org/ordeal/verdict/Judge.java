@@ -1,0 +1,243 @@
+package org.ordeal.verdict;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.HistoryChecks;
+import org.ordeal.checks.availability.Availability;
+import org.ordeal.checks.log.EarlierReads;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.HistorySource;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Results;
+import org.ordeal.history.Unavailability;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Unpromised;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.evidence.Causes;
+import org.ordeal.verdict.evidence.Exposure;
+import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.verdict.promise.Excuses;
+
+/**
+ * Reaches the verdict of a run or an audit from its directory alone: {@code run.json} has the
+ * criteria, {@code history.jsonl} and {@code evidence.json} have what happened. So the verdict is
+ * the same when the run ends and whenever it is asked for again. Writes nothing. Immutable.
+ */
+public final class Judge {
+
+  /** The check whose verdict rests on consumers that were served. */
+  private static final String CONSUMPTION = "consumption";
+
+  private final RunInfo info;
+  private final RunEvidence evidence;
+  private final HistorySource history;
+  private final WorkloadChecks checks;
+
+  Judge(RunInfo info, RunEvidence evidence, HistorySource history, WorkloadChecks checks) {
+    this.info = info;
+    this.evidence = evidence;
+    this.history = history;
+    this.checks = checks;
+  }
+
+  /**
+   * Returns the judge of a run, with the checks on the class path.
+   *
+   * @throws UsageException where a document of the run is corrupt
+   */
+  public static Judge of(RunDirectory run) {
+    return of(run, HistoryChecks.byName());
+  }
+
+  /** Returns the judge of a run that finds its checks by name among the given ones. */
+  public static Judge of(RunDirectory run, Map<String, HistoryCheck> known) {
+    RunInfo info = run.info();
+    return new Judge(
+        info,
+        run.evidence().orElseGet(Judge::unfinished),
+        HistorySource.of(run.history()),
+        new WorkloadChecks(info.criteria().checks(), known));
+  }
+
+  private static RunEvidence unfinished() {
+    String why = "The run has no results.json: it ended before its queues were read.";
+    return RunEvidence.of(List.of(), List.of(new Doubt(Doubt.Kind.NOT_DRAINED, why)));
+  }
+
+  /**
+   * Returns the results of the run. A history that cannot be read makes them unknown.
+   *
+   * @param budget of each check
+   */
+  public Results judge(CheckBudget budget) {
+    try {
+      return results(budget, () -> checks.judge(history, budget));
+    } catch (IOException | HistoryFormatException unreadable) {
+      List<Doubt> doubts = new ArrayList<>(evidence.doubts());
+      String why = "The history cannot be read: %s".formatted(unreadable.getMessage());
+      doubts.add(new Doubt(Doubt.Kind.HARNESS, why));
+      return results(
+          weigh(Excuses.of(info), Map.of(), MissingMessages.NONE, doubts),
+          MessageCounts.of(Map.of()),
+          List.of());
+    }
+  }
+
+  /**
+   * Returns the results as {@link #judge} does, but refuses a history that cannot be read.
+   *
+   * @throws HistoryFormatException or {@link IllegalArgumentException} if it is corrupt
+   */
+  public Results judgeOrRefuse(CheckBudget budget) throws IOException {
+    Map<String, CheckResult> found = new TreeMap<>();
+    for (String name : checks.names()) {
+      found.put(name, checks.judge(name, history, budget));
+    }
+    return results(budget, () -> found);
+  }
+
+  /**
+   * Returns whether a run with these results would have passed if only what is documented of its
+   * configuration had been required of it. Needs no history.
+   */
+  public static boolean passesAsDocumented(RunInfo info, Results results) {
+    return Judgement.of(
+                new Judgement.Evidence(
+                    Excuses.documented(info),
+                    results.checks(),
+                    results.faults(),
+                    results.unrecovered(),
+                    MissingMessages.NONE,
+                    results.doubts()))
+            .verdict()
+        == Verdict.PASS;
+  }
+
+  private Results results(CheckBudget budget, Supplier<Map<String, CheckResult>> checking)
+      throws IOException {
+    Exposure exposure = Exposure.of(history, evidence.faults());
+    Excuses excuses = Excuses.of(info).in(exposure.groups());
+    // Of a load that never began, the harness's doubts say more than the checks could.
+    Map<String, CheckResult> found =
+        new TreeMap<>(
+            exposure.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
+    MissingMessages missing =
+        found.values().stream().anyMatch(WorkloadChecks::missesMessages)
+            ? MissingMessages.in(history)
+            : MissingMessages.NONE;
+    found.replaceAll((_, result) -> withLateReads(result, excuses, budget));
+    List<Doubt> doubts = doubts(exposure);
+    if (!found.isEmpty() || !doubts.isEmpty()) {
+      // Beside other checks only: that a disk is one proves nothing of what runs on it.
+      evidence.proofs().forEach(proof -> found.put(proof.check(), proof));
+    }
+    Judgement judgement = weigh(excuses, found, missing, doubts);
+    return results(
+        judgement,
+        MessageTotals.of(judgement.checks(), exposure.sends(), exposure.sendsAcknowledged()),
+        exposure.sendsAcknowledged() == 0 ? List.of() : unavailability());
+  }
+
+  private Results results(
+      Judgement judgement, MessageCounts messages, List<Unavailability> unavailability) {
+    List<String> sentences = new ArrayList<>();
+    sentences.add(judgement.reason());
+    sentences.add("System under test: %s.".formatted(info.traits().title()));
+    if (judgement.verdict() == Verdict.FAIL) {
+      sentences.addAll(evidence.nodes().reasons());
+    }
+    return new Results(
+        judgement.verdict(),
+        judgement.verdict().exitCode(),
+        String.join(" ", sentences),
+        messages,
+        evidence.nodes().unrecovered(),
+        unavailability,
+        judgement.checks(),
+        evidence.faults(),
+        judgement.failures(),
+        judgement.doubts(),
+        evidence.notes());
+  }
+
+  private Judgement weigh(
+      Excuses excuses,
+      Map<String, CheckResult> found,
+      MissingMessages missing,
+      List<Doubt> doubts) {
+    return Judgement.of(
+        new Judgement.Evidence(
+            excuses, found, evidence.faults(), evidence.nodes().unrecovered(), missing, doubts));
+  }
+
+  /** Returns the harness's doubts, and those that the history raises beside its checks. */
+  private List<Doubt> doubts(Exposure exposure) {
+    List<Doubt> doubts = new ArrayList<>(evidence.doubts());
+    if (exposure.sendsAcknowledged() < evidence.acknowledged()) {
+      doubts.add(
+          new Doubt(
+              Doubt.Kind.INCOMPLETE_HISTORY,
+              "The history has %d acknowledged sends, and the clients had counted %d: some were not recorded."
+                  .formatted(exposure.sendsAcknowledged(), evidence.acknowledged())));
+    }
+    // A replica that was not read may lack messages, or have others.
+    Set<String> unread = new TreeSet<>(exposure.notDrained());
+    evidence.nodes().unrecovered().forEach(unread::remove);
+    evidence.nodes().withoutMessages().forEach(unread::remove);
+    if (!unread.isEmpty() && doubts.stream().noneMatch(d -> d.kind() == Doubt.Kind.NOT_DRAINED)) {
+      String why = "The history has no drain of %s.".formatted(String.join(", ", unread));
+      doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, why));
+    }
+    exposure
+        .truncated()
+        .ifPresent(why -> doubts.add(new Doubt(Doubt.Kind.INCOMPLETE_HISTORY, why)));
+    // Where the harness has failed, that explains what was not at stake.
+    return doubts.isEmpty()
+        ? exposure.doubts(info.criteria().floor(), checks.names().contains(CONSUMPTION))
+        : doubts;
+  }
+
+  /**
+   * Judges a second time what failed over reads, where the system may answer them with what it held
+   * a moment ago: what remains is more than that. Where that cannot be decided, nothing but late
+   * answers proves no failure.
+   */
+  private CheckResult withLateReads(CheckResult result, Excuses excuses, CheckBudget budget) {
+    Unpromised entry = excuses.ofReads(result.check()).orElse(null);
+    if (entry == null || result.verdict() != Verdict.FAIL) {
+      return result;
+    }
+    Duration late = entry.afterAcknowledgement().orElse(Duration.ZERO);
+    CheckResult again =
+        checks.judgeOrDoubt(result.check(), new EarlierReads(history, late), budget);
+    if (again.verdict() == Verdict.PASS) {
+      String permitted = "%s This is permitted: %s".formatted(result.reason(), entry.reason());
+      return result.with(Verdict.PASS, permitted).inDoubt(null);
+    }
+    return again.verdict() == Verdict.FAIL
+            || entry.anomalies().containsAll(Causes.anomalies(result))
+        ? again
+        : result;
+  }
+
+  private List<Unavailability> unavailability() throws IOException {
+    try {
+      return Availability.of(history).unavailability();
+    } catch (IllegalArgumentException malformed) {
+      return List.of(); // the check of availability has met the same, and says so
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package org.ordeal.reports;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The words at the top level of {@code run.json}, which are the same in every version. Reports show
+ * them, and decide nothing by them.
+ *
+ * @param startedAt wall-clock time, ISO 8601
+ * @param details the rest of the document; plain data
+ */
+record RunHeading(
+    List<String> command,
+    String ordealVersion,
+    String javaVersion,
+    String workload,
+    String system,
+    String systemDigest,
+    String topology,
+    String flush,
+    String runtime,
+    long seed,
+    String promise,
+    String startedAt,
+    Map<String, String> machine,
+    @JsonAnySetter @JsonAnyGetter Map<String, Object> details) {
+
+  RunHeading {
+    command = List.copyOf(command);
+    machine = Map.copyOf(machine);
+  }
+}
