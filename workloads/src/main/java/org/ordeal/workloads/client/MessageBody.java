@@ -1,5 +1,6 @@
 package org.ordeal.workloads.client;
 
+import java.util.Random;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -8,12 +9,15 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.workloads.control.Layout;
 
 /**
- * The bytes of a message: its value, padding and a checksum, so that a message that was altered on
- * its way shows itself.
+ * The body of a message. Every byte follows from the message's value and the length in the head, so
+ * a reader notices a body that was changed, cut or extended.
  *
  * <pre>
- *   "ordeal:" value ":" 8 hexadecimal digits (CRC-32C of the value) ":" padding "=..."
+ *   "ordeal:" value ":" CRC-32C of the value ":" length of the body ":" padding
  * </pre>
+ *
+ * <p>Both numbers have 8 hexadecimal digits. The padding is letters that are drawn from the
+ * checksum, so that blocks that were swapped or belong to another message differ.
  */
 final class MessageBody {
 
@@ -28,22 +32,34 @@ final class MessageBody {
   private MessageBody() {}
 
   /**
-   * The body that carries a value.
+   * Returns the body that carries a value.
    *
    * @param value without colons
    * @param bytes length of the body; longer where the value needs it
    */
   static byte[] of(String value, int bytes) {
-    byte[] head =
-        (MAGIC + value + ":" + HexFormat.of().toHexDigits(crc(value)) + ":")
-            .getBytes(StandardCharsets.UTF_8);
-    byte[] body = Arrays.copyOf(head, Math.max(bytes, head.length));
-    Arrays.fill(body, head.length, body.length, (byte) '=');
+    int length = Math.max(bytes, head(value, 0).length);
+    byte[] head = head(value, length);
+    byte[] body = Arrays.copyOf(head, length);
+    // The algorithm of Random is part of its specification: any JVM draws the same letters.
+    byte[] padding = new byte[length - head.length];
+    new Random(crc(value)).nextBytes(padding);
+    for (int i = 0; i < padding.length; i++) {
+      body[head.length + i] = (byte) ('a' + (padding[i] & 0xf));
+    }
     return body;
   }
 
+  private static byte[] head(String value, int length) {
+    return (prefix(value) + HexFormat.of().toHexDigits(length) + ":").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static String prefix(String value) {
+    return MAGIC + value + ":" + HexFormat.of().toHexDigits(crc(value)) + ":";
+  }
+
   /**
-   * The value of a message that was pulled from a queue. A broker whose consume queue points to the
+   * Returns the value of a message that was pulled from a queue. A broker whose consume queue points to the
    * wrong place in its commit log hands out messages of other queues: {@link #MISPLACED}, the queue
    * that the message says it belongs to, and its value.
    */
@@ -54,14 +70,13 @@ final class MessageBody {
         : MISPLACED + message.getTopic() + "/" + message.getQueueId() + ":" + value;
   }
 
-  /** The value in a body, or {@link #CORRUPT} and a digest of what stands there instead. */
+  /** Returns the value in a body, or {@link #CORRUPT} and a digest of what stands there instead. */
   static String read(byte[] body) {
     String text = new String(body, StandardCharsets.UTF_8);
     int end = text.indexOf(':', MAGIC.length());
-    if (text.startsWith(MAGIC) && end > 0 && text.length() >= end + 10) {
+    if (text.startsWith(MAGIC) && end > 0) {
       String value = text.substring(MAGIC.length(), end);
-      boolean padded = text.chars().skip(end + 10L).allMatch(c -> c == '=');
-      if (padded && text.startsWith(HexFormat.of().toHexDigits(crc(value)) + ":", end + 1)) {
+      if (Arrays.equals(body, of(value, body.length)) || isOfVersionOne(text, value)) {
         return value;
       }
     }
@@ -71,6 +86,13 @@ final class MessageBody {
         + body.length
         + " bytes, CRC-32C "
         + HexFormat.of().toHexDigits((int) crc.getValue());
+  }
+
+  /** Recognizes the bodies of Ordeal 1.0, which {@code audit resume} may still have to read. */
+  private static boolean isOfVersionOne(String text, String value) {
+    return text.endsWith("=")
+        && text.startsWith(prefix(value))
+        && text.chars().skip(prefix(value).length()).allMatch(c -> c == '=');
   }
 
   private static int crc(String value) {

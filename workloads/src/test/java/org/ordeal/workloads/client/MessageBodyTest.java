@@ -1,5 +1,7 @@
 package org.ordeal.workloads.client;
 
+import java.util.stream.IntStream;
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.apache.rocketmq.common.message.MessageExt;
@@ -31,6 +33,42 @@ class MessageBodyTest {
     assertThat(MessageBody.read(new byte[0])).startsWith(MessageBody.CORRUPT);
     assertThat(MessageBody.read("ordeal:1.2:00".getBytes(java.nio.charset.StandardCharsets.UTF_8)))
         .startsWith(MessageBody.CORRUPT);
+  }
+
+  @Test
+  void shouldShowABodyThatWasCutOrExtendedAtAnyLength() {
+    byte[] body = MessageBody.of("17.42", 10_000);
+    byte[] longer = MessageBody.of("17.42", 10_100);
+    System.arraycopy(body, 0, longer, 0, body.length);
+
+    assertThat(MessageBody.read(body)).isEqualTo("17.42");
+    assertThat(MessageBody.read(longer)).startsWith(MessageBody.CORRUPT);
+    for (int length : IntStream.concat(IntStream.range(0, 100), IntStream.of(4096, 9999)).toArray()) {
+      assertThat(MessageBody.read(Arrays.copyOf(body, length)))
+          .as("%d bytes", length)
+          .startsWith(MessageBody.CORRUPT);
+    }
+  }
+
+  @Test
+  void shouldShowABlockFromAnotherPlaceOrAnotherMessage() {
+    byte[] moved = MessageBody.of("17.42", 10_000);
+    System.arraycopy(moved, 512, moved, 4096, 512);
+    byte[] foreign = MessageBody.of("17.42", 10_000);
+    System.arraycopy(MessageBody.of("17.43", 10_000), 4096, foreign, 4096, 512);
+
+    assertThat(MessageBody.read(moved)).startsWith(MessageBody.CORRUPT);
+    assertThat(MessageBody.read(foreign)).startsWith(MessageBody.CORRUPT);
+  }
+
+  @Test
+  void shouldReadTheShortestBodyAndOneOfVersionOne() {
+    byte[] shortest = MessageBody.of("17.42", 0);
+    byte[] older = Arrays.copyOf(shortest, 128);
+    Arrays.fill(older, shortest.length - "0000001f:".length(), older.length, (byte) '=');
+
+    assertThat(MessageBody.read(shortest)).isEqualTo("17.42");
+    assertThat(MessageBody.read(older)).isEqualTo("17.42");
   }
 
   @Test
