@@ -1,5 +1,6 @@
 package org.ordeal.workloads;
 
+import org.ordeal.workloads.client.Readers;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.checks.delivery.DelayCheck;
@@ -52,9 +53,8 @@ final class DelayedProgram implements ClientProgram {
   public void settle(Request.Drain drain) throws InterruptedException {
     Operations operations =
         new Operations(environment, QueueTraffic.DEFAULT_BODY_BYTES, DEFAULT_TIMEOUT_MILLIS);
-    try (SettlingReaders _ =
-        new SettlingReaders(
-            environment, drain.layout().queues(), queue -> QueueFollower.of(operations, queue))) {
+    try (Readers _ =
+        Readers.ofQueues(environment.recorder(), drain.layout().queues(), queue -> QueueFollower.of(operations, queue))) {
       Thread.sleep(settleMillis);
     }
   }

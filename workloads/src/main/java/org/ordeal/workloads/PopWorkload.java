@@ -1,5 +1,6 @@
 package org.ordeal.workloads;
 
+import org.ordeal.workloads.client.Readers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +80,8 @@ public final class PopWorkload implements Workload {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SETTLE_MILLIS);
     long quiet = TimeUnit.MILLISECONDS.toNanos(QUIET_MILLIS);
     boolean settled;
-    try (SettlingReaders _ =
-        new SettlingReaders(environment, queues, queue -> popper(environment, queue, lastNanos))) {
+    try (Readers _ =
+        Readers.ofQueues(environment.recorder(), queues, queue -> popper(environment, queue, lastNanos))) {
       do {
         Thread.sleep(IDLE_MILLIS);
         settled = System.nanoTime() - lastNanos.get() > quiet;
@@ -94,7 +95,7 @@ public final class PopWorkload implements Workload {
   }
 
   /**
-   * Pops from one queue until it is interrupted.
+   * Returns a reader that pops from one queue.
    *
    * @param lastNanos when a message came last, or a pop was not answered
    */
@@ -102,21 +103,19 @@ public final class PopWorkload implements Workload {
       ClientEnvironment environment, Layout.Queue queue, AtomicLong lastNanos) {
     PopConsumer consumer = new PopConsumer(environment, GROUP, HIDDEN_MILLIS);
     return process -> {
-      while (!Thread.currentThread().isInterrupted()) {
         List<PopConsumer.Popped> messages = consumer.pop(process, queue);
         if (messages == null || !messages.isEmpty()) {
           lastNanos.set(System.nanoTime());
         }
         if (messages == null || messages.isEmpty()) {
           Thread.sleep(IDLE_MILLIS);
-          continue;
+return;
         }
         for (PopConsumer.Popped message : messages) {
           if (!message.leftToComeAgain()) {
             consumer.acknowledge(process, queue, message);
-          }
-        }
-      }
+}
+}
     };
   }
 

@@ -1,5 +1,6 @@
 package org.ordeal.workloads;
 
+import java.util.concurrent.atomic.AtomicLong;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.control.Layout;
@@ -38,14 +39,11 @@ public final class QueueFollower {
   }
 
   private static ClientProgram.Background following(Poll poll) {
+    AtomicLong offset = new AtomicLong();
     return process -> {
-      long offset = 0;
-      while (!Thread.currentThread().isInterrupted()) {
-        long next = poll.from(process, offset);
-        if (next == offset) {
-          Thread.sleep(IDLE_MILLIS);
-        }
-        offset = next;
+      long next = poll.from(process, offset.get());
+      if (offset.getAndSet(next) == next) {
+        Thread.sleep(IDLE_MILLIS);
       }
     };
   }

@@ -1,5 +1,6 @@
 package org.ordeal.workloads;
 
+import org.ordeal.workloads.client.Readers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -81,9 +82,8 @@ public final class QueueWorkload implements Workload {
         Operations operations =
             new Operations(environment, QueueTraffic.DEFAULT_BODY_BYTES, SETTLE_TIMEOUT_MILLIS);
         List<Layout.Queue> queues = drain.layout().queues();
-        try (SettlingReaders _ =
-            new SettlingReaders(
-                environment,
+        try (Readers _ =
+            Readers.ofQueues(environment.recorder(),
                 queues,
                 queue ->
                     process ->
@@ -100,7 +100,7 @@ public final class QueueWorkload implements Workload {
   }
 
   /**
-   * Consumes until it is interrupted. Starts afresh from the committed offset now and then, after
+   * Consumes from the committed offset. Ends the round, to start afresh, now and then, after
    * every failure, and with every new master: a commit would hide what a broker has forgotten.
    */
   private static void consume(
@@ -110,12 +110,11 @@ public final class QueueWorkload implements Workload {
       Layout.Queue queue,
       int restartAfter)
       throws InterruptedException {
-    while (!Thread.currentThread().isInterrupted()) {
       String master = masters.of(queue.group());
       long offset = operations.committed(process, queue, GROUP);
       if (offset < 0) {
         Thread.sleep(IDLE_MILLIS);
-        continue;
+return;
       }
       for (int polls = 0; polls < restartAfter; polls++) {
         long next = operations.tryPoll(process, queue, offset);
@@ -130,7 +129,6 @@ public final class QueueWorkload implements Workload {
         }
         offset = next;
       }
-    }
   }
 
   private static final class ProducersAndConsumers extends QueueTraffic {

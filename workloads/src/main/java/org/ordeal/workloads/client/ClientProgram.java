@@ -88,11 +88,11 @@ public interface ClientProgram {
     void run(RecordedProcess process) throws InterruptedException;
   }
 
-  /** A reader that runs until it is interrupted. */
+  /** A reader that runs beside the load, in rounds; see {@link Readers}. */
   @FunctionalInterface
   interface Background {
 
-    /** Runs until interrupted. */
+    /** Runs one round, such as a poll and a pause. It is called again until the reader is stopped. */
     void run(RecordedProcess process) throws InterruptedException;
   }
 }

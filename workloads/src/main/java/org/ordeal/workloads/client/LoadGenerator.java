@@ -1,5 +1,7 @@
 package org.ordeal.workloads.client;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -45,7 +47,7 @@ final class LoadGenerator {
   private final LongAdder skipped = new LongAdder();
   private final List<BlockingQueue<Due>> lanes = new ArrayList<>();
   private final List<Thread> workers = new ArrayList<>();
-  private final List<Thread> readers = new ArrayList<>();
+  private @Nullable Readers readers;
   private final Thread pacer;
   private volatile boolean pacing = true;
   private volatile boolean stopped;
@@ -87,12 +89,7 @@ final class LoadGenerator {
                 .start(() -> generator.work(queue)));
       }
     }
-    traffic
-        .background()
-        .forEach(
-            (name, reader) ->
-                generator.readers.add(
-                    Thread.ofVirtual().name(name).start(() -> generator.read(name, reader))));
+    generator.readers = new Readers(generator.recorder, traffic.background());
     generator.pacer.start();
     return generator;
   }
@@ -157,29 +154,18 @@ final class LoadGenerator {
         continue;
       }
       process.due(due.atNanos);
-      if (!run(() -> due.step.run(process), process)) {
+      if (!attempt(due.step, process)) {
         return;
       }
     }
   }
 
-  private void read(String name, ClientProgram.Background reader) {
-    RecordedProcess process = recorder.newProcess();
-    while (!stopped && run(() -> reader.run(process), process)) {
-      log.debug("Background reader {} goes round again", name);
-    }
-  }
-
-  private interface Interruptible {
-    void run() throws InterruptedException;
-  }
-
-  /** Runs it; returns whether to go on. An operation that it left open has an unknown outcome. */
-  private static boolean run(Interruptible step, RecordedProcess process) {
+  /** Runs a step; returns whether to go on. An operation left open has an unknown outcome. */
+  static boolean attempt(ClientProgram.Step step, RecordedProcess process) {
     boolean goOn = true;
     String failure = "the step returned without an outcome";
     try {
-      step.run();
+      step.run(process);
     } catch (InterruptedException e) {
       failure = "interrupted";
       goOn = false;
@@ -219,14 +205,12 @@ final class LoadGenerator {
     stopped = true;
     LockSupport.unpark(pacer);
     pacer.join();
-    readers.forEach(Thread::interrupt);
+    Objects.requireNonNull(readers).stop();
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
-    for (List<Thread> threads : List.of(workers, readers)) {
-      for (Thread thread : threads) {
-        long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-        thread.join(Math.max(1, left));
-      }
+    for (Thread worker : workers) {
+      worker.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));
     }
+    readers.await(deadline);
     lanes.forEach(lane -> skipped.add(lane.size()));
     lanes.forEach(BlockingQueue::clear);
     return progress();
