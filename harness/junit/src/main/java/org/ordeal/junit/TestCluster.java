@@ -1,5 +1,6 @@
 package org.ordeal.junit;
 
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -152,7 +153,11 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Heals every fault, reads a topic, and fails the test if messages are missing.
+   * Heals every fault, reads a topic, and fails the test if messages are missing. Equal bodies are
+   * counted: a body that was acknowledged three times must be stored at least three times.
+   *
+   * <p>Give each message a body of its own where you can. Otherwise a stored message that was not
+   * acknowledged, or was stored twice, can stand in for a lost one.
    *
    * @param acknowledged bodies of messages that were answered with {@code SEND_OK}
    * @throws AssertionError which says how many are lost, and names some; also where none was
@@ -165,19 +170,24 @@ public final class TestCluster implements AutoCloseable {
               .formatted(topic));
     }
     heal();
-    Set<String> lost = new LinkedHashSet<>(acknowledged);
-    int all = lost.size();
-    lost.removeAll(Set.copyOf(messages(topic)));
+    Map<String, Integer> stored = new HashMap<>();
+    messages(topic).forEach(body -> stored.merge(body, 1, Integer::sum));
+    List<String> lost = new ArrayList<>();
+    for (String body : acknowledged) {
+      if (stored.merge(body, -1, Integer::sum) < 0) {
+        lost.add(body);
+      }
+    }
     if (!lost.isEmpty()) {
       throw new AssertionError(
           "%,d of %,d acknowledged messages of the topic %s are lost%s: %s%s"
               .formatted(
                   lost.size(),
-                  all,
+acknowledged.size(),
                   topic,
                   faults.isEmpty() ? "" : " after " + String.join(", ", faults),
-                  lost.stream().limit(MOST_SHOWN).collect(Collectors.joining(", ")),
-                  lost.size() > MOST_SHOWN ? ", ..." : ""));
+                  lost.stream().distinct().limit(MOST_SHOWN).collect(Collectors.joining(", ")),
+                  Set.copyOf(lost).size() > MOST_SHOWN ? ", ..." : ""));
     }
   }
 

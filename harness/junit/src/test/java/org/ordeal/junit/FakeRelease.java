@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A release whose program starts no cluster, but writes down what it was asked for. Its cluster
- * holds the messages {@code a} and {@code b}, and cannot be paused.
+ * holds the messages {@code a}, {@code b} and {@code b}, and cannot be paused.
  */
 final class FakeRelease implements AutoCloseable {
 
@@ -58,7 +58,7 @@ final class FakeRelease implements AutoCloseable {
       String answer =
           body.contains("pause")
               ? "{\"exitCode\": 75, \"sentence\": \"It cannot be paused.\"}"
-              : "{\"exitCode\": 0, \"messages\": [\"%s\", \"%s\"]}".formatted(text("a"), text("b"));
+              : "{\"exitCode\": 0, \"messages\": [\"%s\", \"%s\", \"%2$s\"]}".formatted(text("a"), text("b"));
       exchange.sendResponseHeaders(200, answer.length());
       exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
     }

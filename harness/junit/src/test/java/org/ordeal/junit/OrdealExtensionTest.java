@@ -72,7 +72,7 @@ class OrdealExtensionTest {
 
     @Test
     void read(TestCluster cluster) {
-      assertThat(cluster.messages("orders")).containsExactly("a", "b");
+      assertThat(cluster.messages("orders")).containsExactly("a", "b", "b");
     }
   }
 
@@ -137,6 +137,33 @@ class OrdealExtensionTest {
     assertThat(failures(LosesMessages.class))
         .containsExactly(
             "1 of 3 acknowledged messages of the topic orders are lost after power-loss all: c");
+  }
+
+  @Cluster
+  static class SendsEqualBodies {
+    @Test
+    void keep(TestCluster cluster) {
+      cluster.assertStored("orders", List.of("b", "a", "b"));
+      cluster.assertStored("orders", List.of("b"));
+    }
+
+    @Test
+    void lose(TestCluster cluster) {
+      cluster.assertStored("orders", List.of("b", "b", "b", "b", "a"));
+    }
+
+    @Test
+    void loseOneAndStoreAnotherTwice(TestCluster cluster) {
+      cluster.assertStored("orders", List.of("a", "a", "b"));
+    }
+  }
+
+  @Test
+  void shouldCountEqualBodies() {
+    assertThat(failures(SendsEqualBodies.class))
+        .containsExactlyInAnyOrder(
+            "2 of 5 acknowledged messages of the topic orders are lost: b",
+            "1 of 3 acknowledged messages of the topic orders are lost: a");
   }
 
   @Cluster
