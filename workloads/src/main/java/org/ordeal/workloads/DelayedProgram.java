@@ -1,12 +1,12 @@
 package org.ordeal.workloads;
 
-import org.ordeal.workloads.client.Readers;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.checks.delivery.DelayCheck;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.Operations;
+import org.ordeal.workloads.client.Readers;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -54,7 +54,10 @@ final class DelayedProgram implements ClientProgram {
     Operations operations =
         new Operations(environment, QueueTraffic.DEFAULT_BODY_BYTES, DEFAULT_TIMEOUT_MILLIS);
     try (Readers _ =
-        Readers.ofQueues(environment.recorder(), drain.layout().queues(), queue -> QueueFollower.of(operations, queue))) {
+        Readers.ofQueues(
+            environment.recorder(),
+            drain.layout().queues(),
+            queue -> QueueFollower.of(operations, queue))) {
       Thread.sleep(settleMillis);
     }
   }

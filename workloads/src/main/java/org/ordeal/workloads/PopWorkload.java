@@ -1,6 +1,5 @@
 package org.ordeal.workloads;
 
-import org.ordeal.workloads.client.Readers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.PopConsumer;
+import org.ordeal.workloads.client.Readers;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -81,7 +81,8 @@ public final class PopWorkload implements Workload {
     long quiet = TimeUnit.MILLISECONDS.toNanos(QUIET_MILLIS);
     boolean settled;
     try (Readers _ =
-        Readers.ofQueues(environment.recorder(), queues, queue -> popper(environment, queue, lastNanos))) {
+        Readers.ofQueues(
+            environment.recorder(), queues, queue -> popper(environment, queue, lastNanos))) {
       do {
         Thread.sleep(IDLE_MILLIS);
         settled = System.nanoTime() - lastNanos.get() > quiet;
@@ -103,19 +104,19 @@ public final class PopWorkload implements Workload {
       ClientEnvironment environment, Layout.Queue queue, AtomicLong lastNanos) {
     PopConsumer consumer = new PopConsumer(environment, GROUP, HIDDEN_MILLIS);
     return process -> {
-        List<PopConsumer.Popped> messages = consumer.pop(process, queue);
-        if (messages == null || !messages.isEmpty()) {
-          lastNanos.set(System.nanoTime());
+      List<PopConsumer.Popped> messages = consumer.pop(process, queue);
+      if (messages == null || !messages.isEmpty()) {
+        lastNanos.set(System.nanoTime());
+      }
+      if (messages == null || messages.isEmpty()) {
+        Thread.sleep(IDLE_MILLIS);
+        return;
+      }
+      for (PopConsumer.Popped message : messages) {
+        if (!message.leftToComeAgain()) {
+          consumer.acknowledge(process, queue, message);
         }
-        if (messages == null || messages.isEmpty()) {
-          Thread.sleep(IDLE_MILLIS);
-return;
-        }
-        for (PopConsumer.Popped message : messages) {
-          if (!message.leftToComeAgain()) {
-            consumer.acknowledge(process, queue, message);
-}
-}
+      }
     };
   }
 

@@ -1,6 +1,5 @@
 package org.ordeal.workloads;
 
-import org.ordeal.workloads.client.Readers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.GroupCatchUp;
 import org.ordeal.workloads.client.Operations;
+import org.ordeal.workloads.client.Readers;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -83,7 +83,8 @@ public final class QueueWorkload implements Workload {
             new Operations(environment, QueueTraffic.DEFAULT_BODY_BYTES, SETTLE_TIMEOUT_MILLIS);
         List<Layout.Queue> queues = drain.layout().queues();
         try (Readers _ =
-            Readers.ofQueues(environment.recorder(),
+            Readers.ofQueues(
+                environment.recorder(),
                 queues,
                 queue ->
                     process ->
@@ -100,8 +101,8 @@ public final class QueueWorkload implements Workload {
   }
 
   /**
-   * Consumes from the committed offset. Ends the round, to start afresh, now and then, after
-   * every failure, and with every new master: a commit would hide what a broker has forgotten.
+   * Consumes from the committed offset. Ends the round, to start afresh, now and then, after every
+   * failure, and with every new master: a commit would hide what a broker has forgotten.
    */
   private static void consume(
       Operations operations,
@@ -110,25 +111,25 @@ public final class QueueWorkload implements Workload {
       Layout.Queue queue,
       int restartAfter)
       throws InterruptedException {
-      String master = masters.of(queue.group());
-      long offset = operations.committed(process, queue, GROUP);
-      if (offset < 0) {
+    String master = masters.of(queue.group());
+    long offset = operations.committed(process, queue, GROUP);
+    if (offset < 0) {
+      Thread.sleep(IDLE_MILLIS);
+      return;
+    }
+    for (int polls = 0; polls < restartAfter; polls++) {
+      long next = operations.tryPoll(process, queue, offset);
+      if (next < 0
+          || !Objects.equals(master, masters.of(queue.group()))
+          || (next > offset && !operations.commit(process, queue, GROUP, next))) {
         Thread.sleep(IDLE_MILLIS);
-return;
+        break;
       }
-      for (int polls = 0; polls < restartAfter; polls++) {
-        long next = operations.tryPoll(process, queue, offset);
-        if (next < 0
-            || !Objects.equals(master, masters.of(queue.group()))
-            || (next > offset && !operations.commit(process, queue, GROUP, next))) {
-          Thread.sleep(IDLE_MILLIS);
-          break;
-        }
-        if (next == offset) {
-          Thread.sleep(IDLE_MILLIS);
-        }
-        offset = next;
+      if (next == offset) {
+        Thread.sleep(IDLE_MILLIS);
       }
+      offset = next;
+    }
   }
 
   private static final class ProducersAndConsumers extends QueueTraffic {

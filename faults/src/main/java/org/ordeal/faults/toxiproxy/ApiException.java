@@ -51,9 +51,4 @@ final class ApiException extends Exception {
   int status() {
     return status;
   }
-
-  String sentence() {
-    String message = getMessage();
-    return message == null ? "" : message;
-  }
 }

@@ -48,7 +48,7 @@ final class Connection {
   /**
    * Connects to the upstream, then starts to carry data; nothing is read from the client before.
    */
-  void open(GoAddress address) {
+  void open(HostAndPort address) {
     client.pipeline().addLast(clientRelay);
     byte[] literal = io.netty.util.NetUtil.createByteArrayFromIpAddressString(address.host());
     if (literal != null) {
@@ -69,13 +69,13 @@ final class Connection {
             });
   }
 
-  private InetAddress[] lookUp(GoAddress address) {
+  private InetAddress[] lookUp(HostAndPort address) {
     try {
       return address.host().isEmpty()
           ? new InetAddress[] {InetAddress.getLoopbackAddress()}
           : address.lookUp();
     } catch (ApiException e) {
-      log.warn("proxy {} cannot reach its upstream: {}", proxy.name(), e.sentence());
+      log.warn("proxy {} cannot reach its upstream: {}", proxy.name(), e.getMessage());
       return new InetAddress[0];
     }
   }
@@ -83,9 +83,6 @@ final class Connection {
   /** Tries the addresses of the upstream one after the other. */
   private void dial(InetAddress[] addresses, int port, int index) {
     if (aborted || !client.isOpen() || index == addresses.length) {
-      if (!aborted && index == addresses.length) {
-        proxy.countFailedDial();
-      }
       Transport.close(client);
       abandonLinks();
       proxy.forget(this);

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -50,32 +49,6 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
   }
 
   /**
-   * Options of a server.
-   *
-   * @param anyAddress whether the API and the proxies may listen on addresses that other machines
-   *     can reach
-   * @param metrics whether {@code /metrics} answers, as with the Go server's {@code -proxy-metrics}
-   * @param threads how many event loops the proxies share, at least 1
-   */
-  public record Options(boolean anyAddress, boolean metrics, int threads) {
-    public Options {
-      if (threads < 1) {
-        throw new IllegalArgumentException("threads is " + threads + ", but must be at least 1");
-      }
-    }
-
-    /** Loopback only, with metrics, and an event loop for each processor. */
-    public static Options standard() {
-      return new Options(false, true, Math.max(2, Runtime.getRuntime().availableProcessors()));
-    }
-
-    /** As the Go server is when it is started without flags. */
-    public static Options likeTheGoServer() {
-      return new Options(true, false, standard().threads());
-    }
-  }
-
-  /**
    * Starts a server.
    *
    * @param host a loopback address or a name of one
@@ -84,31 +57,36 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
    * @throws IllegalArgumentException if the host is not this machine's loopback
    */
   public static EmbeddedToxiproxy start(String host, int port) throws IOException {
-    return start(host, port, Options.standard());
+    return start(host, port, true);
   }
 
-  /** As {@link #start(String, int)}, with options. */
-  public static EmbeddedToxiproxy start(String host, int port, Options options) throws IOException {
+  /** Starts a server whose API and proxies may listen on every address, as the Go server's may. */
+  static EmbeddedToxiproxy startUnrestricted(String host, int port) throws IOException {
+    return start(host, port, false);
+  }
+
+  private static EmbeddedToxiproxy start(String host, int port, boolean loopbackOnly)
+      throws IOException {
     InetAddress address = InetAddress.getByName(host);
-    if (!address.isLoopbackAddress() && !options.anyAddress()) {
+    if (loopbackOnly && !address.isLoopbackAddress()) {
       throw new IllegalArgumentException(
           "cannot serve Toxiproxy's API at "
               + host
               + ": it has no access control, so it listens on loopback addresses only; use"
               + " 127.0.0.1");
     }
-    Transport transport = Transport.start(options.threads());
+    Transport transport = Transport.start(Math.max(2, Runtime.getRuntime().availableProcessors()));
     ExecutorService workers =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("toxiproxy-api-", 0).factory());
-    ProxyCollection proxies = new ProxyCollection(transport, !options.anyAddress());
-    ToxiproxyApi api = new ToxiproxyApi(proxies, options.metrics(), () -> statistics(proxies));
+    ProxyCollection proxies = new ProxyCollection(transport, loopbackOnly);
+    ToxiproxyApi api = new ToxiproxyApi(proxies);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(transport.group())
             .channel(transport.listener())
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            .childHandler(new HttpFrontDoor(api, workers))
+            .childHandler(new ApiConnections(api, workers))
             .bind(new InetSocketAddress(address, port))
             .awaitUninterruptibly();
     EmbeddedToxiproxy server = new EmbeddedToxiproxy(transport, workers, proxies, bound.channel());
@@ -142,11 +120,6 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
     return address().getPort();
   }
 
-  /** Returns the traffic of each proxy so far, in order of name. */
-  public List<ProxyStatistics> statistics() {
-    return statistics(proxies);
-  }
-
   /** Returns the traffic of one proxy so far; empty where there is none of that name. */
   public Optional<ProxyStatistics> statistics(String proxy) {
     try {
@@ -154,10 +127,6 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
     } catch (ApiException e) {
       return Optional.empty();
     }
-  }
-
-  private static List<ProxyStatistics> statistics(ProxyCollection proxies) {
-    return proxies.all().stream().map(Proxy::statistics).toList();
   }
 
   /** Closes the API, every proxy and every connection. */

@@ -1,5 +1,8 @@
 package org.ordeal.faults.toxiproxy;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -35,8 +38,6 @@ final class Proxy implements ToxicCollection.LinkChanger {
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private final ByteCounters upstreamBytes = new ByteCounters();
   private final ByteCounters downstreamBytes = new ByteCounters();
-  private final AtomicLong accepted = new AtomicLong();
-  private final AtomicLong failedDials = new AtomicLong();
   private volatile String listen;
   private volatile String upstream;
 
@@ -71,7 +72,11 @@ final class Proxy implements ToxicCollection.LinkChanger {
     return direction == Direction.UPSTREAM ? upstreamBytes : downstreamBytes;
   }
 
-  /** This proxy as a request would describe it: the defaults of an update. */
+  ProxyStatistics statistics() {
+    return new ProxyStatistics(upstreamBytes.read(), downstreamBytes.read());
+  }
+
+  /** Returns this proxy as a request would describe it: the defaults of an update. */
   RequestBodies.ProxyInput current() {
     return new RequestBodies.ProxyInput(name, listen, upstream, enabled());
   }
@@ -119,7 +124,7 @@ final class Proxy implements ToxicCollection.LinkChanger {
 
   /** Returns whether a description names other addresses than this proxy has. */
   boolean differs(RequestBodies.ProxyInput input) throws ApiException {
-    return !listen.equals(GoAddress.parse(input.listen()).resolved())
+    return !listen.equals(HostAndPort.parse(input.listen()).resolved())
         || !upstream.equals(input.upstream());
   }
 
@@ -140,50 +145,25 @@ final class Proxy implements ToxicCollection.LinkChanger {
             .childHandler(accept);
     ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw bindFailure(address, bound.cause());
+      String reason = String.valueOf(bound.cause().getMessage()).toLowerCase(Locale.ROOT);
+      throw ApiException.internal("cannot listen at %s: %s".formatted(listen, reason));
     }
     Channel opened = bound.channel();
-    InetSocketAddress actual = (InetSocketAddress) opened.localAddress();
-    listen = GoAddress.print(actual.getAddress(), actual.getPort());
+    listen = HostAndPort.print((InetSocketAddress) opened.localAddress());
     listener = opened;
   }
 
   private InetSocketAddress listenAddress() throws ApiException {
-    InetSocketAddress address;
-    try {
-      GoAddress parsed = GoAddress.parse(listen);
-      if (loopbackOnly && parsed.host().isEmpty()) {
-        return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), parsed.port());
-      }
-      address = parsed.toListen();
-    } catch (ApiException e) {
-      throw ApiException.internal("listen tcp: " + e.sentence());
+    HostAndPort parsed = HostAndPort.parse(listen);
+    if (loopbackOnly && parsed.host().isEmpty()) {
+      return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), parsed.port());
     }
+    InetSocketAddress address = parsed.toListen();
     if (loopbackOnly && !address.getAddress().isLoopbackAddress()) {
       throw ApiException.internal(
-          "listen tcp "
-              + listen
-              + ": this server listens on loopback addresses only; use one in 127.0.0.0/8 or"
-              + " [::1]");
+          "cannot listen at %s: use a loopback address, in 127.0.0.0/8 or [::1]".formatted(listen));
     }
     return address;
-  }
-
-  private static ApiException bindFailure(InetSocketAddress address, @Nullable Throwable cause) {
-    String said = cause == null ? "" : String.valueOf(cause.getMessage());
-    String lower = said.toLowerCase(Locale.ROOT);
-    String reason = said;
-    for (String known :
-        List.of("address already in use", "cannot assign requested address", "permission denied")) {
-      if (lower.contains(known)) {
-        reason = known;
-      }
-    }
-    String where =
-        address.getAddress().isAnyLocalAddress()
-            ? ":" + address.getPort()
-            : GoAddress.print(address.getAddress(), address.getPort());
-    return ApiException.internal("listen tcp " + where + ": bind: " + reason);
   }
 
   private void unbind() {
@@ -206,10 +186,6 @@ final class Proxy implements ToxicCollection.LinkChanger {
     connections.remove(connection);
   }
 
-  void countFailedDial() {
-    failedDials.incrementAndGet();
-  }
-
   @Override
   public void changeLinks(Direction direction, Consumer<ToxicLink> change) {
     List<Future<?>> changes = new ArrayList<>();
@@ -219,33 +195,16 @@ final class Proxy implements ToxicCollection.LinkChanger {
     changes.forEach(Future::awaitUninterruptibly);
   }
 
-  ProxyStatistics statistics() {
-    return new ProxyStatistics(
-        name,
-        listen,
-        upstream,
-        enabled(),
-        connections.size(),
-        accepted.get(),
-        failedDials.get(),
-        upstreamBytes.read(),
-        downstreamBytes.read());
-  }
-
-  void write(JsonText out) {
-    out.raw("{").field("name").string(name);
-    out.comma().field("listen").string(listen);
-    out.comma().field("upstream").string(upstream);
-    out.comma().field("enabled").bool(enabled());
-    out.comma().field("Logger").raw("{}");
-    out.comma().field("toxics").raw("[");
-    String separator = "";
-    for (Toxic toxic : toxics.all()) {
-      out.raw(separator);
-      toxic.write(out);
-      separator = ",";
-    }
-    out.raw("]}");
+  ObjectNode json() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("name", name)
+        .put("listen", listen)
+        .put("upstream", upstream)
+        .put("enabled", enabled());
+    json.putObject("Logger"); // The Go server's logger leaks into its JSON.
+    ArrayNode list = json.putArray("toxics");
+    toxics.all().forEach(toxic -> list.add(toxic.json()));
+    return json;
   }
 
   /** Makes a {@link Connection} of what the listener accepts. */
@@ -281,11 +240,9 @@ final class Proxy implements ToxicCollection.LinkChanger {
         connection.abort();
         return;
       }
-      accepted.incrementAndGet();
       try {
-        connection.open(GoAddress.parse(upstream));
+        connection.open(HostAndPort.parse(upstream));
       } catch (ApiException e) {
-        countFailedDial();
         connection.abort();
       }
     }

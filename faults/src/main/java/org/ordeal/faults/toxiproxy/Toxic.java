@@ -1,6 +1,7 @@
 package org.ordeal.faults.toxiproxy;
 
-import java.util.List;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -65,19 +66,14 @@ final class Toxic {
         : new StageBehaviour(stage);
   }
 
-  void write(JsonText out) {
+  ObjectNode json() {
     Settings current = settings;
-    out.raw("{\"attributes\":{");
-    List<String> names = type.attributes();
-    for (int i = 0; i < names.size(); i++) {
-      if (i > 0) {
-        out.comma();
-      }
-      out.field(names.get(i)).number(current.attributes()[i]);
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ObjectNode attributes = json.putObject("attributes");
+    for (int i = 0; i < current.attributes().length; i++) {
+      attributes.put(type.attributes().get(i), current.attributes()[i]);
     }
-    out.raw("},").field("name").string(name);
-    out.comma().field("type").string(type.label());
-    out.comma().field("stream").string(stream);
-    out.comma().field("toxicity").number(current.toxicity()).raw("}");
+    json.put("name", name).put("type", type.label()).put("stream", stream);
+    return json.put("toxicity", current.toxicity());
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.faults.toxiproxy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -59,26 +60,21 @@ final class ToxicCollection {
     return toxic;
   }
 
-  Toxic add(byte[] body) throws ApiException {
+  Toxic add(JsonNode body) throws ApiException {
     lock.lock();
     try {
-      GoJson.Value parsed = GoJson.parse(body);
-      RequestBodies.ToxicInput input = RequestBodies.toxic(parsed);
-      Direction direction =
-          Direction.parse(input.stream()).orElseThrow(ApiException::invalidStream);
-      String name = input.name().isEmpty() ? input.type() + "_" + input.stream() : input.name();
-      ToxicType type = ToxicType.parse(input.type()).orElseThrow(ApiException::invalidToxicType);
+      String stream = RequestBodies.text(body, "stream", Direction.DOWNSTREAM.label());
+      Direction direction = Direction.parse(stream).orElseThrow(ApiException::invalidStream);
+      String label = RequestBodies.text(body, "type", "");
+      ToxicType type = ToxicType.parse(label).orElseThrow(ApiException::invalidToxicType);
+      String given = RequestBodies.text(body, "name", "");
+      String name = given.isEmpty() ? label + "_" + stream : given;
       if (find(name) != null) {
         throw ApiException.toxicAlreadyExists();
       }
-      long[] attributes = RequestBodies.attributes(parsed, type);
+      Toxic.Settings defaults = new Toxic.Settings(1, new long[type.attributes().size()]);
       Toxic toxic =
-          new Toxic(
-              name,
-              type,
-              input.stream(),
-              direction,
-              new Toxic.Settings(input.toxicity(), attributes));
+          new Toxic(name, type, stream, direction, RequestBodies.settings(body, type, defaults));
       List<Toxic> longer = new ArrayList<>(chain(direction));
       longer.add(toxic);
       replace(direction, longer);
@@ -89,11 +85,11 @@ final class ToxicCollection {
     }
   }
 
-  Toxic update(String name, byte[] body) throws ApiException {
+  Toxic update(String name, JsonNode body) throws ApiException {
     lock.lock();
     try {
       Toxic toxic = get(name);
-      toxic.change(RequestBodies.toxicUpdate(body, toxic.type(), toxic.settings()));
+      toxic.change(RequestBodies.settings(body, toxic.type(), toxic.settings()));
       links.changeLinks(toxic.direction(), link -> link.update(toxic));
       return toxic;
     } finally {

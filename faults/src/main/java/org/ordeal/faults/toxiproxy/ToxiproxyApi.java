@@ -1,8 +1,12 @@
 package org.ordeal.faults.toxiproxy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,21 +18,13 @@ final class ToxiproxyApi {
   /** The release of the Go server whose answers these are. */
   static final String VERSION = "2.12.0";
 
-  /** A route of our own, which the Go server does not have. */
-  static final String STATISTICS_PATH = "/ordeal/statistics";
-
   private static final String JSON = "application/json";
   private static final String TEXT = "text/plain; charset=utf-8";
 
   private final ProxyCollection proxies;
-  private final boolean metrics;
-  private final Supplier<List<ProxyStatistics>> statistics;
 
-  ToxiproxyApi(
-      ProxyCollection proxies, boolean metrics, Supplier<List<ProxyStatistics>> statistics) {
+  ToxiproxyApi(ProxyCollection proxies) {
     this.proxies = proxies;
-    this.metrics = metrics;
-    this.statistics = statistics;
   }
 
   /**
@@ -45,29 +41,20 @@ final class ToxiproxyApi {
    *
    * @param contentType null where there is no body
    * @param location where to look instead, for status 301
-   * @param routed whether a route was found, which the Go server shows by a request id
    */
   record Response(
-      int status,
-      @Nullable String contentType,
-      String body,
-      @Nullable String location,
-      boolean routed) {
+      int status, @Nullable String contentType, String body, @Nullable String location) {
 
-    private static Response json(int status, String body) {
-      return new Response(status, JSON, body, null, true);
+    private static Response json(int status, JsonNode body) {
+      return new Response(status, JSON, body.toString(), null);
     }
 
-    private static Response noContent() {
-      return new Response(204, null, "", null, true);
+    private static Response empty(int status) {
+      return new Response(status, null, "", null);
     }
 
-    private static Response notFound() {
-      return new Response(404, TEXT, "404 page not found\n", null, false);
-    }
-
-    private static Response text(int status, String body) {
-      return new Response(status, TEXT, body, null, true);
+    static Response text(int status, String body) {
+      return new Response(status, TEXT, body, null);
     }
 
     /**
@@ -83,36 +70,19 @@ final class ToxiproxyApi {
     Response run() throws ApiException;
   }
 
-  /** A route that matched a path: which methods it takes and what each does. */
-  private static final class Route {
-    private final List<String> methods = new ArrayList<>();
-    private final List<Action> actions = new ArrayList<>();
-
-    Route on(String method, Action action) {
-      methods.add(method);
-      actions.add(action);
-      return this;
-    }
-
-    @Nullable Action action(String method) {
-      int index = methods.indexOf(method);
-      return index < 0 ? null : actions.get(index);
-    }
-  }
-
   /** Carries a request out. */
   Response handle(Request request) {
     String clean = clean(request.path());
     if (!clean.equals(request.path())) {
-      return new Response(301, null, "", clean, false);
+      return new Response(301, null, "", clean);
     }
-    Route route = route(request);
-    if (route == null) {
-      return Response.notFound();
+    Map<String, Action> route = route(clean.substring(1).split("/", -1), request.body());
+    if (route.isEmpty()) {
+      return Response.text(404, "404 page not found\n");
     }
-    Action action = route.action(request.method());
+    Action action = route.get(request.method());
     if (action == null) {
-      return new Response(405, null, "", null, false);
+      return Response.empty(405);
     }
     if (request.userAgent().startsWith("Mozilla/")) {
       return Response.text(403, "User agent not allowed\n");
@@ -120,93 +90,73 @@ final class ToxiproxyApi {
     try {
       return action.run();
     } catch (ApiException e) {
-      JsonText out = new JsonText().raw("{");
-      writeError(out, e);
-      return Response.text(e.status(), out.raw("}\n").toString());
+      return Response.text(e.status(), error(e) + "\n");
     }
   }
 
-  private @Nullable Route route(Request request) {
-    String[] parts = request.path().substring(1).split("/", -1);
-    byte[] body = request.body();
-    if (parts.length > 1 && parts[1].isEmpty()) {
-      return null;
+  /** Returns the actions of a path by method; empty where the path is unknown. */
+  private Map<String, Action> route(String[] path, byte[] body) {
+    if (path.length == 1) {
+      return topRoute(path[0], body);
     }
-    if (parts.length == 1) {
-      return topRoute(parts[0], body);
+    if (!path[0].equals("proxies") || path[path.length - 1].isEmpty()) {
+      return Map.of();
     }
-    if (request.path().equals(STATISTICS_PATH)) {
-      return new Route().on("GET", this::showStatistics);
+    if (path.length == 2) {
+      return proxyRoute(path[1], body);
     }
-    if (!parts[0].equals("proxies")) {
-      return null;
+    if (!path[2].equals("toxics") || path.length > 4) {
+      return Map.of();
     }
-    if (parts.length == 2) {
-      return proxyRoute(parts[1], body);
+    if (path.length == 4) {
+      return toxicRoute(path[1], path[3], body);
     }
-    if (!parts[2].equals("toxics") || parts.length > 4) {
-      return null;
-    }
-    if (parts.length == 3) {
-      return new Route()
-          .on("GET", () -> toxicIndex(parts[1]))
-          .on("POST", () -> toxic(proxies.get(parts[1]).toxics().add(body)));
-    }
-    return parts[3].isEmpty() ? null : toxicRoute(parts[1], parts[3], body);
+    Action list = () -> Response.json(200, proxies.get(path[1]).json().path("toxics"));
+    Action add = () -> toxic(proxies.get(path[1]).toxics().add(RequestBodies.parse(body)));
+    return Map.of("GET", list, "POST", add);
   }
 
-  private @Nullable Route topRoute(String name, byte[] body) {
+  private Map<String, Action> topRoute(String name, byte[] body) {
     return switch (name) {
-      case "reset" -> new Route().on("POST", this::reset);
-      case "proxies" -> new Route().on("GET", this::proxyIndex).on("POST", () -> createProxy(body));
-      case "populate" -> new Route().on("POST", () -> populate(body));
-      case "version" ->
-          new Route()
-              .on(
-                  "GET",
-                  () ->
-                      new Response(
-                          200,
-                          "application/json;charset=utf-8",
-                          "{\"version\": \"" + VERSION + "\"}\n",
-                          null,
-                          true));
-      case "metrics" -> metrics ? new Route().on("GET", this::showMetrics) : null;
-      default -> null;
+      case "reset" -> Map.of("POST", this::reset);
+      case "proxies" -> Map.of("GET", this::proxyIndex, "POST", () -> createProxy(body));
+      case "populate" -> Map.of("POST", () -> populate(body));
+      case "version" -> Map.of("GET", ToxiproxyApi::version);
+      default -> Map.of();
     };
   }
 
-  private Route proxyRoute(String name, byte[] body) {
+  private Map<String, Action> proxyRoute(String name, byte[] body) {
+    Action show = () -> Response.json(200, proxies.get(name).json());
     Action update =
         () -> {
           Proxy proxy = proxies.get(name);
-          proxy.update(RequestBodies.proxy(body, proxy.current()));
-          return proxy(200, proxy);
+          proxy.update(RequestBodies.proxy(RequestBodies.parse(body), proxy.current()));
+          return Response.json(200, proxy.json());
         };
-    return new Route()
-        .on("GET", () -> proxy(200, proxies.get(name)))
-        .on("POST", update)
-        .on("PATCH", update)
-        .on(
-            "DELETE",
-            () -> {
-              proxies.remove(name);
-              return Response.noContent();
-            });
+    Action delete =
+        () -> {
+          proxies.remove(name);
+          return Response.empty(204);
+        };
+    return Map.of("GET", show, "POST", update, "PATCH", update, "DELETE", delete);
   }
 
-  private Route toxicRoute(String proxy, String name, byte[] body) {
-    Action update = () -> toxic(proxies.get(proxy).toxics().update(name, body));
-    return new Route()
-        .on("GET", () -> toxic(proxies.get(proxy).toxics().get(name)))
-        .on("POST", update)
-        .on("PATCH", update)
-        .on(
-            "DELETE",
-            () -> {
-              proxies.get(proxy).toxics().remove(name);
-              return Response.noContent();
-            });
+  private Map<String, Action> toxicRoute(String proxy, String name, byte[] body) {
+    Action show = () -> toxic(proxies.get(proxy).toxics().get(name));
+    Action update =
+        () -> toxic(proxies.get(proxy).toxics().update(name, RequestBodies.parse(body)));
+    Action delete =
+        () -> {
+          proxies.get(proxy).toxics().remove(name);
+          return Response.empty(204);
+        };
+    return Map.of("GET", show, "POST", update, "PATCH", update, "DELETE", delete);
+  }
+
+  private static Response version() {
+    return new Response(
+        200, JSON + ";charset=utf-8", object().put("version", VERSION) + "\n", null);
   }
 
   private Response reset() throws ApiException {
@@ -214,101 +164,45 @@ final class ToxiproxyApi {
       proxy.start();
       proxy.toxics().reset();
     }
-    return Response.noContent();
+    return Response.empty(204);
   }
 
   private Response proxyIndex() {
-    JsonText out = new JsonText().raw("{");
-    String separator = "";
-    for (Proxy proxy : proxies.all()) {
-      out.raw(separator).string(proxy.name()).raw(":");
-      proxy.write(out);
-      separator = ",";
-    }
-    return Response.json(200, out.raw("}").toString());
+    ObjectNode index = object();
+    proxies.all().forEach(proxy -> index.set(proxy.name(), proxy.json()));
+    return Response.json(200, index);
   }
 
   private Response createProxy(byte[] body) throws ApiException {
-    RequestBodies.ProxyInput input =
-        RequestBodies.proxy(body, new RequestBodies.ProxyInput("", "", "", true));
-    if (input.name().isEmpty()) {
-      throw ApiException.missingField("name");
-    }
-    if (input.upstream().isEmpty()) {
-      throw ApiException.missingField("upstream");
-    }
-    return proxy(201, proxies.create(input));
+    return Response.json(
+        201, proxies.create(RequestBodies.newProxy(RequestBodies.parse(body))).json());
   }
 
+  /** Creates proxies up to the first that fails, and lists those that were created. */
   private Response populate(byte[] body) {
-    List<Proxy> done = new ArrayList<>();
-    ApiException error = null;
+    ArrayNode done = JsonNodeFactory.instance.arrayNode();
+    ObjectNode answer = object();
     try {
-      for (RequestBodies.ProxyInput input : RequestBodies.populate(body)) {
-        done.add(proxies.createOrReplace(input));
+      for (RequestBodies.ProxyInput input : RequestBodies.populate(RequestBodies.parse(body))) {
+        done.add(proxies.createOrReplace(input).json());
       }
     } catch (ApiException e) {
-      error = e;
+      answer = error(e);
     }
-    JsonText out = new JsonText().raw("{");
-    if (error != null) {
-      writeError(out, error);
-      out.comma();
-    }
-    out.field("proxies");
-    if (done.isEmpty()) {
-      out.raw("null");
-    } else {
-      String separator = "[";
-      for (Proxy proxy : done) {
-        out.raw(separator);
-        proxy.write(out);
-        separator = ",";
-      }
-      out.raw("]");
-    }
-    return Response.json(error == null ? 201 : error.status(), out.raw("}").toString());
-  }
-
-  private Response toxicIndex(String name) throws ApiException {
-    JsonText out = new JsonText().raw("[");
-    String separator = "";
-    for (Toxic toxic : proxies.get(name).toxics().all()) {
-      out.raw(separator);
-      toxic.write(out);
-      separator = ",";
-    }
-    return Response.json(200, out.raw("]").toString());
-  }
-
-  private static Response proxy(int status, Proxy proxy) {
-    JsonText out = new JsonText();
-    proxy.write(out);
-    return Response.json(status, out.toString());
+    answer.set("proxies", done.isEmpty() ? answer.nullNode() : done);
+    return Response.json(answer.path("status").asInt(201), answer);
   }
 
   private static Response toxic(Toxic toxic) {
-    JsonText out = new JsonText();
-    toxic.write(out);
-    return Response.json(200, out.toString());
+    return Response.json(200, toxic.json());
   }
 
-  private static void writeError(JsonText out, ApiException error) {
-    out.field("error").string(error.sentence());
-    out.comma().field("status").number(error.status());
+  private static ObjectNode error(ApiException error) {
+    return object().put("error", error.getMessage()).put("status", error.status());
   }
 
-  private Response showStatistics() {
-    return Response.json(200, StatisticsText.json(statistics.get()));
-  }
-
-  private Response showMetrics() {
-    return new Response(
-        200,
-        "text/plain; version=0.0.4; charset=utf-8",
-        StatisticsText.prometheus(statistics.get()),
-        null,
-        true);
+  private static ObjectNode object() {
+    return JsonNodeFactory.instance.objectNode();
   }
 
   /** A path without empty, {@code .} and {@code ..} parts, as Go's routers want it. */

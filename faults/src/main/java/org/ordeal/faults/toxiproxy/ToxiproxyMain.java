@@ -17,8 +17,7 @@ public final class ToxiproxyMain {
 
   /** Takes no arguments. */
   public static void main(String[] args) throws IOException, InterruptedException {
-    try (EmbeddedToxiproxy server =
-        EmbeddedToxiproxy.start("0.0.0.0", PORT, EmbeddedToxiproxy.Options.likeTheGoServer())) {
+    try (EmbeddedToxiproxy server = EmbeddedToxiproxy.startUnrestricted("0.0.0.0", PORT)) {
       System.out.println("Toxiproxy's API listens at " + server.address());
       new CountDownLatch(1).await();
     }

@@ -8,21 +8,21 @@
  * passes. All of these words are Toxiproxy's, and so is the HTTP API through which proxies and
  * toxics are made and changed: whatever drives the Go server drives this one.
  *
- * <p>Why it exists: where no container runtime and no Go tool chain is at hand, a run must still be
- * able to cut any link. And why it answers byte for byte as the Go server (2.12.0) does: the faults
- * speak to both through one client and must not be able to tell them apart. What the Go server says
- * is written down in a transcript that the tests replay against both.
+ * <p>It lets a run cut any link on a machine without a container engine or a Go tool chain. Its
+ * status codes and fields are those of the Go server 2.12.0, since the faults speak to both through
+ * one client; the texts of errors are its own. The tests replay a transcript of the Go server
+ * against both.
  *
  * <p>Like the Go server, it takes commands from everybody who reaches its port: any account of the
  * machine, since it listens on loopback. It can touch connections only, no files.
  *
- * <p>The rooms, from the outside in:
+ * <p>The classes, from the outside in:
  *
  * <pre>
  *   EmbeddedToxiproxy            start, close, statistics
- *     HttpFrontDoor              HTTP in, HTTP out; every request runs on a virtual thread
+ *     ApiConnections             HTTP in, HTTP out; every request runs on a virtual thread
  *       ToxiproxyApi             routes, status codes, bodies
- *         RequestBodies, GoJson  what a body means, with the error sentences of Go's decoder
+ *         RequestBodies          the fields of a body
  *         ProxyCollection        proxies by name
  *           Proxy                one listener, its connections
  *             ToxicCollection    the toxics of both directions

@@ -7,10 +7,6 @@ import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -41,16 +37,6 @@ final class EmbeddedToxiproxyTest {
     server.close();
   }
 
-  private String get(String path) throws Exception {
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      URI uri = URI.create("http://" + server.host() + ":" + server.port() + path);
-      return http.send(
-              HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(60)).build(),
-              HttpResponse.BodyHandlers.ofString())
-          .body();
-    }
-  }
-
   @Test
   void shouldCountTheBytesOfEachDirection() throws Exception {
     Proxy proxy = client.createProxy("p", "127.0.0.1:0", echo.address());
@@ -58,12 +44,9 @@ final class EmbeddedToxiproxyTest {
       wire.send("hello");
       wire.read(5);
       ProxyStatistics statistics = server.statistics("p").orElseThrow();
-      assertThat(statistics.acceptedConnections()).isEqualTo(1);
-      assertThat(statistics.openConnections()).isEqualTo(1);
       assertThat(statistics.upstreamBytes()).isEqualTo(new ProxyStatistics.Bytes(5, 5, 0));
       assertThat(statistics.downstreamBytes()).isEqualTo(new ProxyStatistics.Bytes(5, 5, 0));
     }
-    Awaitility.await().until(() -> server.statistics("p").orElseThrow().openConnections() == 0);
   }
 
   @Test
@@ -87,36 +70,6 @@ final class EmbeddedToxiproxyTest {
       slow.disable();
       assertThat(server.statistics("slow").orElseThrow().upstreamBytes())
           .isEqualTo(new ProxyStatistics.Bytes(4, 0, 4));
-    }
-  }
-
-  @Test
-  void shouldCountDialsThatFailed() throws Exception {
-    Proxy nowhere =
-        client.createProxy("nowhere", "127.0.0.1:0", "127.0.0.1:" + TestServer.freePort());
-    try (TestConnection wire = TestConnection.to(nowhere)) {
-      wire.awaitEnd();
-    }
-    Awaitility.await()
-        .untilAsserted(
-            () -> assertThat(server.statistics("nowhere").orElseThrow().failedDials()).isOne());
-  }
-
-  @Test
-  void shouldServeStatisticsAndMetricsOverHttp() throws Exception {
-    Proxy proxy = client.createProxy("p\"1", "127.0.0.1:0", echo.address());
-    try (TestConnection wire = TestConnection.to(proxy)) {
-      wire.send("hello");
-      wire.read(5);
-      assertThat(get("/ordeal/statistics"))
-          .contains("\"p\\\"1\":{", "\"upstreamBytes\":{\"received\":5,\"sent\":5,\"dropped\":0");
-      assertThat(get("/metrics"))
-          .contains(
-              "toxiproxy_proxy_received_bytes_total{direction=\"upstream\",listener=\""
-                  + proxy.getListen()
-                  + "\",proxy=\"p\\\"1\",upstream=\""
-                  + echo.address()
-                  + "\"} 5\n");
     }
   }
 

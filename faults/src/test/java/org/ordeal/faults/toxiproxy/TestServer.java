@@ -36,8 +36,7 @@ interface TestServer extends AutoCloseable {
       @Override
       TestServer start() {
         try {
-          EmbeddedToxiproxy server =
-              EmbeddedToxiproxy.start("127.0.0.1", 0, EmbeddedToxiproxy.Options.likeTheGoServer());
+          EmbeddedToxiproxy server = EmbeddedToxiproxy.startUnrestricted("127.0.0.1", 0);
           return new Embedded(server);
         } catch (IOException e) {
           throw new UncheckedIOException(e);

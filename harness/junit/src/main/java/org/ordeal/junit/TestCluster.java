@@ -1,6 +1,5 @@
 package org.ordeal.junit;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -15,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -183,7 +182,7 @@ public final class TestCluster implements AutoCloseable {
           "%,d of %,d acknowledged messages of the topic %s are lost%s: %s%s"
               .formatted(
                   lost.size(),
-acknowledged.size(),
+                  acknowledged.size(),
                   topic,
                   faults.isEmpty() ? "" : " after " + String.join(", ", faults),
                   lost.stream().distinct().limit(MOST_SHOWN).collect(Collectors.joining(", ")),

@@ -58,7 +58,8 @@ final class FakeRelease implements AutoCloseable {
       String answer =
           body.contains("pause")
               ? "{\"exitCode\": 75, \"sentence\": \"It cannot be paused.\"}"
-              : "{\"exitCode\": 0, \"messages\": [\"%s\", \"%s\", \"%2$s\"]}".formatted(text("a"), text("b"));
+              : "{\"exitCode\": 0, \"messages\": [\"%s\", \"%s\", \"%2$s\"]}"
+                  .formatted(text("a"), text("b"));
       exchange.sendResponseHeaders(200, answer.length());
       exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
     }

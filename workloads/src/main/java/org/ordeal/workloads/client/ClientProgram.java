@@ -92,7 +92,9 @@ public interface ClientProgram {
   @FunctionalInterface
   interface Background {
 
-    /** Runs one round, such as a poll and a pause. It is called again until the reader is stopped. */
+    /**
+     * Runs one round, such as a poll and a pause. It is called again until the reader is stopped.
+     */
     void run(RecordedProcess process) throws InterruptedException;
   }
 }

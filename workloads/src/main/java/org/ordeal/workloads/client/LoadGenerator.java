@@ -1,14 +1,14 @@
 package org.ordeal.workloads.client;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.RecordedProcess;

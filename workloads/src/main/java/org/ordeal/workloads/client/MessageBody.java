@@ -1,9 +1,9 @@
 package org.ordeal.workloads.client;
 
-import java.util.Random;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Random;
 import java.util.zip.CRC32C;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.workloads.control.Layout;
@@ -51,7 +51,8 @@ final class MessageBody {
   }
 
   private static byte[] head(String value, int length) {
-    return (prefix(value) + HexFormat.of().toHexDigits(length) + ":").getBytes(StandardCharsets.UTF_8);
+    return (prefix(value) + HexFormat.of().toHexDigits(length) + ":")
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   private static String prefix(String value) {
@@ -59,9 +60,9 @@ final class MessageBody {
   }
 
   /**
-   * Returns the value of a message that was pulled from a queue. A broker whose consume queue points to the
-   * wrong place in its commit log hands out messages of other queues: {@link #MISPLACED}, the queue
-   * that the message says it belongs to, and its value.
+   * Returns the value of a message that was pulled from a queue. A broker whose consume queue
+   * points to the wrong place in its commit log hands out messages of other queues: {@link
+   * #MISPLACED}, the queue that the message says it belongs to, and its value.
    */
   static String read(MessageExt message, Layout.Queue queue) {
     String value = read(message.getBody());

@@ -42,7 +42,8 @@ public final class Readers implements AutoCloseable {
       List<Layout.Queue> queues,
       Function<Layout.Queue, ClientProgram.Background> reader) {
     return new Readers(
-        recorder, queues.stream().collect(Collectors.toMap(queue -> "settle-" + queue.key(), reader)));
+        recorder,
+        queues.stream().collect(Collectors.toMap(queue -> "settle-" + queue.key(), reader)));
   }
 
   private void repeat(ClientProgram.Background reader, RecordedProcess process) {

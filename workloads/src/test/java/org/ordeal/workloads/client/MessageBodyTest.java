@@ -1,9 +1,9 @@
 package org.ordeal.workloads.client;
 
-import java.util.stream.IntStream;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.Test;
 import org.ordeal.workloads.control.Layout;
@@ -43,7 +43,8 @@ class MessageBodyTest {
 
     assertThat(MessageBody.read(body)).isEqualTo("17.42");
     assertThat(MessageBody.read(longer)).startsWith(MessageBody.CORRUPT);
-    for (int length : IntStream.concat(IntStream.range(0, 100), IntStream.of(4096, 9999)).toArray()) {
+    for (int length :
+        IntStream.concat(IntStream.range(0, 100), IntStream.of(4096, 9999)).toArray()) {
       assertThat(MessageBody.read(Arrays.copyOf(body, length)))
           .as("%d bytes", length)
           .startsWith(MessageBody.CORRUPT);

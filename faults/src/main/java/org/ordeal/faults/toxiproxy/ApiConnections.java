@@ -17,12 +17,8 @@ import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,15 +27,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One connection's requests are carried out one after the other.
  */
-final class HttpFrontDoor extends ChannelInitializer<Channel> {
-  private static final Logger log = LoggerFactory.getLogger(HttpFrontDoor.class);
+final class ApiConnections extends ChannelInitializer<Channel> {
+  private static final Logger log = LoggerFactory.getLogger(ApiConnections.class);
   private static final int MAX_BODY_BYTES = 16 << 20;
   private static final int MAX_PIPELINED = 64;
 
   private final ToxiproxyApi api;
   private final Executor workers;
 
-  HttpFrontDoor(ToxiproxyApi api, Executor workers) {
+  ApiConnections(ToxiproxyApi api, Executor workers) {
     this.api = api;
     this.workers = workers;
   }
@@ -71,7 +67,7 @@ final class HttpFrontDoor extends ChannelInitializer<Channel> {
         path = "";
       }
       if (request.decoderResult().isFailure() || !path.startsWith("/")) {
-        reply(context, refusal(400, "400 Bad Request"), false);
+        reply(context, ToxiproxyApi.Response.text(400, "400 Bad Request"), false);
         Transport.close(context.channel());
         return;
       }
@@ -99,7 +95,7 @@ final class HttpFrontDoor extends ChannelInitializer<Channel> {
         response = api.handle(asked);
       } catch (RuntimeException e) {
         log.error("the request {} {} failed", asked.method(), asked.path(), e);
-        response = refusal(500, "the server failed: " + e);
+        response = ToxiproxyApi.Response.text(500, "the server failed: " + e);
       }
       ToxiproxyApi.Response done = response;
       context
@@ -119,10 +115,6 @@ final class HttpFrontDoor extends ChannelInitializer<Channel> {
     }
   }
 
-  private static ToxiproxyApi.Response refusal(int status, String text) {
-    return new ToxiproxyApi.Response(status, "text/plain; charset=utf-8", text, null, false);
-  }
-
   private static void reply(
       ChannelHandlerContext context, ToxiproxyApi.Response answer, boolean head) {
     byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
@@ -140,26 +132,9 @@ final class HttpFrontDoor extends ChannelInitializer<Channel> {
     if (answer.location() != null) {
       response.headers().set(HttpHeaderNames.LOCATION, answer.location());
     }
-    if (answer.routed()) {
-      response.headers().set("X-Toxiproxy-Request-Id", requestId());
-    }
-    response
-        .headers()
-        .set(
-            HttpHeaderNames.DATE,
-            DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)));
     if (answer.status() != 204) {
       response.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
     }
     var _ = context.writeAndFlush(response);
-  }
-
-  /** Twenty characters of base 32, as the Go server's ids look. */
-  private static String requestId() {
-    StringBuilder id = new StringBuilder(20);
-    for (int i = 0; i < 20; i++) {
-      id.append(Character.forDigit(ThreadLocalRandom.current().nextInt(32), 32));
-    }
-    return id.toString();
   }
 }
