@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
+import org.ordeal.lint.rules.Finding;
+import org.ordeal.lint.rules.Finding.Severity;
 
 /** A folder with a sound Compose file and the file of its broker. */
 abstract class ComposeFolder {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
+import org.ordeal.lint.rules.Finding;
+import org.ordeal.lint.rules.Finding.Severity;
 
 /** Addresses, names and paths by which the members of a cluster find each other and their files. */
 class LintAddressesTest {

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
+import org.ordeal.lint.rules.Finding;
+import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.failure.UsageException;
 
 /** Files of one cluster beside one another; samples stand in the resources of this package. */

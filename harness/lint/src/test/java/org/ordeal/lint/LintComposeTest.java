@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
+import org.ordeal.lint.rules.Finding;
+import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 

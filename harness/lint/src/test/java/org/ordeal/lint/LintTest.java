@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
 import org.ordeal.lint.deployment.PropertyLines;
+import org.ordeal.lint.rules.Finding;
+import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.failure.UsageException;
 
 class LintTest {

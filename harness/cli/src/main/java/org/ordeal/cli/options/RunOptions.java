@@ -14,7 +14,7 @@ import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
 import org.ordeal.lint.Lint;
 import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.deployment.Finding;
+import org.ordeal.lint.rules.Finding;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;

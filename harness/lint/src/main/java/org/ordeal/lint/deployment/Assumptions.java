@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.ordeal.lint.container.Launch;
 
 /** Sentences on what is taken for granted about a cluster although its files do not say it. */
 public final class Assumptions {

@@ -8,7 +8,10 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.ordeal.lint.deployment.Launch.Start;
+import org.ordeal.lint.container.Hosts;
+import org.ordeal.lint.container.Launch;
+import org.ordeal.lint.container.Launch.Start;
+import org.ordeal.lint.container.Volumes;
 
 /**
  * The brokers of one StatefulSet, Deployment, Compose service or the like. Immutable.

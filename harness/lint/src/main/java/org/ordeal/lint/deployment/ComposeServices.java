@@ -15,9 +15,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ordeal.lint.deployment.ComposeHosts.Service;
+import org.ordeal.lint.container.CommandWords;
+import org.ordeal.lint.container.ComposeHosts;
+import org.ordeal.lint.container.ComposeHosts.Service;
+import org.ordeal.lint.container.Container;
+import org.ordeal.lint.container.FileMount;
+import org.ordeal.lint.container.Hosts;
+import org.ordeal.lint.container.Image;
+import org.ordeal.lint.container.Launch;
+import org.ordeal.lint.container.Volumes;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
+import org.ordeal.lint.rules.Machine;
 
 /** Reads the brokers of a Compose file into its manifest, by the Compose Specification. */
 final class ComposeServices {

@@ -11,10 +11,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.ordeal.lint.deployment.Launch.Start;
+import org.ordeal.lint.container.FileMount;
+import org.ordeal.lint.container.Hosts;
+import org.ordeal.lint.container.KubernetesHosts;
+import org.ordeal.lint.container.Launch;
+import org.ordeal.lint.container.Launch.Start;
+import org.ordeal.lint.deployment.FileLocator.Place;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
-import org.ordeal.lint.deployment.Places.Place;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /**
@@ -24,7 +28,7 @@ import org.ordeal.model.configuration.KnownKeys.Kind;
 final class Manifests {
 
   private final List<Manifest> manifests = new ArrayList<>();
-  private final Places places = new Places(manifests);
+  private final FileLocator places = new FileLocator(manifests);
   private final Map<Manifest, List<String>> scripts = new LinkedHashMap<>();
 
   void add(Manifest manifest) {
@@ -55,7 +59,7 @@ final class Manifests {
             .flatMap(
                 reader ->
                     Stream.concat(
-                        Places.named(reader).stream(), reader.sources().stream().sorted())));
+                        FileLocator.named(reader).stream(), reader.sources().stream().sorted())));
   }
 
   /** Returns the same of NameServers and controllers. */
@@ -133,7 +137,7 @@ final class Manifests {
   private static boolean lacksFile(Reader reader) {
     Launch launch = reader.pods().launch();
     return !launch.file().isEmpty()
-        && Places.named(reader).isEmpty()
+        && FileLocator.named(reader).isEmpty()
         && !launch.image().mayHave(launch.file());
   }
 
@@ -143,7 +147,7 @@ final class Manifests {
       case DIRECT, OTHER_FILE ->
           lacksFile(reader)
               || (pods.launch().image().hasSampleAt(pods.launch().file())
-                  && Places.named(reader).isEmpty());
+                  && FileLocator.named(reader).isEmpty());
       case SCRIPT ->
           BrokerPods.hasSettings(pods.variables())
               && reader.sources().stream().noneMatch(s -> s.startsWith(FileMount.inMap("")))

@@ -3,12 +3,10 @@ package org.ordeal.lint.rules;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
-import org.ordeal.lint.deployment.Launch;
-import org.ordeal.lint.deployment.Machine;
+import org.ordeal.lint.container.Launch;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.lint.rules.Finding.Severity;
 
 /** Addresses that nobody can dial. A broker starts with them, and is found by no client. */
 public final class AddressRules implements Rule {

@@ -9,10 +9,9 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.lint.deployment.BrokerPods;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /** Mistakes that show only between keys, or between the files of one cluster. */

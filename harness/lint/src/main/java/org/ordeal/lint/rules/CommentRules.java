@@ -3,7 +3,6 @@ package org.ordeal.lint.rules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.ordeal.lint.deployment.Finding;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Comment;
 

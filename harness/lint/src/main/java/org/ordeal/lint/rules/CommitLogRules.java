@@ -3,10 +3,9 @@ package org.ordeal.lint.rules;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.Release;
+import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /** A commit log that an old release does not move with the rest of the store. */

@@ -3,11 +3,10 @@ package org.ordeal.lint.rules;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.deployment.Release;
+import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 

@@ -8,10 +8,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.lint.deployment.Assumptions;
 import org.ordeal.lint.deployment.BrokerPods;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
-import org.ordeal.lint.deployment.Machine;
 import org.ordeal.lint.deployment.PropertyLines;
+import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /** Members of a replication group that do not fit each other. */

@@ -6,13 +6,11 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ordeal.lint.container.Hosts;
+import org.ordeal.lint.container.Launch.Start;
 import org.ordeal.lint.deployment.BrokerPods;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
-import org.ordeal.lint.deployment.Hosts;
-import org.ordeal.lint.deployment.Launch.Start;
-import org.ordeal.lint.deployment.Machine;
 import org.ordeal.lint.deployment.PropertyLines;
+import org.ordeal.lint.rules.Finding.Severity;
 
 /** Addresses that lead nowhere from a broker's container, by the files that declare the others. */
 public final class HostRules implements Rule {

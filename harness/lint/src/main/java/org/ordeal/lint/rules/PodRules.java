@@ -3,12 +3,11 @@ package org.ordeal.lint.rules;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.ordeal.lint.deployment.BrokerCommand;
+import org.ordeal.lint.container.BrokerCommand;
+import org.ordeal.lint.container.Launch.Start;
 import org.ordeal.lint.deployment.BrokerPods;
-import org.ordeal.lint.deployment.Finding;
-import org.ordeal.lint.deployment.Finding.Severity;
-import org.ordeal.lint.deployment.Launch.Start;
 import org.ordeal.lint.deployment.PropertyLines;
+import org.ordeal.lint.rules.Finding.Severity;
 
 /** Containers that undo or change what a broker's file says. */
 public final class PodRules implements Rule {

@@ -2,7 +2,6 @@ package org.ordeal.lint.rules;
 
 import java.util.List;
 import java.util.function.Consumer;
-import org.ordeal.lint.deployment.Finding;
 import org.ordeal.lint.deployment.PropertyLines;
 
 /** Looks at the property files of one cluster. Implementations are stateless. */

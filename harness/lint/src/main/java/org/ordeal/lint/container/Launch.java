@@ -1,8 +1,9 @@
-package org.ordeal.lint.deployment;
+package org.ordeal.lint.container;
 
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ordeal.lint.deployment.PropertyLines;
 
 /**
  * The way in which a container starts its broker. Immutable.

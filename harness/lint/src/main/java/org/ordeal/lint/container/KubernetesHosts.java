@@ -1,4 +1,4 @@
-package org.ordeal.lint.deployment;
+package org.ordeal.lint.container;
 
 import java.util.List;
 import java.util.Locale;
@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ordeal.lint.rules.Machine;
 
 /**
  * The names of Services and of their pods, as in "DNS for Services and Pods" of Kubernetes.

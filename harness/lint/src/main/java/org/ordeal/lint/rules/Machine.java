@@ -1,12 +1,12 @@
-package org.ordeal.lint.deployment;
+package org.ordeal.lint.rules;
 
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.ordeal.lint.deployment.Finding.Severity;
-import org.ordeal.lint.rules.AddressRules;
+import org.ordeal.lint.deployment.PropertyLines;
+import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /**

@@ -1,4 +1,4 @@
-package org.ordeal.lint.deployment;
+package org.ordeal.lint.container;
 
 import java.util.Collections;
 import java.util.List;
@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.ordeal.lint.rules.Machine;
 
 /**
  * The names of the services of one Compose file, as in "Networking in Compose" of Docker.

@@ -1,4 +1,4 @@
-package org.ordeal.lint.deployment;
+package org.ordeal.lint.container;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,4 +1,4 @@
-package org.ordeal.lint.deployment;
+package org.ordeal.lint.rules;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;

@@ -10,12 +10,14 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.lint.container.FileMount;
+import org.ordeal.lint.container.Launch;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /** Finds out which of the files at hand a container reads. For one reading, by one thread. */
-final class Places {
+final class FileLocator {
 
   /**
    * A file and where it is.
@@ -33,7 +35,7 @@ final class Places {
   private final List<Place> places = new ArrayList<>();
 
   /** Makes one on a view of the manifests, which grows. */
-  Places(List<Manifest> manifests) {
+  FileLocator(List<Manifest> manifests) {
     this.manifests = manifests;
   }
 
@@ -62,7 +64,7 @@ final class Places {
   List<Place> read(Manifest manifest, Reader reader) {
     List<Place> brokers = places.stream().filter(p -> p.file.kind() == Kind.BROKER).toList();
     List<Place> read = brokers.stream().filter(place -> place.isMountedBy(reader)).toList();
-    Optional<String> named = named(reader).filter(Places::isKnown);
+    Optional<String> named = named(reader).filter(FileLocator::isKnown);
     if (named.isPresent() && !isMissing(named.get(), reader)) {
       read = read.stream().filter(place -> place.source.equals(named.get())).toList();
     }
@@ -116,11 +118,11 @@ final class Places {
    * a server, in a ConfigMap that is made by hand, or in an image.
    */
   private List<Place> copied(Reader reader, List<Place> brokers) {
-    String named = named(reader).filter(Places::isKnown).orElse(reader.pods().launch().file());
+    String named = named(reader).filter(FileLocator::isKnown).orElse(reader.pods().launch().file());
     List<String> absent =
         Stream.concat(Stream.of(named), reader.sources().stream().filter(s -> s.startsWith("/")))
             .filter(source -> !has(source))
-            .map(Places::lastName)
+            .map(FileLocator::lastName)
             .toList();
     List<Place> alike =
         prefer(

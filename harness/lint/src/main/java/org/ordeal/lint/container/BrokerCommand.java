@@ -1,7 +1,8 @@
-package org.ordeal.lint.deployment;
+package org.ordeal.lint.container;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.ordeal.lint.deployment.PropertyLines;
 
 /** The fate of the command that starts a broker, as far as it is known. */
 public sealed interface BrokerCommand {
