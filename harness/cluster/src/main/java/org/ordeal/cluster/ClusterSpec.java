@@ -100,8 +100,7 @@ public record ClusterSpec(
 
   /** Returns how the controllers agree, where the topology has any. */
   public ControllerType controllerType() {
-    return ControllerType.named(nameServerProperties.getOrDefault(ControllerType.KEY, ""))
-        .orElse(ControllerType.DLEDGER);
+    return ControllerType.of(nameServerProperties);
   }
 
   private boolean standaloneControllers() {

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.reports.ConformanceReport.Comparison;
 import org.ordeal.reports.ConformanceReport.Difference;
@@ -42,7 +44,9 @@ final class AnswerComparison {
   static AnswerComparison of(List<Area> areas, String system) {
     return new AnswerComparison(
         areas.stream().map(Area::name).collect(Collectors.toMap(name -> name, RecordedAnswers::of)),
-        system.equals(REFERENCE) ? chosen() : Map.of());
+        !system.isEmpty() && Systems.traits(system).lineage() == Lineage.REFERENCE
+            ? chosen()
+            : Map.of());
   }
 
   /** Returns the reasons of the reference broker's chosen differences by id of the case. */

@@ -7,42 +7,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ordeal.lint.deployment.BrokerPods;
-import org.ordeal.lint.deployment.ClusterWords;
+import org.ordeal.lint.deployment.ClusterSummary;
 import org.ordeal.lint.deployment.Clusters;
 import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.deployment.FolderListing;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.Release;
-import org.ordeal.lint.rules.AddressRules;
-import org.ordeal.lint.rules.ClusterRules;
-import org.ordeal.lint.rules.CommentRules;
-import org.ordeal.lint.rules.CommitLogRules;
-import org.ordeal.lint.rules.DurabilityRules;
 import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.GroupRules;
-import org.ordeal.lint.rules.HostRules;
-import org.ordeal.lint.rules.PodRules;
-import org.ordeal.lint.rules.RangeRules;
 import org.ordeal.lint.rules.Rule;
-import org.ordeal.lint.rules.SharedMachineRules;
-import org.ordeal.lint.rules.ValueRules;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.failure.UsageException;
 
 /** Checks the configuration of a cluster. Stateless; safe for use by several threads. */
 public final class Lint {
 
-  private final KnownKeys keys = KnownKeys.load();
   private final Release release;
-  private final List<Rule> rules;
 
   /**
-   * Makes every rule.
+   * Makes a check for one release.
    *
    * @param version the version of RocketMQ that reads the files; empty for any
    * @throws UsageException where the table of keys does not reach to that version
    */
   public Lint(String version) {
+    KnownKeys keys = KnownKeys.load();
     if (!version.isEmpty()
         && (!version.matches("\\d+(\\.\\d+)*") || keys.isBefore(version, keys.oldest()))) {
       throw new UsageException(
@@ -50,20 +37,6 @@ public final class Lint {
               .formatted(version, keys.oldest()));
     }
     release = new Release(keys, version);
-    ClusterRules cluster = new ClusterRules();
-    rules =
-        List.of(
-            new ValueRules(keys, version),
-            new RangeRules(),
-            new AddressRules(),
-            new DurabilityRules(keys, version),
-            new CommitLogRules(release),
-            new GroupRules(),
-            new PodRules(),
-            new HostRules(),
-            cluster,
-            new SharedMachineRules(),
-            new CommentRules(cluster));
   }
 
   /**
@@ -73,13 +46,19 @@ public final class Lint {
    * @param sources the files on disk that these, and the pods that read them, stand in
    * @param findings by file in the given order, then by line
    * @param cluster a sentence on the cluster; empty where no file is a broker's
+   * @param unread sentences on what could not be read; {@code cluster} has them too
    */
   public record Report(
-      List<String> files, List<String> sources, List<Finding> findings, Optional<String> cluster) {
+      List<String> files,
+      List<String> sources,
+      List<Finding> findings,
+      Optional<String> cluster,
+      List<String> unread) {
     public Report {
       files = List.copyOf(files);
       sources = List.copyOf(sources);
       findings = List.copyOf(findings);
+      unread = List.copyOf(unread);
     }
   }
 
@@ -92,14 +71,13 @@ public final class Lint {
    * @throws UsageException if a file is missing, unreadable or no configuration
    */
   public List<Report> check(List<Path> paths) {
-    List<List<PropertyLines>> clusters = Clusters.read(paths, release);
-    List<String> unread = FolderListing.assumptions(paths, FolderListing::isOpen);
-    return clusters.stream().map(files -> report(files, unread)).toList();
+    return Clusters.read(paths, release).stream().map(this::report).toList();
   }
 
-  private Report report(List<PropertyLines> files, List<String> unread) {
+  private Report report(Clusters.Cluster cluster) {
+    List<PropertyLines> files = cluster.files();
     List<Finding> findings = new ArrayList<>();
-    rules.forEach(rule -> rule.check(files, findings::add));
+    Rule.all(release).forEach(rule -> rule.check(files, findings::add));
     List<String> order = files.stream().map(PropertyLines::name).toList();
     return new Report(
         order,
@@ -114,6 +92,7 @@ public final class Lint {
                 Comparator.comparingInt((Finding finding) -> order.indexOf(finding.file()))
                     .thenComparingInt(Finding::line))
             .toList(),
-        Deployment.of(files, release, unread).map(ClusterWords::of));
+        Deployment.of(cluster, release).map(ClusterSummary::of),
+        cluster.unread());
   }
 }

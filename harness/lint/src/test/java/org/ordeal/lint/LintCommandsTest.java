@@ -59,11 +59,11 @@ class LintCommandsTest extends ComposeFolder {
     write("conf/closed/b.conf", FILE);
     assertThat(FolderListing.of(directory, folder -> !folder.equals(closed)).files())
         .noneMatch(file -> file.startsWith(closed));
-    assertThat(FolderListing.assumptions(List.of(directory), folder -> !folder.equals(closed)))
+    assertThat(FolderListing.of(directory, folder -> !folder.equals(closed)).unread())
         .singleElement()
         .asString()
         .contains("may not read " + closed);
-    assertThat(FolderListing.assumptions(List.of(directory), FolderListing::isOpen)).isEmpty();
+    assertThat(FolderListing.of(directory, FolderListing::isOpen).unread()).isEmpty();
   }
 
   @ParameterizedTest

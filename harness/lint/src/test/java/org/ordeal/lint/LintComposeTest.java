@@ -262,9 +262,9 @@ class LintComposeTest extends ComposeFolder {
 
     write("deploy/compose.yaml", COMPOSE.replace("./conf", "${DIRECTORY:-.}"));
     assertThat(Deployment.read(List.of(deploy), "").assumptions())
-        .singleElement()
-        .asString()
-        .startsWith("By its name");
+        .satisfiesExactly(
+            guess -> assertThat(guess).startsWith("By its name"),
+            advice -> assertThat(advice).contains("docker compose config"));
   }
 
   @Test

@@ -38,7 +38,8 @@ class LintKubernetesTest {
     assertThat(deployment().assumptions())
         .containsExactly(
             "The pods are assumed to form groups of 2.",
-            "A start script is assumed to set brokerRole as the pods' manifests say.");
+            "A start script is assumed to set brokerRole as the pods' manifests say.",
+            "A script or an entry point may change the file of m, s, off: to be sure, give the file from a running container.");
     assertThat(problems()).isEmpty();
     List<Path> named = List.of(directory.resolve("slaves.yaml"), directory.resolve("map.yaml"));
     assertThat(new Lint("").check(named)).hasSize(1);

@@ -64,7 +64,7 @@ class LintTest {
         "'flushDiskType=SYNC_FLUSH\n'            | flushDiskType       | WARNING | no effect",
         "'flushDiskType=sync\n"
             + "'                  | flushDiskType       | ERROR   | neither SYNC_FLUSH",
-        "'brokerRole=SYNC_MASTER\n"
+        "'brokerRole=SYNC_MASTER\nenableDLegerCommitLog=false\n"
             + "'              | brokerRole          | NOTE    | inSyncReplicas is 1",
         "'brokerRole=SLAVE\n"
             + "'                    | brokerRole          | ERROR   | brokerId above 0",
@@ -195,8 +195,8 @@ class LintTest {
 
     assertThat(file.entries())
         .containsExactly(
-            new PropertyLines.Entry(2, "namesrvAddr", "a:1;b:2"),
-            new PropertyLines.Entry(4, "brokerName", "x"));
+            new PropertyLines.Entry("f", 2, "namesrvAddr", "a:1;b:2"),
+            new PropertyLines.Entry("f", 4, "brokerName", "x"));
   }
 
   /** Apache Pulsar has a {@code broker.conf} too, and some of its keys have the same names. */

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
+import org.ordeal.cluster.Systems;
 import org.ordeal.model.store.Documents;
 
 /**
@@ -162,7 +163,7 @@ public final class TrackRecord {
 
   private String cell(KnownBug bug, String system) {
     Frequency frequency = of(bug, system);
-    String version = system.replace("rocketmq:", "");
+    String version = Systems.traits(system).release();
     return frequency.runs() == 0
         ? version + ": not run"
         : "%s: %d of %d (%.2f to %.2f), %.0f s"

@@ -9,6 +9,8 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.ordeal.campaigns.reproduce.ShellWords;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.lint.Lint;
 import org.ordeal.lint.rules.Finding;
 import org.ordeal.lint.rules.Finding.Severity;
@@ -32,8 +34,6 @@ import picocli.CommandLine.Spec;
     },
     footer = "  ordeal lint broker-n0.conf broker-n1.conf broker-n2.conf namesrv-n0.conf")
 public final class LintCommand implements Callable<Integer> {
-
-  private static final String ROCKETMQ = "rocketmq:";
 
   @Parameters(
       arity = "1..*",
@@ -67,6 +67,9 @@ public final class LintCommand implements Callable<Integer> {
       }
       sound &= report.findings().stream().allMatch(f -> f.severity() == Severity.NOTE);
       boolean broken = report.findings().stream().anyMatch(f -> f.severity() == Severity.ERROR);
+      if (json || report.cluster().isEmpty()) {
+        report.unread().forEach(spec.commandLine().getErr()::println);
+      }
       if (!json) {
         out.println(
             "%s, %s, %s in %s."
@@ -84,7 +87,9 @@ public final class LintCommand implements Callable<Integer> {
                             .formatted(
                                 cluster,
                                 broken ? " That holds only once the errors are mended." : "",
-                                system.isEmpty() ? ROCKETMQ + KnownKeys.load().newest() : system,
+                                system.isEmpty()
+                                    ? RocketmqProvider.nameOf(KnownKeys.load().newest())
+                                    : system,
                                 named.stream()
                                     .map(LintCommand::argument)
                                     .collect(Collectors.joining(" ")))));
@@ -100,8 +105,9 @@ public final class LintCommand implements Callable<Integer> {
   }
 
   private String version() {
-    if (system.isEmpty() || system.startsWith(ROCKETMQ)) {
-      return system.replace(ROCKETMQ, "");
+    String release = system.isEmpty() ? "" : Systems.traits(system).release();
+    if (system.isEmpty() || !release.isEmpty()) {
+      return release;
     }
     throw new UsageException(
         "--system names a version of Apache RocketMQ here, such as rocketmq:5.1.0, not '%s'."

@@ -76,7 +76,7 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
       Deployment files, Map<String, String> workload, Duration time) {
     // A key counts only in the file of the process that reads it.
     Map<String, String> given = new TreeMap<>(GivenProperties.ofNameServers(files.controllers()));
-    given.putAll(GivenProperties.ofBrokers(files.master()));
+    given.putAll(GivenProperties.ofBrokers(files.master().properties()));
     given.entrySet().removeIf(key -> weakens(key.getKey(), key.getValue())); // see assumptions
     Map<String, String> kept = new TreeMap<>();
     Set<String> laidOut = new TreeSet<>();
@@ -109,7 +109,7 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
           }
         });
     Set<String> misplaced = new TreeSet<>(GivenProperties.ofBrokers(files.controllers()).keySet());
-    misplaced.addAll(GivenProperties.ofNameServers(files.master()).keySet());
+    misplaced.addAll(GivenProperties.ofNameServers(files.master().properties()).keySet());
     misplaced.removeIf(GivenProperties::decided);
     if (!misplaced.isEmpty()) {
       changes.add(
@@ -138,7 +138,7 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
       assumed.add(
           "Your stores are deleted with their pods; here a killed broker keeps its own. The fault disk-loss is like that.");
     }
-    new TreeMap<>(files.master())
+    new TreeMap<>(files.master().properties())
         .forEach(
             (name, value) -> {
               if (weakens(name, value)) {

@@ -3,18 +3,13 @@ package org.ordeal.cli.options;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
-import org.ordeal.lint.Lint;
-import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.rules.Finding;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
@@ -31,9 +26,6 @@ import picocli.CommandLine.Spec;
 /** The options that say what a run is made of; shared by the commands that make runs. */
 public final class RunOptions {
 
-  /** More groups do the same on one machine, and need more memory. */
-  private static final int MOST_GROUPS = 2;
-
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
@@ -41,9 +33,7 @@ public final class RunOptions {
 
   @Mixin private SizeOptions size;
 
-  private final List<String> likeness = new ArrayList<>();
-
-  private final List<String> caveats = new ArrayList<>();
+  private Likeness likeness = Likeness.NONE;
 
   @Option(
       names = "--faults",
@@ -170,7 +160,15 @@ public final class RunOptions {
     }
     Map<String, String> properties = new TreeMap<>();
     if (!like.isEmpty()) {
-      properties.putAll(takeOver(workload));
+      Map<String, String> ofWorkload =
+          Workloads.all().stream()
+              .filter(known -> known.name().equals(workload))
+              .findFirst()
+              .map(Workload::brokerProperties)
+              .orElse(Map.of());
+      likeness =
+          Likeness.adopt(like, tested, size, spec.commandLine().getParseResult(), ofWorkload, time);
+      properties.putAll(likeness.properties());
     }
     properties.putAll(tested.properties());
     long drawn =
@@ -211,104 +209,15 @@ public final class RunOptions {
         .toList();
   }
 
-  /** Makes the cluster that the files of {@code --like} describe; returns its properties. */
-  private Map<String, String> takeOver(String workload) {
-    for (String option : List.of("--topology", "--flush", "--groups", "--nodes")) {
-      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-        throw new UsageException(
-            "--like and %s cannot be combined: the files already describe the cluster."
-                .formatted(option));
-      }
-    }
-    likeness.clear();
-    caveats.clear();
-    String version =
-        tested.system.startsWith("rocketmq:") ? tested.system.substring("rocketmq:".length()) : "";
-    Deployment files = Deployment.read(like, version);
-    tested.topology = files.topology();
-    tested.flush = files.flush();
-    size.nodes = files.nodes();
-    size.groups = Math.min(files.groups(), MOST_GROUPS);
-    // A run has as many NameServers as controllers, whose number decides what they survive.
-    int servers = files.controllerCount() > 0 ? files.controllerCount() : files.nameServers();
-    boolean chosen = spec.commandLine().getParseResult().hasMatchedOption("--nameservers");
-    if (servers > 0 && !chosen) {
-      size.nameServers = Math.min(servers, ClusterSpec.MAX_NAME_SERVERS);
-    }
-    AdoptedProperties adopted =
-        AdoptedProperties.of(
-            files,
-            Workloads.all().stream()
-                .filter(known -> known.name().equals(workload))
-                .findFirst()
-                .map(Workload::brokerProperties)
-                .orElse(Map.of()),
-            time);
-    likeness.add(
-        "From your files: %s with %s, %d of %d groups of %d brokers%s."
-            .formatted(
-                tested.topology,
-                files.flush().property(),
-                size.groups,
-                files.groups(),
-                files.nodes(),
-                servers == 0 ? "" : ", %d NameServers".formatted(size.nameServers)));
-    if (tested.system.equals("reference")) {
-      caveats.add(
-          "This is Ordeal's reference broker, which keeps more than Apache RocketMQ; a system such as rocketmq:5.5.0 is closer to yours.");
-    }
-    tellSizes(files, servers == 0 && !chosen);
-    caveats.addAll(AdoptedProperties.assumptions(files));
-    tellErrors(version);
-    likeness.addAll(caveats);
-    likeness.addAll(adopted.changes());
-    return adopted.properties();
-  }
-
-  private void tellSizes(Deployment files, boolean serversAreAssumed) {
-    if (serversAreAssumed) {
-      caveats.add(
-          "The files do not tell the number of NameServers; here there are %d."
-              .formatted(size.nameServers));
-    }
-    if (files.controllerCount() > 0 && files.controllerCount() != size.nameServers) {
-      caveats.add(
-          "You have %d controllers; here there are %d."
-              .formatted(files.controllerCount(), size.nameServers));
-    }
-    if (files.nameServers() > 0 && files.nameServers() != size.nameServers) {
-      caveats.add(
-          "You have %d NameServers; here there are %d."
-              .formatted(files.nameServers(), size.nameServers));
-    }
-    if (files.sizes().stream().anyMatch(brokers -> brokers != files.nodes())) {
-      caveats.add(
-          "Your groups have %s brokers; here each has %d.".formatted(files.sizes(), files.nodes()));
-    }
-  }
-
-  /** A new layout mends what is wrong with names, addresses and paths, and hides it. */
-  private void tellErrors(String version) {
-    List<Finding> errors =
-        new Lint(version.matches("[45](\\.\\d+)*") ? version : "")
-            .check(like).stream()
-                .flatMap(report -> report.findings().stream())
-                .filter(finding -> finding.severity() == Finding.Severity.ERROR)
-                .toList();
-    if (!errors.isEmpty()) {
-      caveats.add(
-          "Your files have errors, so your cluster may not work where this one does: see 'ordeal lint' on %s."
-              .formatted(String.join(", ", errors.stream().map(Finding::key).distinct().toList())));
-    }
-  }
-
   /** Returns what the cluster of {@code --like} has in common with the files, and what not. */
   public List<String> likeness() {
-    return List.copyOf(likeness);
+    return likeness.sentences();
   }
 
   /** Returns the reasons why a verdict may not hold for the cluster of {@code --like}. */
   public List<Note> caveats() {
-    return caveats.stream().map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence)).toList();
+    return likeness.caveats().stream()
+        .map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence))
+        .toList();
   }
 }

@@ -189,6 +189,7 @@ public final class ConformanceCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     List<String> problems = new ArrayList<>();
     for (String name : system == null ? ORACLES : List.of(system)) {
+      String release = Systems.traits(name).release();
       problems.addAll(
           on(
               name,
@@ -196,7 +197,7 @@ public final class ConformanceCommand implements Callable<Integer> {
               target -> {
                 try {
                   return suite.record(
-                      target, name.replace("rocketmq:", ""), PASSES, directory, err::println);
+                      target, release.isEmpty() ? name : release, PASSES, directory, err::println);
                 } catch (IOException e) {
                   throw new EnvironmentException(
                       "The answers could not be written to %s: %s.".formatted(directory, e), e);

@@ -80,7 +80,7 @@ record ApacheSystem(String name, String digest, List<Path> jars, Map<String, Str
 
   /** Returns whether it is of the 4.x line, which has no controllers and no {@code bindAddress}. */
   private boolean version4() {
-    return name.startsWith("rocketmq:4.") || hasJar("rocketmq-broker-4.");
+    return name.startsWith(RocketmqProvider.nameOf("4.")) || hasJar("rocketmq-broker-4.");
   }
 
   @Override

@@ -20,6 +20,11 @@ public final class RocketmqProvider implements SystemProvider {
   private static final String GROUP = "org.apache.rocketmq:";
   private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z][0-9A-Za-z.\\-]*");
 
+  /** Returns the name of the system that is a release, such as {@code 5.5.0}. */
+  public static String nameOf(String release) {
+    return "rocketmq:" + release;
+  }
+
   @Override
   public String scheme() {
     return "rocketmq";

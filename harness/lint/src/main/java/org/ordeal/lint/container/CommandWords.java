@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Splits a command into words by its quotes. Nothing is expanded. */
-final class CommandWords {
+public final class CommandWords {
 
   private static final String QUOTED = "\"[^\"]*+\"|'[^']*+'";
   private static final Pattern WORD = Pattern.compile("(?:" + QUOTED + "|[^\\s\"']++)++");
@@ -14,7 +14,7 @@ final class CommandWords {
 
   private CommandWords() {}
 
-  static List<String> of(String command) {
+  public static List<String> of(String command) {
     return WORD.matcher(command.replace("\\\n", " "))
         .results()
         .map(

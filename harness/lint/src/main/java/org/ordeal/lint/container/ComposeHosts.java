@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.ordeal.lint.rules.Machine;
 
 /**
  * The names of the services of one Compose file, as in "Networking in Compose" of Docker.
@@ -14,7 +13,7 @@ import org.ordeal.lint.rules.Machine;
  * @param own the service that dials
  * @param open whether it may also know names that the file does not declare
  */
-record ComposeHosts(List<Service> services, Service own, boolean open) implements Hosts {
+public record ComposeHosts(List<Service> services, Service own, boolean open) implements Hosts {
 
   /**
    * A service.
@@ -24,14 +23,14 @@ record ComposeHosts(List<Service> services, Service own, boolean open) implement
    * @param ports those on which it is known to listen
    * @param published by port of the machine, the port of the container
    */
-  record Service(
+  public record Service(
       String name,
       Set<String> names,
       Set<String> networks,
       Set<Integer> ports,
       Map<Integer, Integer> published) {}
 
-  ComposeHosts {
+  public ComposeHosts {
     services = List.copyOf(services);
   }
 
@@ -40,7 +39,7 @@ record ComposeHosts(List<Service> services, Service own, boolean open) implement
     if (own.networks.isEmpty()) {
       return Optional.empty();
     }
-    if (Machine.loopback(host)) {
+    if (Values.isLoopback(host)) {
       return Optional.of("that is the broker's own container");
     }
     String name = host.toLowerCase(Locale.ROOT);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param environment variables; a value from elsewhere is a placeholder
  * @param hasMoreVariables whether it gets further variables from a file or a ConfigMap
  */
-record Container(
+public record Container(
     Image image,
     List<String> entryPoint,
     List<String> arguments,
@@ -29,35 +29,35 @@ record Container(
       Pattern.compile(
           "\\b(mq(admin|proxy|namesrv|controller)|chown|chmod)\\b|^(nameserver|controller)$");
 
-  Container {
+  public Container {
     entryPoint = List.copyOf(entryPoint);
     arguments = List.copyOf(arguments);
     environment = Map.copyOf(environment);
   }
 
   /** Returns the entry point and the arguments. */
-  Stream<String> command() {
+  public Stream<String> command() {
     return Stream.concat(entryPoint.stream(), arguments.stream());
   }
 
   /** Returns whether its command starts a broker, whatever else it does. */
-  boolean runsBroker() {
+  public boolean runsBroker() {
     return command().anyMatch(MQBROKER.asPredicate())
         || (image.isApaches() && command().limit(1).anyMatch("broker"::equals));
   }
 
   /** Returns whether one of some mounted files is a script that its image may call. */
-  boolean mayRunAny(Stream<String> paths) {
+  public boolean mayRunAny(Stream<String> paths) {
     return !image.isApaches() && paths.anyMatch(path -> path.endsWith(".sh"));
   }
 
   /** Returns whether its command names something else than a broker, and no broker. */
-  boolean runsOther() {
+  public boolean runsOther() {
     return !runsBroker() && command().anyMatch(OTHER_PROGRAM.asPredicate());
   }
 
   /** Returns whether its name is that of a broker, and its command does not contradict that. */
-  boolean mayBeBroker(String name) {
+  public boolean mayBeBroker(String name) {
     return name.matches("(?i)(?!.*(proxy|export|metric|log|init)).*broker.*") && !runsOther();
   }
 }

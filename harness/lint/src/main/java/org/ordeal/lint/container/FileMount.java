@@ -11,27 +11,27 @@ import java.util.Optional;
  *     something else, whose files are not known
  * @param target its absolute path in the container
  */
-record FileMount(String source, String target) {
+public record FileMount(String source, String target) {
 
   /** Source of a mount that may have any of the files which its pod gets. */
-  static final String ANY = "*";
+  public static final String ANY = "*";
 
-  FileMount {
+  public FileMount {
     target = normalize(target);
   }
 
   /** Returns the source that stands for a whole ConfigMap; its files are at {@code /KEY} below. */
-  static String inMap(String name) {
+  public static String inMap(String name) {
     return "configMap:" + name;
   }
 
   /** Returns whether a path is a directory or lies below it. */
-  static boolean isWithin(String path, String directory) {
+  public static boolean isWithin(String path, String directory) {
     return (path + "/").startsWith(directory.replaceAll("/*$", "") + "/");
   }
 
   /** Returns an absolute path of a container without {@code .}, {@code ..} and idle slashes. */
-  static String normalize(String path) {
+  public static String normalize(String path) {
     Deque<String> names = new ArrayDeque<>();
     for (String name : path.split("/")) {
       switch (name) {
@@ -44,7 +44,7 @@ record FileMount(String source, String target) {
   }
 
   /** Finds the source of a path in the container; it is empty where the files are not known. */
-  Optional<String> sourceOf(String path) {
+  public Optional<String> sourceOf(String path) {
     if (!isWithin(path, target)) {
       return Optional.empty();
     }

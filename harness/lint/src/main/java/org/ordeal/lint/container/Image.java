@@ -14,7 +14,7 @@ public record Image(String name) {
   private static final Pattern VERSION =
       Pattern.compile(".*rocketmq[^/]*?(?<![\\d.])([45]\\.\\d{1,2}\\.\\d{1,2})[^/]*");
 
-  boolean isApaches() {
+  public boolean isApaches() {
     return name.matches("(.*/)?(apache|apacherocketmq)/rocketmq([:@].*)?");
   }
 
@@ -41,13 +41,13 @@ public record Image(String name) {
   }
 
   /** Returns whether the image may have a file at an absolute path. */
-  boolean mayHave(String path) {
+  public boolean mayHave(String path) {
     String release = version().isEmpty() ? "[\\d.]+" : Pattern.quote(version());
     return !isApaches() || path.matches("/home/rocketmq/rocketmq-" + release + "/conf/.*");
   }
 
   /** Returns whether a path is that of the image's sample, which promises what the defaults do. */
-  boolean hasSampleAt(String path) {
+  public boolean hasSampleAt(String path) {
     return isApaches() && mayHave(path) && path.endsWith("/conf/broker.conf");
   }
 }

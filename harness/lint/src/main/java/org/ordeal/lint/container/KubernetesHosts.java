@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ordeal.lint.rules.Machine;
 
 /**
  * The names of Services and of their pods, as in "DNS for Services and Pods" of Kubernetes.
@@ -14,7 +13,7 @@ import org.ordeal.lint.rules.Machine;
  * @param namespace that of the pod which dials; empty where it is chosen at installation
  * @param sharesLoopback whether other processes than the broker may listen on its loopback
  */
-record KubernetesHosts(
+public record KubernetesHosts(
     List<Service> services, List<PodSet> sets, String namespace, boolean sharesLoopback)
     implements Hosts {
 
@@ -23,19 +22,19 @@ record KubernetesHosts(
    *
    * @param direct whether its name leads to pods or to another name, whatever ports it lists
    */
-  record Service(String name, String namespace, Set<Integer> ports, boolean direct) {}
+  public record Service(String name, String namespace, Set<Integer> ports, boolean direct) {}
 
   /** A StatefulSet, whose pods have names below that of one Service. */
-  record PodSet(String name, String service, int replicas) {}
+  public record PodSet(String name, String service, int replicas) {}
 
-  KubernetesHosts {
+  public KubernetesHosts {
     services = List.copyOf(services);
     sets = List.copyOf(sets);
   }
 
   @Override
   public Optional<String> problem(String host, int port, boolean expected) {
-    if (Machine.loopback(host)) {
+    if (Values.isLoopback(host)) {
       return sharesLoopback ? Optional.empty() : Optional.of("that is the broker's own pod");
     }
     String name = host.toLowerCase(Locale.ROOT);

@@ -3,7 +3,6 @@ package org.ordeal.lint.container;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.ordeal.lint.deployment.PropertyLines;
 
 /**
  * The way in which a container starts its broker. Immutable.
@@ -47,7 +46,7 @@ public record Launch(
    *
    * @param hasSettings whether it has variables named like keys, which only a script would read
    */
-  static Launch of(Container container, boolean hasSettings) {
+  public static Launch of(Container container, boolean hasSettings) {
     boolean apaches = container.image().isApaches();
     if (apaches
         && container.command().findAny().isEmpty()
@@ -101,17 +100,17 @@ public record Launch(
     return words.stream().dropWhile("exec"::equals).toList();
   }
 
-  static Launch byScript(Image image) {
+  public static Launch byScript(Image image) {
     return new Launch(Start.SCRIPT, image, "", "", "", new BrokerCommand.Plausible(), false);
   }
 
   /** Returns the same for a file that only has the name of the one which the broker reads. */
-  Launch guessed() {
+  public Launch guessed() {
     return new Launch(start, image, file, nameServers, home, command, true);
   }
 
   /** Returns the same for a file that is not the one which the broker reads. */
-  Launch ofOtherFile() {
+  public Launch ofOtherFile() {
     return new Launch(Start.OTHER_FILE, image, file, nameServers, home, command, false);
   }
 
@@ -133,7 +132,7 @@ public record Launch(
       return "";
     }
     String path = file.startsWith("/") ? file : directory + "/" + file;
-    return PropertyLines.placeholder(path) ? "" : FileMount.normalize(path);
+    return Values.isPlaceholder(path) ? "" : FileMount.normalize(path);
   }
 
   private static String home(Container container) {
@@ -143,7 +142,7 @@ public record Launch(
             .collect(Collectors.joining(" "))
             .replaceAll("[\"']", "");
     String named = last(HOME, options);
-    if (container.hasMoreVariables() || PropertyLines.placeholder(options)) {
+    if (container.hasMoreVariables() || Values.isPlaceholder(options)) {
       return "";
     }
     return named.isEmpty() ? container.image().homeOf(container.user()) : named;

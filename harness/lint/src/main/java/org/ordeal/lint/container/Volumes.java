@@ -22,7 +22,7 @@ public record Volumes(List<Mount> mounts) {
    * @param source the directory or volume of the machine; empty where others cannot have the same
    * @param persistent whether it outlives the pod
    */
-  record Mount(String source, String path, boolean persistent) {
+  public record Mount(String source, String path, boolean persistent) {
     boolean contains(String directory) {
       return FileMount.isWithin(FileMount.normalize(directory), path);
     }
@@ -37,7 +37,7 @@ public record Volumes(List<Mount> mounts) {
    *
    * @param log its directory; empty where it is below a home that is not known
    */
-  boolean loseLog(String log) {
+  public boolean loseLog(String log) {
     return holding(log)
         .map(mount -> !mount.persistent())
         .orElseGet(() -> !log.isEmpty() || mayBeHome().isEmpty());

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.Launch;
+import org.ordeal.lint.container.Values;
+import org.ordeal.model.configuration.Configuration;
 
 /** Sentences on what is taken for granted about a cluster although its files do not say it. */
 public final class Assumptions {
@@ -14,28 +16,12 @@ public final class Assumptions {
   /** Keys that all members of a group must agree on. */
   public static final List<String> MODES = List.of("enableControllerMode", "enableDLegerCommitLog");
 
-  /** Keys that a promise depends on. */
-  static final List<String> PROMISING =
-      List.of(
-          "brokerRole",
-          "flushDiskType",
-          "enableControllerMode",
-          "enableDLegerCommitLog",
-          "allAckInSyncStateSet",
-          "inSyncReplicas",
-          "minInSyncReplicas",
-          "transientStorePoolEnable",
-          "enableSlaveActingMaster",
-          "duplicationEnable",
-          "flushIntervalCommitLog",
-          Deployment.UNCLEAN);
-
   private Assumptions() {}
 
   /** Returns a sentence for each key of a promise that is a placeholder in some file. */
   static List<String> ofPlaceholders(List<PropertyLines> files) {
-    return PROMISING.stream()
-        .filter(key -> files.stream().anyMatch(f -> PropertyLines.placeholder(f.value(key, ""))))
+    return Configuration.PROMISING.stream()
+        .filter(key -> files.stream().anyMatch(f -> Values.isPlaceholder(f.value(key, ""))))
         .map("The files leave %s open; its default is assumed."::formatted)
         .toList();
   }

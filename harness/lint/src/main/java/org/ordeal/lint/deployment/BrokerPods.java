@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.Launch;
 import org.ordeal.lint.container.Launch.Start;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.container.Volumes;
+import org.ordeal.model.configuration.Configuration;
 
 /**
  * The brokers of one StatefulSet, Deployment, Compose service or the like. Immutable.
@@ -114,7 +116,7 @@ public record BrokerPods(
         (key, value) -> {
           boolean role = key.equals("brokerRole");
           String written = file.value(key, role ? "ASYNC_MASTER" : "").strip();
-          if (Assumptions.PROMISING.contains(key) && !written.equals(value)) {
+          if (Configuration.PROMISING.contains(key) && !written.equals(value)) {
             changes.put(key, value);
           }
         });
@@ -142,7 +144,7 @@ public record BrokerPods(
                 log ->
                     log.matches("/.+")
                             && !log.matches("/(commitlog|dledger)")
-                            && !PropertyLines.placeholder(log)
+                            && !Values.isPlaceholder(log)
                         ? log
                         : "")
             .toList();
@@ -172,7 +174,7 @@ public record BrokerPods(
       PropertyLines read = pods.read(file);
       for (int ordinal = 0; ordinal < pods.replicas.orElse(0); ordinal++) {
         String group = pods.group(read, ordinal);
-        boolean open = PropertyLines.placeholder(read.value("dLegerGroup", ""));
+        boolean open = Values.isPlaceholder(read.value("dLegerGroup", ""));
         brokers.add(
             read.with(
                 open
@@ -203,7 +205,7 @@ public record BrokerPods(
   }
 
   private static boolean isNamed(PropertyLines read) {
-    return !read.group().isEmpty() && !PropertyLines.placeholder(read.group());
+    return !read.group().isEmpty() && !Values.isPlaceholder(read.group());
   }
 
   /**

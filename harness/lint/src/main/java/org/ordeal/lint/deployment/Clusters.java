@@ -17,14 +17,27 @@ public final class Clusters {
   private Clusters() {}
 
   /**
+   * The files of one cluster.
+   *
+   * @param unread a sentence for each thing that could not be read, with what to give instead
+   */
+  public record Cluster(List<PropertyLines> files, List<String> unread) {}
+
+  /**
    * Reads files and folders as a release does.
    *
    * @return the files of each cluster; several clusters only where a folder was named
    * @throws org.ordeal.model.failure.UsageException if a file is missing or unreadable
    */
-  public static List<List<PropertyLines>> read(List<Path> paths, Release release) {
-    List<PropertyLines> files =
-        new ConfigurationFiles(release.keys()).read(paths).stream().map(release::trimmed).toList();
+  public static List<Cluster> read(List<Path> paths, Release release) {
+    ConfigurationFiles reader = new ConfigurationFiles(release.keys());
+    return sort(reader.read(paths).stream().map(release::trimmed).toList(), paths).stream()
+        .map(files -> new Cluster(files, reader.unread(files)))
+        .toList();
+  }
+
+  private static List<List<PropertyLines>> sort(List<PropertyLines> found, List<Path> paths) {
+    List<PropertyLines> files = found;
     if (files.stream().anyMatch(file -> startsBroker(file, paths))) {
       files =
           files.stream().filter(f -> f.kind() != Kind.BROKER || startsBroker(f, paths)).toList();

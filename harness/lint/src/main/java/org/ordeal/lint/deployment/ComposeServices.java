@@ -23,10 +23,10 @@ import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.Image;
 import org.ordeal.lint.container.Launch;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.container.Volumes;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
-import org.ordeal.lint.rules.Machine;
 
 /** Reads the brokers of a Compose file into its manifest, by the Compose Specification. */
 final class ComposeServices {
@@ -137,7 +137,7 @@ final class ComposeServices {
 
   /** Returns one spelling of a source by which two services can be compared. */
   private String shared(String source) {
-    return onDisk(source).isEmpty() && !PropertyLines.placeholder(source) ? source : onDisk(source);
+    return onDisk(source).isEmpty() && !Values.isPlaceholder(source) ? source : onDisk(source);
   }
 
   private void broker(String name, YamlValue service, Container container) {
@@ -185,7 +185,7 @@ final class ComposeServices {
   /** Returns the absolute path of a source; empty for a named volume or a variable. */
   private String onDisk(String source) {
     String path = source.replaceFirst("^\\$(PWD|\\{PWD})(?=/)", ".");
-    if (!path.matches("[./].*") || PropertyLines.placeholder(path)) {
+    if (!path.matches("[./].*") || Values.isPlaceholder(path)) {
       return "";
     }
     try {
@@ -263,7 +263,7 @@ final class ComposeServices {
       }
     }
     if (container(service).command().anyMatch(word -> word.contains("mqnamesrv"))) {
-      ports.add(Machine.NAMESRV_PORT);
+      ports.add(Values.NAMESRV_PORT);
     }
     return new Service(
         name,

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.Kind;
@@ -43,6 +45,7 @@ final class ConfigurationFiles {
 
   private final KnownKeys keys;
   private final Manifests manifests = new Manifests();
+  private final List<String> leftOut = new ArrayList<>();
 
   ConfigurationFiles(KnownKeys keys) {
     this.keys = keys;
@@ -105,12 +108,13 @@ final class ConfigurationFiles {
     return files.stream().map(manifests::complete).toList();
   }
 
-  private static UsageException nothingIn(Path path) {
+  private UsageException nothingIn(Path path) {
     return new UsageException(
         (Files.isDirectory(path)
-                ? "The folder %s has no configuration of RocketMQ: no .conf, .properties, .json or .yaml file with its keys."
-                : "Cannot lint %s: it has no ConfigMap with a configuration of RocketMQ, and no broker of a Compose file.")
-            .formatted(path));
+                    ? "The folder %s has no configuration of RocketMQ: no .conf, .properties, .json or .yaml file with its keys."
+                    : "Cannot lint %s: it has no ConfigMap with a configuration of RocketMQ, and no broker of a Compose file.")
+                .formatted(path)
+            + leftOut.stream().map(" "::concat).collect(Collectors.joining()));
   }
 
   private static Path shortened(Path absolute) {
@@ -126,7 +130,9 @@ final class ConfigurationFiles {
 
   private List<PropertyLines> folder(Path folder) {
     List<PropertyLines> found = new ArrayList<>();
-    for (Path candidate : FolderListing.of(folder, FolderListing::isOpen).files()) {
+    FolderListing listing = FolderListing.of(folder, FolderListing::isOpen);
+    leftOut.addAll(listing.unread());
+    for (Path candidate : listing.files()) {
       List<PropertyLines> files =
           candidate.toString().matches(".*\\.(conf|properties)")
               ? file(candidate)
@@ -138,16 +144,49 @@ final class ConfigurationFiles {
 
   /** Reads JSON or YAML, which may be another tool's, or a template that is neither. */
   private List<PropertyLines> ifAny(Path path) {
+    String text = "";
     Manifest manifest;
     try {
+      text = text(path);
+      if (path.toString().matches(".*" + FolderListing.TEMPLATE)) {
+        return leaveOut(path, text);
+      }
       if (path.toString().endsWith(".json")) {
         return file(path);
       }
-      manifest = new Manifest(path.toString(), text(path), keys);
-    } catch (UsageException | IOException foreign) {
-      return List.of();
+      manifest = new Manifest(path.toString(), text, keys);
+    } catch (UsageException | IOException unreadable) {
+      return leaveOut(path, text);
     }
     return configMaps(manifest);
+  }
+
+  private List<PropertyLines> leaveOut(Path path, String text) {
+    if (Manifest.OF_ROCKETMQ.matcher(path.getFileName() + text).find()) {
+      leftOut.add(
+          "%s cannot be read, and is left out: if it is a template, give the rendered file."
+              .formatted(path));
+    }
+    return List.of();
+  }
+
+  /** Returns a sentence for each thing that could not be read of the files of one cluster. */
+  List<String> unread(List<PropertyLines> files) {
+    List<String> unread = new ArrayList<>(leftOut);
+    unread.addAll(manifests.unread(files));
+    for (PropertyLines file : files) {
+      String open =
+          file.entries().stream()
+              .filter(entry -> entry.line() > 0 && Values.isPlaceholder(entry.value()))
+              .map(Entry::key)
+              .collect(Collectors.joining(", "));
+      if (!open.isEmpty()) {
+        unread.add(
+            "%s has placeholders for %s: give the rendered file to have them checked."
+                .formatted(file.name(), open));
+      }
+    }
+    return unread;
   }
 
   private void refuseForeign(PropertyLines file) {
@@ -161,7 +200,7 @@ final class ConfigurationFiles {
   /** A line such as <code>{{ if .Values.sync }}</code> leaves open which of the others count. */
   private static void refuseTemplate(PropertyLines file) {
     for (Entry entry : file.entries()) {
-      if (entry.key().startsWith("{{") || entry.key().startsWith("{%")) {
+      if (entry.key().matches("(\\{\\{|\\{%|<%).*")) {
         throw new UsageException(
             "Cannot lint %s:%d: it is a template; render it first."
                 .formatted(file.name(), entry.line()));
@@ -237,7 +276,7 @@ final class ConfigurationFiles {
         String key = json.currentName();
         int line = json.currentTokenLocation().getLineNr() + start - 1;
         json.nextToken();
-        entries.add(new Entry(line, key, json.getText()));
+        entries.add(new Entry(name, line, key, json.getText()));
         json.skipChildren();
       }
     } catch (JsonProcessingException e) {

@@ -13,10 +13,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ordeal.lint.container.Values;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 
@@ -25,21 +28,19 @@ import org.ordeal.model.failure.UsageException;
  * properties are those of the group that promises least: a cluster keeps what each of them keeps.
  * Immutable.
  *
- * @param topology how its brokers replicate
- * @param flush when its masters write to disk
+ * @param master the configuration of the master that promises least
+ * @param system the release that reads the files
  * @param sizes brokers of each replication group
  * @param nameServers number of name servers; 0 where no file tells it
  * @param origin the file that the properties of the master are from
- * @param master the properties of the master that promises least
  * @param controllers the properties of the first NameServer and the first controller
  */
 public record Deployment(
-    Topology topology,
-    Flush flush,
+    Configuration master,
+    SystemTraits system,
     List<Integer> sizes,
     int nameServers,
     Origin origin,
-    Map<String, String> master,
     Map<String, String> controllers) {
 
   /**
@@ -67,16 +68,22 @@ public record Deployment(
   private static final List<String> DECIDING =
       List.of("brokerRole", "flushDiskType", "enableControllerMode", "enableDLegerCommitLog");
 
-  static final String UNCLEAN = "enableElectUncleanMaster";
-
   private static final Comparator<Deployment> BY_PROMISE =
-      Comparator.<Deployment>comparingInt(deployment -> ClusterWords.kept(deployment).size())
-          .thenComparingLong(ClusterWords::promised);
+      Comparator.<Deployment>comparingInt(deployment -> ClusterSummary.kept(deployment).size())
+          .thenComparingLong(ClusterSummary::promised);
 
   public Deployment {
     sizes = List.copyOf(sizes);
-    master = Map.copyOf(master);
+
     controllers = Map.copyOf(controllers);
+  }
+
+  public Topology topology() {
+    return master.topology();
+  }
+
+  public Flush flush() {
+    return master.flush();
   }
 
   /**
@@ -84,14 +91,14 @@ public record Deployment(
    * fewer; 0 where the files do not tell.
    */
   public int controllerCount() {
-    if (topology != Topology.CONTROLLER) {
+    if (topology() != Topology.CONTROLLER) {
       return 0;
     }
     String peers =
-        controllers.getOrDefault("controllerType", "").strip().equalsIgnoreCase("jRaft")
+        ControllerType.of(controllers) == ControllerType.JRAFT
             ? controllers.getOrDefault("jRaftInitConf", "").replace(',', ';')
             : controllers.getOrDefault("controllerDLegerPeers", "");
-    return IntStream.of(count(master.getOrDefault("controllerAddr", "")), count(peers))
+    return IntStream.of(count(master.properties().getOrDefault("controllerAddr", "")), count(peers))
         .filter(known -> known > 0)
         .min()
         .orElse(0);
@@ -100,9 +107,7 @@ public record Deployment(
   /** Returns the length of a list of addresses; 0 where one placeholder may stand for all. */
   private static int count(String addresses) {
     int entries = addresses.strip().split(";").length;
-    return addresses.isBlank() || (entries == 1 && PropertyLines.placeholder(addresses))
-        ? 0
-        : entries;
+    return addresses.isBlank() || (entries == 1 && Values.isPlaceholder(addresses)) ? 0 : entries;
   }
 
   /** Returns the number of replication groups. */
@@ -122,7 +127,7 @@ public record Deployment(
 
   /** Returns the brokers of a group in a cluster whose groups are all like the weakest. */
   public int nodes() {
-    return topology == Topology.SINGLE ? 1 : Collections.max(sizes);
+    return topology() == Topology.SINGLE ? 1 : Collections.max(sizes);
   }
 
   /**
@@ -140,19 +145,20 @@ public record Deployment(
       }
     }
     Release release = new Release(KnownKeys.load(), version);
-    List<List<PropertyLines>> clusters = Clusters.read(paths, release);
+    List<Clusters.Cluster> clusters = Clusters.read(paths, release);
     if (clusters.size() > 1) {
       throw new UsageException(
           "The files describe %d clusters; name the files of one of them: %s."
               .formatted(
                   clusters.size(),
                   String.join(
-                      ", ", clusters.stream().map(c -> Clusters.folder(c.getFirst())).toList())));
+                      ", ",
+                      clusters.stream().map(c -> Clusters.folder(c.files().getFirst())).toList())));
     }
-    clusters.getFirst().stream()
+    clusters.getFirst().files().stream()
         .flatMap(file -> BrokerPods.brokers(file).stream())
         .forEach(Deployment::refuseTemplate);
-    return of(clusters.getFirst(), release, FolderListing.assumptions(paths, FolderListing::isOpen))
+    return of(clusters.getFirst(), release)
         .orElseThrow(
             () -> new UsageException("None of the files %s is a broker's.".formatted(paths)));
   }
@@ -160,7 +166,7 @@ public record Deployment(
   private static void refuseTemplate(PropertyLines file) {
     for (String key : DECIDING) {
       String value = file.value(key, "");
-      if (PropertyLines.placeholder(value)) {
+      if (Values.isPlaceholder(value)) {
         throw new UsageException(
             "%s leaves %s open (%s): fill it in, or give the file that the broker reads."
                 .formatted(file.name(), key, value));
@@ -168,13 +174,9 @@ public record Deployment(
     }
   }
 
-  /**
-   * Returns the cluster of these files; empty where none is a broker's.
-   *
-   * @param unread sentences on what was not read
-   */
-  public static Optional<Deployment> of(
-      List<PropertyLines> written, Release release, List<String> unread) {
+  /** Returns the cluster of these files; empty where none is a broker's. */
+  public static Optional<Deployment> of(Clusters.Cluster cluster, Release release) {
+    List<PropertyLines> written = cluster.files();
     List<PropertyLines> files =
         written.stream()
             .flatMap(file -> BrokerPods.brokers(file).stream())
@@ -203,7 +205,8 @@ public record Deployment(
         byPromise.stream()
             .allMatch(
                 other ->
-                    other.topology == weakest.topology && BY_PROMISE.compare(other, weakest) == 0);
+                    other.topology() == weakest.topology()
+                        && BY_PROMISE.compare(other, weakest) == 0);
     List<String> assumed =
         Stream.of(
                 weakest.assumedBrokers(
@@ -211,7 +214,7 @@ public record Deployment(
                 Assumptions.ofContainers(written, release),
                 Assumptions.ofModes(groups.values()),
                 Assumptions.ofPlaceholders(files),
-                unread)
+                cluster.unread())
             .flatMap(List::stream)
             .toList();
     return Optional.of(
@@ -236,7 +239,7 @@ public record Deployment(
           "The files show %d of the %d brokers; the others are assumed."
               .formatted(shown, brokers()));
     }
-    if (topology != Topology.SINGLE && files.stream().anyMatch(BrokerPods::groupsAreGuessed)) {
+    if (topology() != Topology.SINGLE && files.stream().anyMatch(BrokerPods::groupsAreGuessed)) {
       assumed.add("The pods are assumed to form groups of %d.".formatted(nodes()));
     }
     return assumed;
@@ -255,7 +258,7 @@ public record Deployment(
 
   /** Returns the brokers of a group; the usual number where a single file implies more. */
   private static int size(List<PropertyLines> group) {
-    Topology topology = topology(group);
+    Topology topology = PropertyLines.topology(group);
     return shown(group) > 1 || topology == Topology.DLEDGER
         ? shown(group)
         : topology.defaultNodes();
@@ -263,36 +266,37 @@ public record Deployment(
 
   /** Returns the brokers of a group that its files tell of. */
   private static int shown(List<PropertyLines> group) {
-    return switch (topology(group)) {
+    return switch (PropertyLines.topology(group)) {
       case SINGLE -> 1;
       case DLEDGER ->
           Math.max(group.size(), group.getFirst().value("dLegerPeers", "").split(";").length);
-      default -> group.size();
+      case ASYNC_MASTER, SYNC_MASTER, CONTROLLER -> group.size();
     };
   }
 
   /** Returns the cluster as if all groups were like one, led by its member that promises least. */
   private static Deployment weakestOf(
       List<PropertyLines> files, List<PropertyLines> group, List<Integer> sizes, Release release) {
-    Topology topology = topology(group);
+    Topology topology = PropertyLines.topology(group);
     List<PropertyLines> masters = group.stream().filter(PropertyLines::mayLead).toList();
-    List<Deployment> each = new ArrayList<>();
-    for (PropertyLines master : masters.isEmpty() ? group : masters) {
-      Map<String, String> properties = new TreeMap<>(master.properties());
-      if (topology == Topology.SYNC_MASTER && release.alwaysWaitsForSlave()) {
-        properties.put("inSyncReplicas", "2");
-      }
-      each.add(
-          new Deployment(
-              topology,
-              master.value("flushDiskType", "").equals("SYNC_FLUSH") ? Flush.SYNC : Flush.ASYNC,
-              sizes,
-              nameServers(files, master),
-              new Origin(master.name(), master.group(), differing(files, master), List.of(), false),
-              properties,
-              controllers(files)));
-    }
-    return Collections.min(each, BY_PROMISE);
+    return (masters.isEmpty() ? group : masters)
+        .stream()
+            .map(
+                master ->
+                    new Deployment(
+                        release.configuration(master, topology),
+                        release.traits(),
+                        sizes,
+                        nameServers(files, master),
+                        new Origin(
+                            master.name(),
+                            master.group(),
+                            differing(files, master),
+                            List.of(),
+                            false),
+                        controllers(files)))
+            .min(BY_PROMISE)
+            .orElseThrow();
   }
 
   private static Set<String> differing(List<PropertyLines> files, PropertyLines master) {
@@ -311,8 +315,10 @@ public record Deployment(
   /** Returns the settings of the controllers; any of them may lead, and elect uncleanly. */
   private static Map<String, String> controllers(List<PropertyLines> files) {
     Map<String, String> properties = firstControllers(files);
-    if (files.stream().anyMatch(file -> file.kind() != Kind.BROKER && file.isTrue(UNCLEAN))) {
-      properties.put(UNCLEAN, "true");
+    if (files.stream()
+        .anyMatch(
+            file -> file.kind() != Kind.BROKER && file.isTrue(Configuration.UNCLEAN_ELECTION))) {
+      properties.put(Configuration.UNCLEAN_ELECTION, "true");
     }
     return properties;
   }
@@ -344,7 +350,7 @@ public record Deployment(
   }
 
   private Deployment from(Origin files) {
-    return new Deployment(topology, flush, sizes, nameServers, files, master, controllers);
+    return new Deployment(master, system, sizes, nameServers, files, controllers);
   }
 
   private static int nameServers(List<PropertyLines> files, PropertyLines master) {
@@ -353,20 +359,5 @@ public record Deployment(
     return dialled > 0
         ? dialled
         : (int) files.stream().filter(f -> f.kind() == Kind.NAMESRV).count();
-  }
-
-  private static Topology topology(List<PropertyLines> brokers) {
-    if (brokers.stream().anyMatch(broker -> broker.isTrue("enableDLegerCommitLog"))) {
-      return Topology.DLEDGER;
-    }
-    if (brokers.stream().anyMatch(broker -> broker.isTrue("enableControllerMode"))) {
-      return Topology.CONTROLLER;
-    }
-    // With a blank behind it, a role is none, and the broker an asynchronous master.
-    List<String> roles = brokers.stream().map(b -> b.value("brokerRole", "")).toList();
-    if (roles.contains("SYNC_MASTER")) {
-      return Topology.SYNC_MASTER;
-    }
-    return roles.contains("SLAVE") ? Topology.ASYNC_MASTER : Topology.SINGLE;
   }
 }

@@ -25,30 +25,30 @@ final class FileLocator {
    * @param manifest null for a file on disk
    * @param source as a {@link FileMount} names it
    */
-  record Place(@Nullable Manifest manifest, String source, PropertyLines file) {
+  record LocatedFile(@Nullable Manifest manifest, String source, PropertyLines file) {
     boolean isMountedBy(Reader reader) {
       return reader.sources().stream().anyMatch(mounted -> FileMount.isWithin(source, mounted));
     }
   }
 
   private final List<Manifest> manifests;
-  private final List<Place> places = new ArrayList<>();
+  private final List<LocatedFile> known = new ArrayList<>();
 
   /** Makes one on a view of the manifests, which grows. */
   FileLocator(List<Manifest> manifests) {
     this.manifests = manifests;
   }
 
-  void add(Place place) {
-    places.add(place);
+  void add(LocatedFile located) {
+    known.add(located);
   }
 
-  Stream<Place> stream() {
-    return places.stream();
+  Stream<LocatedFile> stream() {
+    return known.stream();
   }
 
   boolean has(String source) {
-    return places.stream().anyMatch(place -> place.source.equals(source));
+    return known.stream().anyMatch(located -> located.source.equals(source));
   }
 
   /** Finds the source of the file that {@code -c} names; it is empty where it is not known. */
@@ -61,30 +61,31 @@ final class FileLocator {
   }
 
   /** Returns the brokers' files that pods may read: the nearest ones, and of those the named. */
-  List<Place> read(Manifest manifest, Reader reader) {
-    List<Place> brokers = places.stream().filter(p -> p.file.kind() == Kind.BROKER).toList();
-    List<Place> read = brokers.stream().filter(place -> place.isMountedBy(reader)).toList();
+  List<LocatedFile> read(Manifest manifest, Reader reader) {
+    List<LocatedFile> brokers = known.stream().filter(p -> p.file.kind() == Kind.BROKER).toList();
+    List<LocatedFile> read =
+        brokers.stream().filter(located -> located.isMountedBy(reader)).toList();
     Optional<String> named = named(reader).filter(FileLocator::isKnown);
     if (named.isPresent() && !isMissing(named.get(), reader)) {
-      read = read.stream().filter(place -> place.source.equals(named.get())).toList();
+      read = read.stream().filter(located -> located.source.equals(named.get())).toList();
     }
     if (read.isEmpty()) {
       return copied(reader, brokers);
     }
-    read = prefer(read, place -> place.manifest != null && place.manifest.isBeside(manifest));
-    read = prefer(read, place -> manifest.equals(place.manifest));
+    read = prefer(read, located -> located.manifest != null && located.manifest.isBeside(manifest));
+    read = prefer(read, located -> manifest.equals(located.manifest));
     return prefer(
         read,
-        place -> {
-          String name = "(?<![\\w.-])" + Pattern.quote(lastName(place.source)) + "(?![\\w.-])";
+        located -> {
+          String name = "(?<![\\w.-])" + Pattern.quote(lastName(located.source)) + "(?![\\w.-])";
           return reader.hints().stream().anyMatch(Pattern.compile(name).asPredicate());
         });
   }
 
   /** Returns what the launch of pods makes of one of the files that they may {@link #read}. */
-  Launch launch(Reader reader, Place place) {
+  Launch launch(Reader reader, LocatedFile located) {
     Launch launch = reader.pods().launch();
-    boolean mounted = place.isMountedBy(reader);
+    boolean mounted = located.isMountedBy(reader);
     // An image of one's own may have been built with a copy of a file that is not mounted.
     boolean missed =
         named(reader)
@@ -117,25 +118,28 @@ final class FileLocator {
    * Returns the only file on disk that has the name of one which is not at hand: in a directory of
    * a server, in a ConfigMap that is made by hand, or in an image.
    */
-  private List<Place> copied(Reader reader, List<Place> brokers) {
+  private List<LocatedFile> copied(Reader reader, List<LocatedFile> brokers) {
     String named = named(reader).filter(FileLocator::isKnown).orElse(reader.pods().launch().file());
     List<String> absent =
         Stream.concat(Stream.of(named), reader.sources().stream().filter(s -> s.startsWith("/")))
             .filter(source -> !has(source))
             .map(FileLocator::lastName)
             .toList();
-    List<Place> alike =
+    List<LocatedFile> alike =
         prefer(
             brokers.stream()
-                .filter(place -> place.manifest == null && absent.contains(lastName(place.source)))
-                .filter(place -> !reader.pods().inCompose() || isBelow(place.source, reader))
                 .filter(
-                    place ->
+                    located ->
+                        located.manifest == null && absent.contains(lastName(located.source)))
+                .filter(located -> !reader.pods().inCompose() || isBelow(located.source, reader))
+                .filter(
+                    located ->
                         manifests.stream()
                             .flatMap(manifest -> manifest.readers().stream())
-                            .noneMatch(other -> !other.equals(reader) && place.isMountedBy(other)))
+                            .noneMatch(
+                                other -> !other.equals(reader) && located.isMountedBy(other)))
                 .toList(),
-            place -> isBelow(place.source, reader));
+            located -> isBelow(located.source, reader));
     return alike.size() == 1 ? alike : List.of();
   }
 
@@ -148,7 +152,7 @@ final class FileLocator {
     return source.substring(source.lastIndexOf('/') + 1);
   }
 
-  private static List<Place> prefer(List<Place> places, Predicate<Place> better) {
-    return places.stream().anyMatch(better) ? places.stream().filter(better).toList() : places;
+  private static List<LocatedFile> prefer(List<LocatedFile> known, Predicate<LocatedFile> better) {
+    return known.stream().anyMatch(better) ? known.stream().filter(better).toList() : known;
   }
 }

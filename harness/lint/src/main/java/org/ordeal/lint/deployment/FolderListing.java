@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.model.failure.UsageException;
 
@@ -18,6 +19,9 @@ import org.ordeal.model.failure.UsageException;
  * @param closed the folders that the user may not read, such as the data of containers
  */
 public record FolderListing(List<Path> files, List<Path> closed) {
+
+  /** Endings that templates have behind that of their file. */
+  static final String TEMPLATE = "\\.(j2|erb|tpl|tmpl|template)";
 
   public FolderListing {
     files = files.stream().sorted().toList();
@@ -41,7 +45,7 @@ public record FolderListing(List<Path> files, List<Path> closed) {
     for (Path entry : entries) {
       if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
         if (Files.isRegularFile(entry)
-            && entry.toString().matches(".*\\.(conf|properties|json|ya?ml)")) {
+            && entry.toString().matches(".*\\.(conf|properties|json|ya?ml)(" + TEMPLATE + ")?")) {
           files.add(entry);
         }
       } else if (readable.test(entry)) {
@@ -60,18 +64,11 @@ public record FolderListing(List<Path> files, List<Path> closed) {
     return Files.isReadable(folder) && Files.isExecutable(folder);
   }
 
-  /** Returns a sentence on the closed folders below some paths; none where all can be read. */
-  public static List<String> assumptions(List<Path> paths, Predicate<Path> readable) {
-    List<String> closed =
-        paths.stream()
-            .filter(Files::isDirectory)
-            .flatMap(folder -> of(folder, readable).closed.stream())
-            .map(Path::toString)
-            .toList();
+  /** Returns a sentence on the closed folders; none where all can be read. */
+  public List<String> unread() {
+    String names = closed.stream().map(Path::toString).collect(Collectors.joining(", "));
     return closed.isEmpty()
         ? List.of()
-        : List.of(
-            "You may not read %s; no broker's file is assumed to be there."
-                .formatted(String.join(", ", closed)));
+        : List.of("You may not read %s; no broker's file is assumed to be there.".formatted(names));
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -29,6 +30,22 @@ import org.yaml.snakeyaml.nodes.Node;
 final class Manifest {
 
   private static final Pattern WORD = Pattern.compile("\\w+");
+
+  static final Pattern OF_ROCKETMQ = Pattern.compile("(?i)rocketmq|broker|namesrv|rmq");
+
+  /** Variables and references to other files, which only Compose resolves. */
+  private static final Pattern UNRESOLVED_COMPOSE =
+      Pattern.compile(
+          "(?m)^[^#\\n]*(?<!\\$)\\$(?!\\{?PWD\\b)[{A-Za-z_]|^\\s*(include|extends|env_file|volumes_from):");
+
+  /** Placeholders in values of Kubernetes objects; those in commands are the shell's. */
+  private static final Pattern UNRESOLVED_OBJECT =
+      Pattern.compile("(?m)^[ -]*(?!command:|args:)\\w+: [^#\\n]*(\\{\\{|\\$\\{)");
+
+  /** Fields of a kustomization that change its objects. */
+  private static final Pattern OVERLAY =
+      Pattern.compile(
+          "(?m)^(patches\\w*|replicas|replacements|images|components|configMapGenerator):");
 
   /** Each service of a Compose file may refer to the same few anchors. */
   private static final int MOST_ALIASES = 1_000;
@@ -67,6 +84,7 @@ final class Manifest {
       List<String> hints) {}
 
   private final String name;
+  private final String text;
   private final Map<String, String> keysByVariable;
   private final List<Embedded> embedded = new ArrayList<>();
   private final List<Reader> readers = new ArrayList<>();
@@ -82,6 +100,7 @@ final class Manifest {
    */
   Manifest(String name, String text, KnownKeys keys) {
     this.name = name;
+    this.text = text;
     keysByVariable =
         keys.names(Kind.BROKER).stream()
             .sorted()
@@ -106,6 +125,26 @@ final class Manifest {
 
   String name() {
     return name;
+  }
+
+  /** Returns a sentence if only another tool can tell what this file declares for brokers. */
+  Optional<String> unread() {
+    String sentence = "%s is not complete as it is written: give %s.";
+    if (name.matches(".*kustomization\\.ya?ml") && OVERLAY.matcher(text).find()) {
+      return Optional.of(sentence.formatted(name, "the output of 'kubectl kustomize'"));
+    }
+    if (readers.isEmpty() && !OF_ROCKETMQ.matcher(text).find()) {
+      return Optional.empty();
+    }
+    if (text.lines().noneMatch(line -> line.startsWith("services:"))) {
+      return Optional.of(sentence.formatted(name, "the rendered file"))
+          .filter(_ -> UNRESOLVED_OBJECT.matcher(text).find());
+    }
+    return Optional.of(sentence.formatted(name, "the output of 'docker compose config'"))
+        .filter(
+            _ ->
+                UNRESOLVED_COMPOSE.matcher(text).find()
+                    || partialServices.stream().anyMatch(OF_ROCKETMQ.asPredicate()));
   }
 
   /** Returns whether two manifests are in one folder. */

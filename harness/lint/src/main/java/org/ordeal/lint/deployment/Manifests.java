@@ -16,7 +16,7 @@ import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.KubernetesHosts;
 import org.ordeal.lint.container.Launch;
 import org.ordeal.lint.container.Launch.Start;
-import org.ordeal.lint.deployment.FileLocator.Place;
+import org.ordeal.lint.deployment.FileLocator.LocatedFile;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
 import org.ordeal.model.configuration.KnownKeys.Kind;
@@ -28,7 +28,7 @@ import org.ordeal.model.configuration.KnownKeys.Kind;
 final class Manifests {
 
   private final List<Manifest> manifests = new ArrayList<>();
-  private final FileLocator places = new FileLocator(manifests);
+  private final FileLocator locator = new FileLocator(manifests);
   private final Map<Manifest, List<String>> scripts = new LinkedHashMap<>();
 
   void add(Manifest manifest) {
@@ -36,11 +36,11 @@ final class Manifests {
   }
 
   void addFile(Manifest manifest, Embedded entry, PropertyLines file) {
-    places.add(new Place(manifest, entry.source(), file));
+    locator.add(new LocatedFile(manifest, entry.source(), file));
   }
 
   void addFile(Path path, PropertyLines file) {
-    places.add(new Place(null, path.toAbsolutePath().normalize().toString(), file));
+    locator.add(new LocatedFile(null, path.toAbsolutePath().normalize().toString(), file));
   }
 
   /** Takes note of a text that is no configuration, and may be a start script. */
@@ -50,6 +50,31 @@ final class Manifests {
 
   Stream<Reader> readers() {
     return manifests.stream().flatMap(manifest -> manifest.readers().stream());
+  }
+
+  /**
+   * Returns a sentence for each manifest and script of a cluster that could not be read in full.
+   */
+  List<String> unread(List<PropertyLines> files) {
+    List<BrokerPods> pods = files.stream().flatMap(file -> file.pods().stream()).toList();
+    List<String> unread = new ArrayList<>();
+    for (Manifest manifest : manifests) {
+      if (manifest.readers().isEmpty()
+          || pods.isEmpty()
+          || pods.stream().anyMatch(one -> one.manifest().equals(manifest.name()))) {
+        manifest.unread().ifPresent(unread::add);
+      }
+    }
+    pods.stream()
+        .filter(one -> one.launch().start() == Start.SCRIPT)
+        .map(BrokerPods::name)
+        .distinct()
+        .reduce((some, other) -> some + ", " + other)
+        .map(
+            "A script or an entry point may change the file of %s: to be sure, give the file from a running container."
+                ::formatted)
+        .ifPresent(unread::add);
+    return unread;
   }
 
   /** Returns the files on disk that brokers read or get, and that were not added. */
@@ -69,7 +94,7 @@ final class Manifests {
 
   private List<Path> missing(Stream<String> sources) {
     return sources
-        .filter(source -> source.matches("/.*\\.(conf|properties)") && !places.has(source))
+        .filter(source -> source.matches("/.*\\.(conf|properties)") && !locator.has(source))
         .distinct()
         .map(Path::of)
         .filter(Files::isRegularFile)
@@ -90,7 +115,7 @@ final class Manifests {
       for (Reader reader : manifest.readers()) {
         BrokerPods pods = completed(reader, manifest);
         boolean needsNone = needsNoFile(reader, pods);
-        if (places.read(manifest, reader).isEmpty()
+        if (locator.read(manifest, reader).isEmpty()
             && isOfRocketmq(pods)
             && hasKnownNeighbour(manifest, pods, noFiles)) {
           PropertyLines file =
@@ -125,7 +150,7 @@ final class Manifests {
             && (pods.inCompose() ? other.equals(own) : other.isBeside(own))
             && (noFiles
                 ? isOfRocketmq(neighbour) && needsNoFile(reader, neighbour)
-                : !places.read(other, reader).isEmpty())) {
+                : !locator.read(other, reader).isEmpty())) {
           return true;
         }
       }
@@ -160,19 +185,19 @@ final class Manifests {
    * script. A file that no container gets stays as it is.
    */
   PropertyLines complete(PropertyLines file) {
-    return places.stream()
-        .filter(place -> place.file().equals(file))
+    return locator.stream()
+        .filter(located -> located.file().equals(file))
         .findFirst()
-        .map(place -> complete(place, pods(place)))
+        .map(located -> complete(located, pods(located)))
         .orElse(file);
   }
 
-  private PropertyLines complete(Place place, List<BrokerPods> pods) {
+  private PropertyLines complete(LocatedFile located, List<BrokerPods> pods) {
     Map<String, String> supplied = new TreeMap<>();
-    needed(place.file())
-        .filter(key -> place.file().get(key) == null && isSupplied(key, place, pods))
+    needed(located.file())
+        .filter(key -> located.file().get(key) == null && isSupplied(key, located, pods))
         .forEach(key -> supplied.put(key, "${" + key + "}"));
-    return place.file().with(supplied).readBy(pods);
+    return located.file().with(supplied).readBy(pods);
   }
 
   /** Returns the keys without which a process is not one member of its cluster. */
@@ -194,7 +219,7 @@ final class Manifests {
     return keys.stream();
   }
 
-  private boolean isSupplied(String key, Place place, List<BrokerPods> pods) {
+  private boolean isSupplied(String key, LocatedFile located, List<BrokerPods> pods) {
     if (!pods.isEmpty() && pods.stream().allMatch(one -> one.launch().start() != Start.SCRIPT)) {
       return false; // nothing can add a key, and BrokerPods knows of -n and NAMESRV_ADDR
     }
@@ -202,9 +227,9 @@ final class Manifests {
     return manifests.stream()
         .filter(
             other ->
-                place.manifest() == null
+                located.manifest() == null
                     ? pods.stream().anyMatch(one -> one.manifest().equals(other.name()))
-                    : other.equals(place.manifest()) || !hasFiles(other))
+                    : other.equals(located.manifest()) || !hasFiles(other))
         .anyMatch(
             other ->
                 other.mentions(key)
@@ -213,16 +238,17 @@ final class Manifests {
 
   /** A manifest with files of its own may be another variant of the cluster. */
   private boolean hasFiles(Manifest manifest) {
-    return places.stream().anyMatch(place -> manifest.equals(place.manifest()));
+    return locator.stream().anyMatch(located -> manifest.equals(located.manifest()));
   }
 
-  private List<BrokerPods> pods(Place place) {
+  private List<BrokerPods> pods(LocatedFile located) {
     List<BrokerPods> pods = new ArrayList<>();
     for (Manifest manifest : manifests) {
       for (Reader reader : manifest.readers()) {
-        List<Place> read = places.read(manifest, reader);
-        if (read.contains(place)) {
-          BrokerPods readers = completed(reader, manifest).launched(places.launch(reader, place));
+        List<LocatedFile> read = locator.read(manifest, reader);
+        if (read.contains(located)) {
+          BrokerPods readers =
+              completed(reader, manifest).launched(locator.launch(reader, located));
           if (readers.launch().ignoresFile() && isOverridden(reader, manifest)) {
             readers = readers.launched(Launch.byScript(readers.launch().image()));
           }
@@ -275,9 +301,9 @@ final class Manifests {
   /** Returns whether a file is one of a mounted folder, of which the brokers read others. */
   boolean isSpare(PropertyLines file) {
     return manifests.stream().allMatch(manifest -> manifest.partialServices().isEmpty())
-        && places.stream()
-            .filter(place -> place.manifest() == null && place.file().equals(file))
-            .filter(place -> place.file().kind() == Kind.BROKER && pods(place).isEmpty())
-            .anyMatch(place -> readers().anyMatch(place::isMountedBy));
+        && locator.stream()
+            .filter(located -> located.manifest() == null && located.file().equals(file))
+            .filter(located -> located.file().kind() == Kind.BROKER && pods(located).isEmpty())
+            .anyMatch(located -> readers().anyMatch(located::isMountedBy));
   }
 }

@@ -3,19 +3,19 @@ package org.ordeal.lint.deployment;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.Topology;
 
 /**
  * A property file with its line numbers, read as {@link Properties} reads it. Immutable.
@@ -46,10 +46,6 @@ public record PropertyLines(
   /** Keys of a broker that people copy into the files of other processes. */
   private static final Pattern STRAY = Pattern.compile("brokerIP[12]|storePath.*|namesrvAddr");
 
-  /** Values that a template or a start script fills in. */
-  private static final Pattern PLACEHOLDER =
-      Pattern.compile("\\$\\{|\\$\\(|\\{\\{|\\$[A-Za-z_]|<[^>]+>|@\\w+@|%\\w+%");
-
   private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+(\\.\\d+)?");
 
   public PropertyLines {
@@ -65,22 +61,13 @@ public record PropertyLines(
   /**
    * One key and its value, trailing blanks included.
    *
-   * @param line number of the first line, from 1; 0 where the key is set outside the file
+   * @param file name of the file
+   * @param line number of the first line, from 1; 0 where the key is absent or set elsewhere
    */
-  public record Entry(int line, String key, String value) {}
+  public record Entry(String file, int line, String key, String value) {}
 
   /** One comment line without its mark. */
   public record Comment(int line, String text) {}
-
-  /**
-   * Reads a file.
-   *
-   * @throws IOException if it cannot be read
-   * @throws IllegalArgumentException if an escape in it is malformed; the message names the line
-   */
-  static PropertyLines read(Path path) throws IOException {
-    return parse(path.toString(), Files.readString(path, StandardCharsets.UTF_8));
-  }
 
   public static PropertyLines parse(String name, String text) {
     return parse(name, text, 1);
@@ -91,7 +78,7 @@ public record PropertyLines(
    *
    * @param start line of that file on which the text begins
    */
-  static PropertyLines parse(String name, String text, int start) {
+  public static PropertyLines parse(String name, String text, int start) {
     List<Entry> entries = new ArrayList<>();
     List<Comment> comments = new ArrayList<>();
     List<String> lines = text.lines().toList();
@@ -138,14 +125,14 @@ public record PropertyLines(
     }
     return one.stringPropertyNames().stream()
         .findFirst()
-        .map(key -> new Entry(line, key, one.getProperty(key)));
+        .map(key -> new Entry(name, line, key, one.getProperty(key)));
   }
 
   /** Returns the file with keys that something else adds to it, or replaces in it. */
   PropertyLines with(Map<String, String> settings) {
     List<Entry> all = new ArrayList<>(entries);
     all.removeIf(entry -> settings.containsKey(entry.key()));
-    settings.forEach((key, value) -> all.add(new Entry(0, key, value)));
+    settings.forEach((key, value) -> all.add(new Entry(name, 0, key, value)));
     return new PropertyLines(name, kind, all, comments, pods);
   }
 
@@ -158,7 +145,12 @@ public record PropertyLines(
     return new PropertyLines(name, kind, entries, comments, readers);
   }
 
-  /** The entry that counts for a key: its last one. */
+  /** Returns the entry of a key, or an empty one without a line: the place of a finding. */
+  public Entry at(String key) {
+    return Objects.requireNonNullElse(get(key), new Entry(name, 0, key, ""));
+  }
+
+  /** Returns the entry that counts for a key: its last one. */
   public @Nullable Entry get(String key) {
     Entry found = null;
     for (Entry entry : entries) {
@@ -169,7 +161,7 @@ public record PropertyLines(
     return found;
   }
 
-  /** The value that counts for a key, as RocketMQ reads it, or the default. */
+  /** Returns the value that counts for a key, as RocketMQ reads it, or the default. */
   public String value(String key, String otherwise) {
     Entry entry = get(key);
     return entry == null ? otherwise : entry.value();
@@ -182,9 +174,20 @@ public record PropertyLines(
 
   /** Returns whether a broker may become master: it is no slave, or its group elects. */
   public boolean mayLead() {
-    return isTrue("enableControllerMode")
-        || isTrue("enableDLegerCommitLog")
-        || !value("brokerRole", "").equals("SLAVE");
+    return configuration().mayLead();
+  }
+
+  /** Returns the configuration of a broker, as far as this file alone tells it. */
+  public Configuration configuration() {
+    return Configuration.of(topology(List.of(this)), properties());
+  }
+
+  /** Returns the topology of a group. One without a slave or a SYNC_MASTER has single brokers. */
+  static Topology topology(List<PropertyLines> group) {
+    return Configuration.topologyOf(
+        group.stream().map(PropertyLines::properties).toList(),
+        group.stream()
+            .noneMatch(file -> file.value("brokerRole", "").matches("SYNC_MASTER|SLAVE")));
   }
 
   /** Returns whether RocketMQ reads a key as true: only exactly {@code true}, in any case. */
@@ -193,15 +196,17 @@ public record PropertyLines(
   }
 
   /**
-   * Returns every key with the value that counts, as RocketMQ reads it: a number with a blank
-   * behind it does not count, and {@code true} with one is false. Other text has no blanks here.
+   * Returns every key with the value that counts, as RocketMQ reads it: a number, a role or a flush
+   * mode with a blank behind it does not count, and {@code true} with one is false. Other text has
+   * no blanks here.
    */
   Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
     for (Entry entry : entries) {
       String value = entry.value().strip();
       boolean blanks = !value.equals(entry.value());
-      if (blanks && NUMBER.matcher(value).matches()) {
+      if (blanks
+          && (NUMBER.matcher(value).matches() || entry.key().matches("brokerRole|flushDiskType"))) {
         properties.remove(entry.key());
       } else {
         properties.put(entry.key(), blanks && value.equalsIgnoreCase("true") ? "false" : value);
@@ -217,11 +222,6 @@ public record PropertyLines(
     } catch (NumberFormatException unreadable) {
       return otherwise;
     }
-  }
-
-  /** Returns whether a value is filled in by something else before RocketMQ reads it. */
-  public static boolean placeholder(String value) {
-    return PLACEHOLDER.matcher(value).find();
   }
 
   /**

@@ -1,8 +1,13 @@
 package org.ordeal.lint.deployment;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
 
 /**
  * The release of RocketMQ that reads the files, and how it reads them.
@@ -14,9 +19,18 @@ public record Release(KnownKeys keys, String version) {
   /** First release whose {@code MixAll.properties2Object} trims text. */
   private static final String TRIMS_SINCE = "5.2.0";
 
-  /** Returns whether a SYNC_MASTER waits for a slave whatever else is set, as in RocketMQ 4. */
-  public boolean alwaysWaitsForSlave() {
-    return version.startsWith("4.");
+  /** Returns the traits of this release. */
+  public SystemTraits traits() {
+    return SystemTraits.apache("Apache RocketMQ", version);
+  }
+
+  /** Returns the configuration of a broker in a topology, as this release reads its file. */
+  public Configuration configuration(PropertyLines file, Topology topology) {
+    Map<String, String> properties = new TreeMap<>(heeded(file).properties());
+    if (topology == Topology.SYNC_MASTER && version.startsWith("4.")) {
+      properties.put("inSyncReplicas", "2"); // 4.x has no such key, and always waits.
+    }
+    return Configuration.of(topology, properties);
   }
 
   /** Returns whether the commit log stays in {@code ~/store} whatever storePathRootDir says. */
@@ -34,7 +48,7 @@ public record Release(KnownKeys keys, String version) {
     return key != null
             && key.type() == KnownKeys.Type.TEXT
             && !keys.isBefore(version.isEmpty() ? key.since() : version, TRIMS_SINCE)
-        ? new Entry(entry.line(), entry.key(), entry.value().strip())
+        ? new Entry(entry.file(), entry.line(), entry.key(), entry.value().strip())
         : entry;
   }
 

@@ -1,15 +1,15 @@
 package org.ordeal.lint.rules;
 
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.ordeal.lint.container.Launch;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.rules.Finding.Severity;
 
 /** Addresses that nobody can dial. A broker starts with them, and is found by no client. */
-public final class AddressRules implements Rule {
+final class AddressRules implements Rule {
 
   /** A name, an IPv4 address, or an IPv6 address with or without brackets and zone. */
   private static final Pattern HOST =
@@ -22,31 +22,29 @@ public final class AddressRules implements Rule {
   private static final Pattern REPORTED = Pattern.compile("(?s).*(#|\\s//|,).*");
 
   /** Returns whether a value can be the name or address of a machine. */
-  public static boolean isHost(String value) {
+  static boolean isHost(String value) {
     return HOST.matcher(value).matches() && !isFillIn(value);
   }
 
   /** Returns whether a value is a word that somebody is to replace by an address. */
-  public static boolean isFillIn(String value) {
+  static boolean isFillIn(String value) {
     return FILL_IN.matcher(value).matches();
   }
 
   @Override
-  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+  public void check(List<PropertyLines> files, Reporter report) {
     for (PropertyLines file : files) {
       for (Entry entry : file.entries()) {
         String value = entry.value().strip();
-        if (value.isEmpty()
-            || PropertyLines.placeholder(value)
-            || REPORTED.matcher(value).matches()) {
+        if (value.isEmpty() || Values.isPlaceholder(value) || REPORTED.matcher(value).matches()) {
           continue;
         }
         switch (entry.key()) {
           case "brokerIP1", "brokerIP2", "remotingAccessAddr" -> announced(file, entry, report);
-          case "namesrvAddr" -> dialled(file, entry, report);
+          case "namesrvAddr" -> dialled(entry, report);
           case "controllerAddr" -> {
             if (file.isTrue("enableControllerMode")) {
-              dialled(file, entry, report);
+              dialled(entry, report);
             }
           }
           default -> {}
@@ -55,36 +53,31 @@ public final class AddressRules implements Rule {
     }
   }
 
-  private static void announced(PropertyLines file, Entry entry, Consumer<Finding> report) {
+  private static void announced(PropertyLines file, Entry entry, Reporter report) {
     String host = entry.value().strip();
     boolean scripted =
         !file.pods().isEmpty()
             && file.pods().stream().allMatch(pods -> pods.launch().start() == Launch.Start.SCRIPT);
     if ((!isHost(host) && !(scripted && isFillIn(host))) || host.equals("0.0.0.0")) {
-      report.accept(
-          ValueRules.finding(
-              HOST.matcher(host).matches() ? Severity.WARNING : Severity.ERROR,
-              file,
-              entry,
-              "is '%s', which is no address of a machine: it is announced, and others cannot connect."
-                  .formatted(host),
-              "Write the address or name at which others reach this process, without a port."));
+      report.add(
+          HOST.matcher(host).matches() ? Severity.WARNING : Severity.ERROR,
+          entry,
+          "is '%s', which is no address of a machine: it is announced, and others cannot connect."
+              .formatted(host),
+          "Write the address or name at which others reach this process, without a port.");
     }
   }
 
-  private static void dialled(PropertyLines file, Entry entry, Consumer<Finding> report) {
+  private static void dialled(Entry entry, Reporter report) {
     for (String address : entry.value().strip().split(";")) {
-      String host = Machine.hostOf(address);
+      String host = ProcessHost.hostOf(address);
       boolean sound = address.strip().matches(".*:\\d{1,5}") && HOST.matcher(host).matches();
       // A script may replace a word in capitals by a whole list.
       if (!sound && !address.strip().matches("[A-Z_][A-Z0-9_]*")) {
-        report.accept(
-            ValueRules.finding(
-                Severity.ERROR,
-                file,
-                entry,
-                "has the entry '%s', which is not HOST:PORT.".formatted(address),
-                "Write for example 10.0.0.1:9876; RocketMQ has no default port here."));
+        report.error(
+            entry,
+            "has the entry '%s', which is not HOST:PORT.".formatted(address),
+            "Write for example 10.0.0.1:9876; RocketMQ has no default port here.");
       }
     }
   }

@@ -6,16 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
-import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /** Mistakes that show only between keys, or between the files of one cluster. */
-public final class ClusterRules implements Rule {
+final class ClusterRules implements Rule {
 
   private record Peer(String id, String address) {
     boolean collidesWith(Peer other) {
@@ -33,12 +32,15 @@ public final class ClusterRules implements Rule {
   }
 
   @Override
-  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+  public void check(List<PropertyLines> files, Reporter report) {
     for (PropertyLines file : files) {
       if (file.isTrue("enableDLegerCommitLog")) {
         for (String key : List.of("dLegerGroup", "dLegerPeers", "dLegerSelfId")) {
           if (file.get(key) == null) {
-            report.accept(missing(file, key));
+            report.error(
+                file.at("enableDLegerCommitLog"),
+                "needs %s: the broker does not start without it.".formatted(key),
+                "Set dLegerGroup, dLegerPeers and dLegerSelfId.");
           }
         }
       }
@@ -49,39 +51,44 @@ public final class ClusterRules implements Rule {
       }
       if (file.kind() == Kind.BROKER
           && BrokerPods.brokers(file).stream().anyMatch(read -> read.get("namesrvAddr") == null)) {
-        report.accept(
-            new Finding(
-                Severity.NOTE,
-                file.name(),
-                0,
-                "namesrvAddr",
-                "is not set: the broker registers nowhere unless -n or NAMESRV_ADDR says where.",
-                "Name every NameServer, separated by ';'."));
+        report.note(
+            file.at("namesrvAddr"),
+            "is not set: the broker registers nowhere unless -n or NAMESRV_ADDR says where.",
+            "Name every NameServer, separated by ';'.");
       }
     }
     between(files, report);
+    files.forEach(file -> commentedOut(file, report));
   }
 
-  private static Finding missing(PropertyLines file, String key) {
-    Entry mode = Objects.requireNonNull(file.get("enableDLegerCommitLog"));
-    return ValueRules.finding(
-        Severity.ERROR,
-        file,
-        mode,
-        "needs %s: the broker does not start without it.".formatted(key),
-        "Set dLegerGroup, dLegerPeers and dLegerSelfId.");
+  /** Whoever removes the comment marks from a controller's settings gets their mistakes too. */
+  private void commentedOut(PropertyLines file, Reporter report) {
+    List<Entry> entries =
+        file.comments().stream()
+            .filter(comment -> comment.text().matches("[A-Za-z0-9]+\\s*=.*"))
+            .map(comment -> PropertyLines.parse(file.name(), comment.text(), comment.line()))
+            .flatMap(parsed -> parsed.entries().stream())
+            .toList();
+    PropertyLines uncommented = new PropertyLines(file.name(), file.kind(), entries, List.of());
+    if (uncommented.get("controllerDLegerPeers") != null) {
+      check(
+          List.of(uncommented),
+          found ->
+              report.warning(
+                  uncommented.at(found.key()), "(commented out) " + found.what(), found.advice()));
+    }
   }
 
   /** Checks a list of peers; gives the file's own entry in it. */
   private static @Nullable Peer peers(
-      PropertyLines file, String listKey, String selfKey, Consumer<Finding> report) {
+      PropertyLines file, String listKey, String selfKey, Reporter report) {
     Entry list = file.get(listKey);
     boolean unused =
         list != null && list.value().isBlank() && !file.isTrue("enableDLegerCommitLog");
     if (list == null
         || unused
-        || PropertyLines.placeholder(list.value())
-        || PropertyLines.placeholder(file.value(selfKey, ""))) {
+        || Values.isPlaceholder(list.value())
+        || Values.isPlaceholder(file.value(selfKey, ""))) {
       return null;
     }
     List<Peer> peers = new ArrayList<>();
@@ -89,23 +96,17 @@ public final class ClusterRules implements Rule {
       int dash = part.indexOf('-');
       Peer peer = dash <= 0 ? null : new Peer(part.substring(0, dash), part.substring(dash + 1));
       if (peer == null || peer.port() <= 0) {
-        report.accept(
-            ValueRules.finding(
-                Severity.ERROR,
-                file,
-                list,
-                "has the entry '%s', which is not ID-HOST:PORT.".formatted(part),
-                "Write for example n0-127.0.0.1:40911."));
+        report.error(
+            list,
+            "has the entry '%s', which is not ID-HOST:PORT.".formatted(part),
+            "Write for example n0-127.0.0.1:40911.");
       } else {
         if (peers.stream().anyMatch(peer::collidesWith)) {
-          report.accept(
-              ValueRules.finding(
-                  Severity.ERROR,
-                  file,
-                  list,
-                  "has the entry '%s', whose id or address an earlier one has too: the group has a member less than it seems."
-                      .formatted(part),
-                  "Give each member its own id and its own HOST:PORT."));
+          report.error(
+              list,
+              "has the entry '%s', whose id or address an earlier one has too: the group has a member less than it seems."
+                  .formatted(part),
+              "Give each member its own id and its own HOST:PORT.");
         }
         peers.add(peer);
       }
@@ -115,13 +116,10 @@ public final class ClusterRules implements Rule {
       return null; // told already
     }
     if (self == null) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              list,
-              "needs %s, this node's own id in the list.".formatted(selfKey),
-              "Set %s.".formatted(selfKey)));
+      report.error(
+          list,
+          "needs %s, this node's own id in the list.".formatted(selfKey),
+          "Set %s.".formatted(selfKey));
       return null;
     }
     for (Peer peer : peers) {
@@ -129,34 +127,28 @@ public final class ClusterRules implements Rule {
         return peer;
       }
     }
-    report.accept(
-        ValueRules.finding(
-            Severity.ERROR,
-            file,
-            self,
-            "is '%s', which is not in %s.".formatted(self.value(), listKey),
-            "Use one of the ids of the list."));
+    report.error(
+        self,
+        "is '%s', which is not in %s.".formatted(self.value(), listKey),
+        "Use one of the ids of the list.");
     return null;
   }
 
-  private static void controllerPort(PropertyLines file, Peer self, Consumer<Finding> report) {
+  private static void controllerPort(PropertyLines file, Peer self, Reporter report) {
     String listen = file.value("listenPort", "9876").strip();
     Entry list = file.get("controllerDLegerPeers");
     if (list != null && listen.equals(Integer.toString(self.port()))) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              list,
-              "gives the controller port %s, which is the NameServer's own listenPort: it prints"
-                      .formatted(listen)
-                  + " 'boot success' and then dies with 'Failed to bind'.",
-              "Give the controllers ports of their own, and list those in the brokers'"
-                  + " controllerAddr."));
+      report.error(
+          list,
+          "gives the controller port %s, which is the NameServer's own listenPort: it prints"
+                  .formatted(listen)
+              + " 'boot success' and then dies with 'Failed to bind'.",
+          "Give the controllers ports of their own, and list those in the brokers'"
+              + " controllerAddr.");
     }
   }
 
-  private static void between(List<PropertyLines> files, Consumer<Finding> report) {
+  private static void between(List<PropertyLines> files, Reporter report) {
     Map<String, PropertyLines> bySelf = new HashMap<>();
     Map<String, PropertyLines> byId = new HashMap<>();
     Map<String, PropertyLines> byGroup = new LinkedHashMap<>();
@@ -169,14 +161,7 @@ public final class ClusterRules implements Rule {
         brokerId(file, byId, report);
         continue;
       }
-      clash(
-          file,
-          "dLegerSelfId",
-          group.value() + "|",
-          bySelf,
-          report,
-          "is the id of %s too, in the same group: one of the two will not be counted.",
-          "Give each member its own id.");
+      selfId(file, group.value(), bySelf, report);
       PropertyLines first = byGroup.putIfAbsent(group.value(), file);
       if (first != null) {
         same(
@@ -191,18 +176,18 @@ public final class ClusterRules implements Rule {
             file,
             "dLegerPeers",
             report,
-            "Members that count different peers can elect two" + " leaders.");
+            "Members that count different peers can elect two leaders.");
       }
     }
   }
 
   /** Two brokers of one name and id take each other's place at the name servers. */
   private static void brokerId(
-      PropertyLines file, Map<String, PropertyLines> seen, Consumer<Finding> report) {
+      PropertyLines file, Map<String, PropertyLines> seen, Reporter report) {
     Entry name = file.get("brokerName");
     if (name == null
         || file.isTrue("enableControllerMode")
-        || PropertyLines.placeholder(
+        || Values.isPlaceholder(
             name.value() + file.value("brokerRole", "") + file.value("brokerId", ""))) {
       return; // a controller gives out the ids
     }
@@ -211,62 +196,53 @@ public final class ClusterRules implements Rule {
     String cluster = file.value("brokerClusterName", "DefaultCluster").strip();
     PropertyLines other = seen.putIfAbsent(cluster + "|" + name.value().strip() + "|" + id, file);
     if (other != null) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              name,
-              "is that of %s too, and both have brokerId %s: %s."
-                  .formatted(
-                      other.name(),
-                      id,
-                      id.equals("0")
-                          ? "two masters of one name take each other's messages"
-                          : "only one of the two slaves is seen"),
-              "Give each master a brokerName of its own, and the slaves of one name the ids 1, 2,"
-                  + " ..."));
+      report.error(
+          name,
+          "is that of %s too, and both have brokerId %s: %s."
+              .formatted(
+                  other.name(),
+                  id,
+                  id.equals("0")
+                      ? "two masters of one name take each other's messages"
+                      : "only one of the two slaves is seen"),
+          "Give each master a brokerName of its own, and the slaves of one name the ids 1, 2,"
+              + " ...");
     }
   }
 
-  private static void clash(
-      PropertyLines file,
-      String key,
-      String scope,
-      Map<String, PropertyLines> seen,
-      Consumer<Finding> report,
-      String what,
-      String advice) {
-    Entry entry = file.get(key);
-    if (entry == null || PropertyLines.placeholder(entry.value())) {
+  private static void selfId(
+      PropertyLines file, String group, Map<String, PropertyLines> seen, Reporter report) {
+    Entry id = file.get("dLegerSelfId");
+    if (id == null || Values.isPlaceholder(id.value())) {
       return;
     }
-    PropertyLines other = seen.putIfAbsent(scope + entry.value().strip(), file);
+    PropertyLines other = seen.putIfAbsent(group + "|" + id.value().strip(), file);
     if (other != null) {
-      report.accept(
-          ValueRules.finding(Severity.ERROR, file, entry, what.formatted(other.name()), advice));
+      report.error(
+          id,
+          "is the id of %s too, in the same group: one of the two will not be counted."
+              .formatted(other.name()),
+          "Give each member its own id.");
     }
   }
 
   private static void same(
-      PropertyLines first, PropertyLines file, String key, Consumer<Finding> report, String why) {
+      PropertyLines first, PropertyLines file, String key, Reporter report, String why) {
     Entry entry = file.get(key);
     Entry expected = first.get(key);
     if (entry != null
         && expected != null
         && !Objects.equals(entry.value().strip(), expected.value().strip())) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              entry,
-              "is '%s' here and '%s' in %s, but both are in the group '%s'. %s"
-                  .formatted(
-                      entry.value(),
-                      expected.value(),
-                      first.name(),
-                      file.value("dLegerGroup", ""),
-                      why),
-              "Use one value."));
+      report.error(
+          entry,
+          "is '%s' here and '%s' in %s, but both are in the group '%s'. %s"
+              .formatted(
+                  entry.value(),
+                  expected.value(),
+                  first.name(),
+                  file.value("dLegerGroup", ""),
+                  why),
+          "Use one value.");
     }
   }
 }

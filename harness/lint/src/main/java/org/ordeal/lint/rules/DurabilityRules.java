@@ -1,212 +1,180 @@
 package org.ordeal.lint.rules;
 
 import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.deployment.Release;
 import org.ordeal.lint.rules.Finding.Severity;
-import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.SystemTraits.Defect;
+import org.ordeal.model.configuration.Topology;
 
 /**
  * Settings that promise more than they keep: flush modes that have no effect, synchronous
- * replication that does not wait.
+ * replication that does not wait. The rules ask the predicates that the promise rests on.
  */
-public final class DurabilityRules implements Rule {
-  private static final Set<String> FLUSH_MODES = Set.of("SYNC_FLUSH", "ASYNC_FLUSH");
-  private static final Set<String> ROLES = Set.of("SYNC_MASTER", "ASYNC_MASTER", "SLAVE");
-
-  private final KnownKeys keys;
-  private final String version;
-
-  /**
-   * Makes the rules.
-   *
-   * @param version the version of RocketMQ that reads the files; empty for any
-   */
-  public DurabilityRules(KnownKeys keys, String version) {
-    this.keys = keys;
-    this.version = version;
-  }
+record DurabilityRules(Release release) implements Rule {
 
   @Override
-  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+  public void check(List<PropertyLines> files, Reporter report) {
     for (PropertyLines file : files) {
       if (file.kind() == Kind.BROKER) {
-        flushMode(file, report);
-        role(file, report);
+        Configuration configuration = release.configuration(file, file.configuration().topology());
+        names(file, report);
+        flushMode(file, configuration, report);
+        replication(file, configuration, report);
         brokerId(file, report);
         controller(file, report);
-        transientStore(file, report);
-        pooledAsyncFlush(file, report);
+        memoryPool(file, configuration, report);
+        commitLog(file, report);
       }
     }
   }
 
-  private static void flushMode(PropertyLines file, Consumer<Finding> report) {
-    Entry flush = file.get("flushDiskType");
-    if (flush == null || PropertyLines.placeholder(flush.value())) {
-      return;
+  private static void names(PropertyLines file, Reporter report) {
+    if (isNoneOf("A?SYNC_FLUSH", file.value("flushDiskType", "SYNC_FLUSH"))) {
+      report.error(
+          file.at("flushDiskType"),
+          "is '%s', which is neither SYNC_FLUSH nor ASYNC_FLUSH; the broker does not start or uses its default."
+              .formatted(file.value("flushDiskType", "")),
+          "Write SYNC_FLUSH or ASYNC_FLUSH.");
     }
-    if (!FLUSH_MODES.contains(flush.value().strip())) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              flush,
-              "is '%s', which is neither SYNC_FLUSH nor ASYNC_FLUSH; the broker does not start or uses its default."
-                  .formatted(flush.value()),
-              "Write SYNC_FLUSH or ASYNC_FLUSH."));
-    } else if (file.isTrue("enableDLegerCommitLog") && flush.value().equals("SYNC_FLUSH")) {
-      report.accept(
-          ValueRules.finding(
-              Severity.WARNING,
-              file,
-              flush,
-              "has no effect in Apache RocketMQ's DLedger mode: nobody fsyncs before the"
-                  + " acknowledgement (a thread forces the files every flushFileInterval, 10 ms).",
-              "Measure what that means with 'ordeal run durability --topology dledger --faults"
-                  + " power-loss:all'; the reference broker does honour it."));
+    if (isNoneOf("A?SYNC_MASTER|SLAVE", file.value("brokerRole", "SLAVE"))) {
+      report.error(
+          file.at("brokerRole"),
+          "is '%s', which is none of SYNC_MASTER, ASYNC_MASTER, SLAVE; the broker does not start or uses its default."
+              .formatted(file.value("brokerRole", "")),
+          "Write one of the three.");
     }
   }
 
-  private void role(PropertyLines file, Consumer<Finding> report) {
-    Entry role = file.get("brokerRole");
-    if (role == null || PropertyLines.placeholder(role.value())) {
+  private static boolean isNoneOf(String names, String value) {
+    return !Values.isPlaceholder(value) && !value.strip().matches(names);
+  }
+
+  private void flushMode(PropertyLines file, Configuration configuration, Reporter report) {
+    if (configuration.sync()
+        && release.traits().has(Defect.ACKNOWLEDGES_UNSYNCED, configuration.topology())) {
+      report.warning(
+          file.at("flushDiskType"),
+          "has no effect in Apache RocketMQ's DLedger mode: nobody fsyncs before the"
+              + " acknowledgement (a thread forces the files every flushFileInterval, 10 ms).",
+          "Measure what that means with 'ordeal run durability --topology dledger --faults"
+              + " power-loss:all'; the reference broker does honour it.");
+    }
+  }
+
+  private static void replication(
+      PropertyLines file, Configuration configuration, Reporter report) {
+    if (configuration.topology() != Topology.SYNC_MASTER || configuration.waitsForSlave()) {
       return;
     }
-    if (!ROLES.contains(role.value().strip())) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              role,
-              "is '%s', which is none of SYNC_MASTER, ASYNC_MASTER, SLAVE; the broker does not start or uses its default."
-                  .formatted(role.value()),
-              "Write one of the three."));
-      return;
+    Entry role = file.at("brokerRole");
+    if (configuration.degradesToOneCopy()) {
+      report.warning(
+          role,
+          "with enableAutoInSyncReplicas and minInSyncReplicas=1 degrades to a single copy when slaves go.",
+          "Set minInSyncReplicas=2.");
     }
-    if (role.value().equals("SYNC_MASTER")
-        && file.number("inSyncReplicas", 1) < 2
-        && !new Release(keys, version).alwaysWaitsForSlave()) {
-      report.accept(
-          ValueRules.finding(
-              Severity.NOTE,
-              file,
-              role,
-              "alone does not replicate synchronously in 5.x: inSyncReplicas is 1, so a send is"
-                  + " acknowledged with every slave dead.",
-              "Set inSyncReplicas=2 (and know that sends then time out while no slave is there)."));
-    }
-    if (role.value().equals("SYNC_MASTER")
-        && file.number("minInSyncReplicas", 1) < 2
-        && file.isTrue("enableAutoInSyncReplicas")) {
-      report.accept(
-          ValueRules.finding(
-              Severity.WARNING,
-              file,
-              role,
-              "with enableAutoInSyncReplicas and minInSyncReplicas=1 degrades to a single copy when"
-                  + " slaves go.",
-              "Set minInSyncReplicas=2."));
-    }
-    if (role.value().equals("SLAVE")
-        && !file.isTrue("enableControllerMode")
-        && !PropertyLines.placeholder(file.value("brokerId", ""))
-        && file.number("brokerId", 0) <= 0) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              role,
-              "needs a brokerId above 0: the broker does not start.",
-              "Set brokerId=1 (2, 3, ... for further slaves)."));
+    if (configuration.number("inSyncReplicas", 1) < 2) {
+      report.note(
+          role,
+          "alone does not replicate synchronously in 5.x: inSyncReplicas is 1, so a send is"
+              + " acknowledged with every slave dead.",
+          "Set inSyncReplicas=2 (and know that sends then time out while no slave is there).");
+    } else if (!configuration.degradesToOneCopy()) {
+      report.warning(role, "waits for no slave with duplicationEnable.", "Set that to false.");
     }
   }
 
   /** See rocketmq#7523. */
-  private void transientStore(PropertyLines file, Consumer<Finding> report) {
-    Entry pool = file.get("transientStorePoolEnable");
-    if (pool == null
-        || !file.isTrue("transientStorePoolEnable")
-        || !file.value("flushDiskType", "").equals("SYNC_FLUSH")
-        || (!version.isEmpty() && !keys.isBefore(version, "5.2.0"))) {
-      return;
+  private void memoryPool(PropertyLines file, Configuration configuration, Reporter report) {
+    Entry pool = file.at("transientStorePoolEnable");
+    String version = release.version();
+    if (configuration.on(pool.key())
+        && configuration.sync()
+        && (version.isEmpty() || release.keys().isBefore(version, "5.2.0"))) {
+      report.add(
+          version.isEmpty() ? Severity.WARNING : Severity.ERROR,
+          pool,
+          "contradicts SYNC_FLUSH before RocketMQ 5.2.0: each send is answered FLUSH_DISK_TIMEOUT.",
+          "Set it to false.");
     }
-    report.accept(
-        ValueRules.finding(
-            version.isEmpty() ? Severity.WARNING : Severity.ERROR,
-            file,
-            pool,
-            "contradicts SYNC_FLUSH before RocketMQ 5.2.0: each send is answered"
-                + " FLUSH_DISK_TIMEOUT.",
-            "Set it to false."));
-  }
-
-  private static void pooledAsyncFlush(PropertyLines file, Consumer<Finding> report) {
-    if (file.isTrue("transientStorePoolEnable")
-        && file.mayLead()
-        && !file.isTrue("enableDLegerCommitLog")
-        && !file.value("flushDiskType", "").equals("SYNC_FLUSH")) {
-      report.accept(
-          SharedMachineRules.finding(
-              Severity.NOTE,
-              file,
-              "transientStorePoolEnable",
-              "keeps the newest messages in the memory of the process: a killed broker forgets them.",
-              "Set it to false, unless another broker has each acknowledged message."));
+    if (configuration.forgetsWhenKilled() && configuration.mayLead()) {
+      report.note(
+          pool,
+          "keeps the newest messages in the memory of the process: a killed broker forgets them.",
+          "Set it to false, unless another broker has each acknowledged message.");
     }
   }
 
-  private static void brokerId(PropertyLines file, Consumer<Finding> report) {
-    Entry id = file.get("brokerId");
-    if (id != null && file.isTrue("enableDLegerCommitLog")) {
-      report.accept(
-          ValueRules.finding(
-              Severity.NOTE,
-              file,
-              id,
-              "is ignored in DLedger mode: the leader registers as 0, a follower as its number +"
-                  + " 1.",
-              "Remove the line."));
+  private static void brokerId(PropertyLines file, Reporter report) {
+    if (file.value("brokerRole", "").equals("SLAVE")
+        && !file.isTrue("enableControllerMode")
+        && !Values.isPlaceholder(file.value("brokerId", ""))
+        && file.number("brokerId", 0) <= 0) {
+      report.error(
+          file.at("brokerRole"),
+          "needs a brokerId above 0: the broker does not start.",
+          "Set brokerId=1 (2, 3, ... for further slaves).");
+    }
+    if (file.get("brokerId") != null && file.isTrue("enableDLegerCommitLog")) {
+      report.note(
+          file.at("brokerId"),
+          "is ignored in DLedger mode: the leader registers as 0, a follower as its number + 1.",
+          "Remove the line.");
     }
   }
 
-  private static void controller(PropertyLines file, Consumer<Finding> report) {
-    Entry mode = file.get("enableControllerMode");
-    if (mode == null || !file.isTrue("enableControllerMode")) {
+  private static void controller(PropertyLines file, Reporter report) {
+    Entry mode = file.at("enableControllerMode");
+    if (!file.isTrue(mode.key())) {
       return;
     }
     if (file.get("controllerAddr") == null) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              mode,
-              "needs controllerAddr, the addresses of the controllers.",
-              "List the ports of controllerDLegerPeers, not those of the NameServers."));
+      report.error(
+          mode,
+          "needs controllerAddr, the addresses of the controllers.",
+          "List the ports of controllerDLegerPeers, not those of the NameServers.");
     }
     if (file.isTrue("enableDLegerCommitLog")) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              mode,
-              "contradicts enableDLegerCommitLog: a controller or DLedger elects the master, not"
-                  + " both.",
-              "Remove one of the two."));
+      report.error(
+          mode,
+          "contradicts enableDLegerCommitLog: a controller or DLedger elects the master, not both.",
+          "Remove one of the two.");
     }
-    if (!file.isTrue("allAckInSyncStateSet")) {
-      report.accept(
-          ValueRules.finding(
-              Severity.NOTE,
-              file,
-              mode,
-              "without allAckInSyncStateSet acknowledges what the next master may lack: a fail-over"
-                  + " may lose it.",
-              "Set allAckInSyncStateSet=true and minInSyncReplicas=2."));
+    if (!file.configuration().acknowledgesInAllReplicas()) {
+      report.note(
+          mode,
+          "without allAckInSyncStateSet acknowledges what the next master may lack: a fail-over may lose it.",
+          "Set allAckInSyncStateSet=true and minInSyncReplicas=2.");
     }
+  }
+
+  /** Finds a commit log that an old release does not move with the rest of the store. */
+  private void commitLog(PropertyLines file, Reporter report) {
+    String root = file.value("storePathRootDir", "").strip();
+    if (root.isEmpty()
+        || file.get("storePathCommitLog") != null
+        || file.isTrue("enableDLegerCommitLog") // its log is below the root in every release
+        || root.matches("(/root|/home/[^/]+)/store/?")) {
+      return;
+    }
+    Stream<String> images =
+        file.pods().stream()
+            .filter(pods -> !root.equals(pods.launch().home() + "/store"))
+            .map(pods -> pods.launch().image().version());
+    Stream.concat(Stream.of(release.version()), images)
+        .filter(Release::keepsLogAtHome)
+        .findFirst()
+        .map(
+            "does not move the commit log in RocketMQ %s: it stays in ~/store/commitlog."
+                ::formatted)
+        .ifPresent(
+            what ->
+                report.warning(file.at("storePathRootDir"), what, "Set storePathCommitLog too."));
   }
 }

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.deployment.Assumptions;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
@@ -13,7 +13,7 @@ import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /** Members of a replication group that do not fit each other. */
-public final class GroupRules implements Rule {
+final class GroupRules implements Rule {
 
   /** Keys that decide what a master in controller mode acknowledges, with their defaults. */
   private static final Map<String, String> PROMISING =
@@ -24,26 +24,24 @@ public final class GroupRules implements Rule {
           "minInSyncReplicas", "1");
 
   @Override
-  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+  public void check(List<PropertyLines> files, Reporter report) {
     List<PropertyLines> brokers = files.stream().filter(f -> f.kind() == Kind.BROKER).toList();
     Map<String, PropertyLines> firstOfGroup = new HashMap<>();
     for (PropertyLines broker : brokers) {
       if (broker.isTrue("enableControllerMode")) {
         compare(firstOfGroup.computeIfAbsent(broker.group(), _ -> broker), broker, report);
       } else if (lacksMaster(broker, brokers)) {
-        report.accept(
-            SharedMachineRules.finding(
-                // Plain files may be those of one machine, with a master and another one's slave.
-                broker.pods().stream()
-                        .allMatch(
-                            pods -> pods.inCompose() || pods.variables().containsKey("brokerName"))
-                    ? Severity.NOTE
-                    : Severity.WARNING,
-                broker,
-                "brokerName",
-                "is '%s', and none of these files is the master of that name: a slave copies from no other."
-                    .formatted(broker.group()),
-                "Give it the brokerName of its master, or name the master's file too."));
+        report.add(
+            // Plain files may be those of one machine, with a master and another one's slave.
+            broker.pods().stream()
+                    .allMatch(
+                        pods -> pods.inCompose() || pods.variables().containsKey("brokerName"))
+                ? Severity.NOTE
+                : Severity.WARNING,
+            broker.at("brokerName"),
+            "is '%s', and none of these files is the master of that name: a slave copies from no other."
+                .formatted(broker.group()),
+            "Give it the brokerName of its master, or name the master's file too.");
       }
       replicationAddress(broker, brokers, report);
       name(broker, brokers.size(), report);
@@ -57,31 +55,28 @@ public final class GroupRules implements Rule {
   }
 
   /** Each mode replicates by a protocol of its own. */
-  private static void mixedModes(List<PropertyLines> files, Consumer<Finding> report) {
+  private static void mixedModes(List<PropertyLines> files, Reporter report) {
     List<PropertyLines> brokers =
         files.stream()
             .flatMap(file -> BrokerPods.brokers(file).stream())
             .filter(broker -> broker.get("brokerName") != null)
-            .filter(broker -> !PropertyLines.placeholder(broker.group()))
+            .filter(broker -> !Values.isPlaceholder(broker.group()))
             .toList();
     for (String key : Assumptions.MODES) {
       for (PropertyLines broker : brokers) {
-        if (broker.isTrue(key) || PropertyLines.placeholder(broker.value(key, ""))) {
+        if (broker.isTrue(key) || Values.isPlaceholder(broker.value(key, ""))) {
           continue;
         }
         brokers.stream()
             .filter(other -> other.group().equals(broker.group()) && other.isTrue(key))
             .findFirst()
-            .map(
+            .ifPresent(
                 other ->
-                    SharedMachineRules.finding(
-                        Severity.WARNING,
-                        broker,
-                        key,
+                    report.warning(
+                        broker.at(key),
                         "is not true here, but in %s of the same group: this broker cannot replicate with the others."
                             .formatted(other.name()),
-                        "Use one mode in a group, or leave out a file that is not in use."))
-            .ifPresent(report);
+                        "Use one mode in a group, or leave out a file that is not in use."));
       }
     }
   }
@@ -92,25 +87,22 @@ public final class GroupRules implements Rule {
     return !slave.mayLead()
         && !masters.isEmpty()
         && !masters.contains(slave.group())
-        && !PropertyLines.placeholder(slave.group() + masters);
+        && !Values.isPlaceholder(slave.group() + masters);
   }
 
-  private static void twoPeers(PropertyLines file, Consumer<Finding> report) {
+  private static void twoPeers(PropertyLines file, Reporter report) {
     for (String key : List.of("dLegerPeers", "controllerDLegerPeers", "jRaftInitConf")) {
       if (file.value(key, "").strip().split("[;,]").length == 2) {
-        report.accept(
-            SharedMachineRules.finding(
-                Severity.NOTE,
-                file,
-                key,
-                "has two members, and a majority needs both: nobody is elected while one is down.",
-                "Use three."));
+        report.note(
+            file.at(key),
+            "has two members, and a majority needs both: nobody is elected while one is down.",
+            "Use three.");
       }
     }
   }
 
   private static void unusedControllers(
-      List<PropertyLines> files, List<PropertyLines> brokers, Consumer<Finding> report) {
+      List<PropertyLines> files, List<PropertyLines> brokers, Reporter report) {
     boolean configured =
         files.stream()
             .anyMatch(f -> f.kind() == Kind.CONTROLLER || f.isTrue("enableControllerInNamesrv"));
@@ -119,55 +111,47 @@ public final class GroupRules implements Rule {
             .flatMap(file -> BrokerPods.brokers(file).stream())
             .anyMatch(b -> !b.value("enableControllerMode", "false").equalsIgnoreCase("false"));
     if (configured && !used && !brokers.isEmpty()) {
-      report.accept(
-          SharedMachineRules.finding(
-              Severity.NOTE,
-              brokers.getFirst(),
-              "enableControllerMode",
-              "is true for no broker, although controllers are configured: these elect nobody.",
-              "Set it to true if you want a fail-over."));
+      report.note(
+          brokers.getFirst().at("enableControllerMode"),
+          "is true for no broker, although controllers are configured: these elect nobody.",
+          "Set it to true if you want a fail-over.");
     }
   }
 
   /** Replicas find each other by {@code brokerName}, whose default is the name of the host. */
-  private static void name(PropertyLines broker, int brokers, Consumer<Finding> report) {
+  private static void name(PropertyLines broker, int brokers, Reporter report) {
     boolean replica =
         !broker.mayLead()
             || broker.isTrue("enableControllerMode")
             || broker.isTrue("enableDLegerCommitLog");
     if (replica && broker.get("brokerName") == null) {
-      report.accept(
-          SharedMachineRules.finding(
-              // A single file may be a template, to which a start script adds the name.
-              brokers > 1 ? Severity.WARNING : Severity.NOTE,
-              broker,
-              "brokerName",
-              "is not set, so it is the name of the host: replicas on different hosts register as different groups.",
-              "Give all members of a group one brokerName."));
+      report.add(
+          // A single file may be a template, to which a start script adds the name.
+          brokers > 1 ? Severity.WARNING : Severity.NOTE,
+          broker.at("brokerName"),
+          "is not set, so it is the name of the host: replicas on different hosts register as different groups.",
+          "Give all members of a group one brokerName.");
     }
   }
 
   /** A broker that cannot write its epochs logs that and goes on without them. */
-  private static void epochFile(PropertyLines broker, Consumer<Finding> report) {
+  private static void epochFile(PropertyLines broker, Reporter report) {
     String file = broker.value("storePathEpochFile", "").strip();
     boolean directory =
         file.endsWith("/")
             || Stream.of("storePathRootDir", "storePathCommitLog")
                 .anyMatch(key -> (broker.value(key, "").strip() + "/").startsWith(file + "/"));
     if (broker.isTrue("enableControllerMode") && !file.isEmpty() && directory) {
-      report.accept(
-          SharedMachineRules.finding(
-              Severity.ERROR,
-              broker,
-              "storePathEpochFile",
-              "is a directory: the broker cannot save its epochs, by which it finds what to truncate after a restart.",
-              "Name a file, or remove the line."));
+      report.error(
+          broker.at("storePathEpochFile"),
+          "is a directory: the broker cannot save its epochs, by which it finds what to truncate after a restart.",
+          "Name a file, or remove the line.");
     }
   }
 
   /** Slaves copy from {@code brokerIP2}, whose default is not {@code brokerIP1}. */
   private static void replicationAddress(
-      PropertyLines master, List<PropertyLines> brokers, Consumer<Finding> report) {
+      PropertyLines master, List<PropertyLines> brokers, Reporter report) {
     String address = master.value("brokerIP1", "").strip();
     boolean remoteSlave =
         brokers.stream()
@@ -175,68 +159,56 @@ public final class GroupRules implements Rule {
             .filter(slave -> slave.value("haMasterAddress", "").isBlank())
             .anyMatch(slave -> !slave.value("brokerIP1", "").strip().equals(address));
     if (master.mayLead() && !address.isEmpty() && master.get("brokerIP2") == null && remoteSlave) {
-      report.accept(
-          SharedMachineRules.finding(
-              Severity.NOTE,
-              master,
-              "brokerIP1",
-              "is for clients only: slaves copy from brokerIP2, by default an address that the broker finds itself, such as that of its container.",
-              "Set brokerIP2 to an address that the slaves reach."));
+      report.note(
+          master.at("brokerIP1"),
+          "is for clients only: slaves copy from brokerIP2, by default an address that the broker finds itself, such as that of its container.",
+          "Set brokerIP2 to an address that the slaves reach.");
     }
   }
 
   /** A broker asks any controller for the leader, and then dials its address in the peers. */
   private static void loopbackController(
-      PropertyLines file, List<PropertyLines> brokers, Consumer<Finding> report) {
+      PropertyLines file, List<PropertyLines> brokers, Reporter report) {
     String key = "controllerDLegerPeers";
     boolean remote =
         brokers.stream()
             .filter(broker -> broker.isTrue("enableControllerMode"))
             .map(broker -> broker.value("controllerAddr", "").strip())
-            .filter(list -> list.contains(":") && !PropertyLines.placeholder(list))
-            .anyMatch(list -> !Machine.loopback(Machine.hostOf(list.split(";", -1)[0])));
+            .filter(list -> list.contains(":") && !Values.isPlaceholder(list))
+            .anyMatch(list -> !Values.isLoopback(ProcessHost.hostOf(list.split(";", -1)[0])));
     if (remote
-        && new Machine(file)
+        && new ProcessHost(file)
             .ownPeer(key, "controllerDLegerSelfId")
-            .filter(peer -> Machine.loopback(Machine.hostOf(peer)))
+            .filter(peer -> Values.isLoopback(ProcessHost.hostOf(peer)))
             .isPresent()) {
-      report.accept(
-          SharedMachineRules.finding(
-              Severity.WARNING,
-              file,
-              key,
-              "has a loopback address, which the controller names as its leader's: brokers elsewhere cannot dial it.",
-              "Write the address that the brokers have in controllerAddr."));
+      report.warning(
+          file.at(key),
+          "has a loopback address, which the controller names as its leader's: brokers elsewhere cannot dial it.",
+          "Write the address that the brokers have in controllerAddr.");
     }
   }
 
-  private static void embeddedController(PropertyLines file, Consumer<Finding> report) {
+  private static void embeddedController(PropertyLines file, Reporter report) {
     if (file.kind() == Kind.CONTROLLER && file.name().matches("(?i).*name(srv|server)[^/]*")) {
-      report.accept(
-          SharedMachineRules.finding(
-              Severity.WARNING,
-              file,
-              "enableControllerInNamesrv",
-              "is not set: a NameServer that reads this file starts no controller.",
-              "Set it to true, unless the file is for mqcontroller."));
+      report.warning(
+          file.at("enableControllerInNamesrv"),
+          "is not set: a NameServer that reads this file starts no controller.",
+          "Set it to true, unless the file is for mqcontroller.");
     }
   }
 
-  private static void compare(PropertyLines first, PropertyLines file, Consumer<Finding> report) {
+  private static void compare(PropertyLines first, PropertyLines file, Reporter report) {
     new TreeMap<>(PROMISING)
         .forEach(
             (key, otherwise) -> {
               String here = file.value(key, otherwise).strip();
               String there = first.value(key, otherwise).strip();
               if (!here.equalsIgnoreCase(there)) {
-                report.accept(
-                    SharedMachineRules.finding(
-                        Severity.WARNING,
-                        file,
-                        key,
-                        "is '%s' here and '%s' in %s: a fail-over changes what the group promises."
-                            .formatted(here, there, first.name()),
-                        "Use one value, since a controller may elect any of them."));
+                report.warning(
+                    file.at(key),
+                    "is '%s' here and '%s' in %s: a fail-over changes what the group promises."
+                        .formatted(here, there, first.name()),
+                    "Use one value, since a controller may elect any of them.");
               }
             });
   }

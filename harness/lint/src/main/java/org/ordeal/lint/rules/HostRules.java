@@ -1,43 +1,42 @@
 package org.ordeal.lint.rules;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.Launch.Start;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.rules.Finding.Severity;
 
 /** Addresses that lead nowhere from a broker's container, by the files that declare the others. */
-public final class HostRules implements Rule {
+final class HostRules implements Rule {
 
   private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+):(\\d{1,5})");
   private static final int CONTROLLER_PORT = 9878;
   private static final int DLEDGER_PORT = 40911;
 
   @Override
-  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+  public void check(List<PropertyLines> files, Reporter report) {
     for (PropertyLines file : files) {
       for (BrokerPods pods : file.pods()) {
         PropertyLines read = pods.read(file);
-        dialled(read, pods, "namesrvAddr", Machine.NAMESRV_PORT).forEach(report);
+        dialled(read, pods, "namesrvAddr", Values.NAMESRV_PORT, report);
         if (read.isTrue("enableControllerMode")) {
-          dialled(read, pods, "controllerAddr", CONTROLLER_PORT).forEach(report);
+          dialled(read, pods, "controllerAddr", CONTROLLER_PORT, report);
         }
         // A lone member dials nobody.
         if (read.isTrue("enableDLegerCommitLog") && read.value("dLegerPeers", "").contains(";")) {
-          dialled(read, pods, "dLegerPeers", DLEDGER_PORT).forEach(report);
+          dialled(read, pods, "dLegerPeers", DLEDGER_PORT, report);
         }
       }
     }
   }
 
-  private static List<Finding> dialled(
-      PropertyLines file, BrokerPods pods, String key, int usualPort) {
+  private static void dialled(
+      PropertyLines file, BrokerPods pods, String key, int usualPort, Reporter report) {
     boolean scripted = pods.launch().start() == Start.SCRIPT;
     Hosts hosts = pods.hosts();
     List<Matcher> addresses =
@@ -48,30 +47,27 @@ public final class HostRules implements Rule {
             .map(ADDRESS::matcher)
             .filter(Matcher::matches)
             // A script may start a NameServer beside the broker.
-            .filter(address -> !scripted || !Machine.loopback(address.group(1)))
+            .filter(address -> !scripted || !Values.isLoopback(address.group(1)))
             .toList();
     boolean expected =
         hosts.offers(usualPort)
             || addresses.stream()
                 .anyMatch(
                     address -> hosts.offers(port(address)) || hosts.declares(address.group(1)));
-    List<Finding> findings = new ArrayList<>();
+
     for (Matcher address : addresses) {
       hosts
           .problem(address.group(1), port(address), expected)
-          .map(
+          .ifPresent(
               problem ->
-                  SharedMachineRules.finding(
+                  report.add(
                       scripted ? Severity.NOTE : Severity.WARNING,
-                      file,
-                      key,
+                      file.at(key),
                       "has %s for %s, but %s.".formatted(address.group(), pods.name(), problem),
                       scripted
                           ? "Correct it, unless a start script does."
-                          : "Write the name and port at which containers reach it."))
-          .ifPresent(findings::add);
+                          : "Write the name and port at which containers reach it."));
     }
-    return findings;
   }
 
   private static int port(Matcher address) {

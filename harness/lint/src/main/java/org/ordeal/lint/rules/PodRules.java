@@ -2,7 +2,6 @@ package org.ordeal.lint.rules;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.ordeal.lint.container.BrokerCommand;
 import org.ordeal.lint.container.Launch.Start;
 import org.ordeal.lint.deployment.BrokerPods;
@@ -10,10 +9,10 @@ import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.rules.Finding.Severity;
 
 /** Containers that undo or change what a broker's file says. */
-public final class PodRules implements Rule {
+final class PodRules implements Rule {
 
   @Override
-  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+  public void check(List<PropertyLines> files, Reporter report) {
     for (PropertyLines file : files) {
       for (BrokerPods pods : file.pods()) {
         store(file, pods, report);
@@ -25,85 +24,73 @@ public final class PodRules implements Rule {
     }
   }
 
-  private static void store(PropertyLines file, BrokerPods pods, Consumer<Finding> report) {
+  private static void store(PropertyLines file, BrokerPods pods, Reporter report) {
     if (!pods.loseStore(file)) {
       if (pods.launch().start() != Start.SCRIPT
           && pods.volumes().holding(pods.log(file)).isEmpty()) {
-        report.accept(
-            SharedMachineRules.finding(
-                Severity.NOTE,
-                file,
-                "storePathRootDir",
-                "may leave the commit log on no volume in %s: it is below ~/store, and %s holds it only if the image has its home there."
-                    .formatted(pods.name(), pods.volumes().mayBeHome().orElse("a volume")),
-                "Set storePathRootDir and storePathCommitLog."));
+        report.note(
+            file.at("storePathRootDir"),
+            "may leave the commit log on no volume in %s: it is below ~/store, and %s holds it only if the image has its home there."
+                .formatted(pods.name(), pods.volumes().mayBeHome().orElse("a volume")),
+            "Set storePathRootDir and storePathCommitLog.");
       }
       return;
     }
     Optional<String> meant = pods.volumes().meantForStore().filter(_ -> !pods.log(file).isEmpty());
     // A Compose file without any volume is often a developer's, and meant to start empty.
     boolean intended = pods.inCompose() && meant.isEmpty();
-    report.accept(
-        SharedMachineRules.finding(
-            intended ? Severity.NOTE : Severity.WARNING,
-            file,
+    report.add(
+        intended ? Severity.NOTE : Severity.WARNING,
+        file.at(
             file.get(BrokerPods.logKey(file)) == null
                 ? "storePathRootDir"
-                : BrokerPods.logKey(file),
-            "is on no persistent volume in %s: a broker's messages are deleted with its container."
-                .formatted(pods.name()),
-            meant
-                .map(
-                    path ->
-                        "The commit log is in %s, but the volume at %s."
-                            .formatted(pods.log(file), path))
-                .orElse("Mount one there.")));
+                : BrokerPods.logKey(file)),
+        "is on no persistent volume in %s: a broker's messages are deleted with its container."
+            .formatted(pods.name()),
+        meant
+            .map(
+                path ->
+                    "The commit log is in %s, but the volume at %s."
+                        .formatted(pods.log(file), path))
+            .orElse("Mount one there."));
   }
 
-  private static void variables(PropertyLines file, BrokerPods pods, Consumer<Finding> report) {
+  private static void variables(PropertyLines file, BrokerPods pods, Reporter report) {
     boolean copied = pods.launch().start() == Start.SCRIPT;
     pods.changes(file)
         .forEach(
             (key, value) ->
-                report.accept(
-                    SharedMachineRules.finding(
-                        copied ? Severity.NOTE : Severity.WARNING,
-                        file,
-                        key,
-                        (copied
-                                ? "is taken to be '%s' in some pods, as their manifest says; RocketMQ itself reads no such variable."
-                                : "is '%s' in a variable of some pods, which their mqbroker does not read.")
-                            .formatted(value),
-                        copied
-                            ? "Make sure that the start script copies it into the file."
-                            : "Set it in the file.")));
+                report.add(
+                    copied ? Severity.NOTE : Severity.WARNING,
+                    file.at(key),
+                    (copied
+                            ? "is taken to be '%s' in some pods, as their manifest says; RocketMQ itself reads no such variable."
+                            : "is '%s' in a variable of some pods, which their mqbroker does not read.")
+                        .formatted(value),
+                    copied
+                        ? "Make sure that the start script copies it into the file."
+                        : "Set it in the file."));
   }
 
-  private static void unreadFile(PropertyLines file, BrokerPods pods, Consumer<Finding> report) {
+  private static void unreadFile(PropertyLines file, BrokerPods pods, Reporter report) {
     boolean other = pods.launch().start() == Start.OTHER_FILE;
     if (!other && (!pods.launch().ignoresFile() || file.entries().isEmpty())) {
       return;
     }
-    report.accept(
-        new Finding(
-            Severity.WARNING,
-            file.name(),
-            0,
-            "command",
-            other
-                ? "of %s names %s, where %s: the broker reads another file, or does not start."
-                    .formatted(
-                        pods.name(),
-                        pods.launch().file(),
-                        file.entries().isEmpty()
-                            ? "nothing is mounted"
-                            : "this file is not mounted")
-                : "of %s has no -c, so the broker reads no file and has its defaults."
-                    .formatted(pods.name()),
-            "Give -c the path at which its file is mounted."));
+    report.warning(
+        file.at("command"),
+        other
+            ? "of %s names %s, where %s: the broker reads another file, or does not start."
+                .formatted(
+                    pods.name(),
+                    pods.launch().file(),
+                    file.entries().isEmpty() ? "nothing is mounted" : "this file is not mounted")
+            : "of %s has no -c, so the broker reads no file and has its defaults."
+                .formatted(pods.name()),
+        "Give -c the path at which its file is mounted.");
   }
 
-  private static void command(PropertyLines file, BrokerPods pods, Consumer<Finding> report) {
+  private static void command(PropertyLines file, BrokerPods pods, Reporter report) {
     String problem =
         switch (pods.launch().command()) {
           case BrokerCommand.Plausible _ -> "";
@@ -118,31 +105,24 @@ public final class PodRules implements Rule {
               "sets %s, but mqbroker takes settings only from its file".formatted(key);
         };
     if (!problem.isEmpty()) {
-      report.accept(
-          new Finding(
-              Severity.WARNING,
-              file.name(),
-              0,
-              "command",
-              "of %s %s.".formatted(pods.name(), problem),
-              "Write 'sh mqbroker -c FILE'."));
+      report.warning(
+          file.at("command"),
+          "of %s %s.".formatted(pods.name(), problem),
+          "Write 'sh mqbroker -c FILE'.");
     }
   }
 
-  private static void identicalPods(PropertyLines file, BrokerPods pods, Consumer<Finding> report) {
+  private static void identicalPods(PropertyLines file, BrokerPods pods, Reporter report) {
     String key = file.isTrue("enableDLegerCommitLog") ? "dLegerSelfId" : "brokerName";
     if (pods.launch().start() == Start.DIRECT
         && pods.replicas().orElse(0) > 1
         && file.get(key) != null
         && !file.isTrue("enableControllerMode")) {
-      report.accept(
-          SharedMachineRules.finding(
-              Severity.WARNING,
-              file,
-              key,
-              "is the same in all pods of %s, since nothing changes the file: they take each other's place."
-                  .formatted(pods.name()),
-              "Let a start script give each pod its own."));
+      report.warning(
+          file.at(key),
+          "is the same in all pods of %s, since nothing changes the file: they take each other's place."
+              .formatted(pods.name()),
+          "Let a start script give each pod its own.");
     }
   }
 }

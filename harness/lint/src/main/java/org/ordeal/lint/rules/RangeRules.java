@@ -4,14 +4,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /** Numbers that parse and that no broker can work with. */
-public final class RangeRules implements Rule {
+final class RangeRules implements Rule {
 
   private static final long MOST = Long.MAX_VALUE;
   private static final int PORTS = 65535;
@@ -41,7 +41,7 @@ public final class RangeRules implements Rule {
           "sendMessageThreadPoolNums", new Range(1, MOST));
 
   @Override
-  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+  public void check(List<PropertyLines> files, Reporter report) {
     Map<String, Integer> members = new HashMap<>();
     for (PropertyLines file : files) {
       if (file.kind() == Kind.BROKER) {
@@ -59,91 +59,77 @@ public final class RangeRules implements Rule {
     }
   }
 
-  private static void range(PropertyLines file, String key, Range range, Consumer<Finding> report) {
+  private static void range(PropertyLines file, String key, Range range, Reporter report) {
     Entry entry = file.get(key);
     if (entry == null || !entry.value().matches("[+-]?\\d{1,18}")) {
       return; // told where values are parsed
     }
     long value = Long.parseLong(entry.value());
     if (value < range.least() || value > range.most()) {
-      report.accept(
-          ValueRules.finding(
-              range.clamped() ? Severity.WARNING : Severity.ERROR,
-              file,
-              entry,
-              range.clamped()
-                  ? "is %d, which is out of range: the nearest bound is used.".formatted(value)
-                  : "is %d, which is out of range.".formatted(value),
-              range.most() == MOST
-                  ? "Set at least %d.".formatted(range.least())
-                  : "Set %d to %d.".formatted(range.least(), range.most())));
+      report.add(
+          range.clamped() ? Severity.WARNING : Severity.ERROR,
+          entry,
+          range.clamped()
+              ? "is %d, which is out of range: the nearest bound is used.".formatted(value)
+              : "is %d, which is out of range.".formatted(value),
+          range.most() == MOST
+              ? "Set at least %d.".formatted(range.least())
+              : "Set %d to %d.".formatted(range.least(), range.most()));
     }
   }
 
-  private static void deleteWhen(PropertyLines file, Consumer<Finding> report) {
+  private static void deleteWhen(PropertyLines file, Reporter report) {
     Entry hours = file.get("deleteWhen");
     if (hours != null
-        && !PropertyLines.placeholder(hours.value())
+        && !Values.isPlaceholder(hours.value())
         && !Arrays.stream(hours.value().split(";")).allMatch(h -> h.matches("[01]?\\d|2[0-3]"))) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              hours,
-              "is '%s', which is no hour: %s."
-                  .formatted(
-                      hours.value(),
-                      hours.value().matches("[\\d;]+")
-                          ? "expired files are deleted only when the disk is nearly full"
-                          : "the broker may never delete expired files"),
-              "Write 04, or several hours as 04;16."));
+      report.error(
+          hours,
+          "is '%s', which is no hour: %s."
+              .formatted(
+                  hours.value(),
+                  hours.value().matches("[\\d;]+")
+                      ? "expired files are deleted only when the disk is nearly full"
+                      : "the broker may never delete expired files"),
+          "Write 04, or several hours as 04;16.");
     }
   }
 
-  private static void transactionTimes(PropertyLines file, Consumer<Finding> report) {
+  private static void transactionTimes(PropertyLines file, Reporter report) {
     for (String key : List.of("transactionCheckInterval", "transactionTimeOut")) {
       Entry time = file.get(key);
       if (time != null && file.number(key, MOST) < LEAST_MEANT_AS_MILLIS) {
-        report.accept(
-            ValueRules.finding(
-                Severity.WARNING,
-                file,
-                time,
-                "is %s milliseconds: the broker asks after transactions that have hardly begun."
-                    .formatted(time.value()),
-                "Multiply it by 1000 if you meant seconds."));
+        report.warning(
+            time,
+            "is %s milliseconds: the broker asks after transactions that have hardly begun."
+                .formatted(time.value()),
+            "Multiply it by 1000 if you meant seconds.");
       }
     }
   }
 
-  private static void messageSize(PropertyLines file, Consumer<Finding> report) {
+  private static void messageSize(PropertyLines file, Reporter report) {
     long fileSize = file.number("mappedFileSizeCommitLog", 1L << 30);
     Entry size = file.get("maxMessageSize");
     if (size != null && fileSize > 0 && file.number("maxMessageSize", 0) >= fileSize) {
-      report.accept(
-          ValueRules.finding(
-              Severity.ERROR,
-              file,
-              size,
-              "is more than a file of the commit log holds (mappedFileSizeCommitLog=%d)."
-                  .formatted(fileSize),
-              "Make the files larger than the largest message."));
+      report.error(
+          size,
+          "is more than a file of the commit log holds (mappedFileSizeCommitLog=%d)."
+              .formatted(fileSize),
+          "Make the files larger than the largest message.");
     }
   }
 
   /** Compares what a master waits for with the brokers that there are. */
-  private static void replicas(PropertyLines file, int members, Consumer<Finding> report) {
+  private static void replicas(PropertyLines file, int members, Reporter report) {
     for (String key : List.of("inSyncReplicas", "minInSyncReplicas")) {
       Entry replicas = file.get(key);
       if (replicas != null && members > 1 && file.number(key, 1) > members) {
-        report.accept(
-            ValueRules.finding(
-                Severity.ERROR,
-                file,
-                replicas,
-                "is %s, but brokerName %s has %d files here: no send is acknowledged."
-                    .formatted(replicas.value(), file.value("brokerName", ""), members),
-                "Set at most %d, or name the files of the other brokers too.".formatted(members)));
+        report.error(
+            replicas,
+            "is %s, but brokerName %s has %d files here: no send is acknowledged."
+                .formatted(replicas.value(), file.value("brokerName", ""), members),
+            "Set at most %d, or name the files of the other brokers too.".formatted(members));
       }
     }
   }

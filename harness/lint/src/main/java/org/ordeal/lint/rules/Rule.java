@@ -1,8 +1,8 @@
 package org.ordeal.lint.rules;
 
 import java.util.List;
-import java.util.function.Consumer;
 import org.ordeal.lint.deployment.PropertyLines;
+import org.ordeal.lint.deployment.Release;
 
 /** Looks at the property files of one cluster. Implementations are stateless. */
 public interface Rule {
@@ -13,5 +13,19 @@ public interface Rule {
    * @param files all files that were named; most rules look at each by itself
    * @param report takes what is found
    */
-  void check(List<PropertyLines> files, Consumer<Finding> report);
+  void check(List<PropertyLines> files, Reporter report);
+
+  /** Returns every rule for the files that a release reads. */
+  static List<Rule> all(Release release) {
+    return List.of(
+        new ValueRules(release),
+        new RangeRules(),
+        new AddressRules(),
+        new DurabilityRules(release),
+        new GroupRules(),
+        new PodRules(),
+        new HostRules(),
+        new ClusterRules(),
+        new SharedMachineRules());
+  }
 }

@@ -9,10 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
-import java.util.function.Consumer;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
@@ -20,26 +18,26 @@ import org.ordeal.model.configuration.KnownKeys.Kind;
  * Ports and directories that two processes of one machine both want. Files that do not name the
  * same machine may agree in everything: one broker a machine is the usual deployment.
  */
-public final class SharedMachineRules implements Rule {
+final class SharedMachineRules implements Rule {
 
   private static final String DEFAULT_STORE = "~/store";
   private static final String RAFT = "its own port in the list of peers";
 
   @Override
-  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+  public void check(List<PropertyLines> files, Reporter report) {
     for (int i = 0; i < files.size(); i++) {
-      Machine machine = new Machine(files.get(i));
+      ProcessHost machine = new ProcessHost(files.get(i));
       ownPorts(machine, report);
       // The worst clash of each key: six brokers of one machine would make fifteen pairs.
       Map<String, Finding> byKey = new TreeMap<>();
-      Consumer<Finding> clash =
+      Reporter clash =
           found ->
               byKey.merge(
                   found.key(),
                   found,
                   BinaryOperator.minBy(Comparator.comparing(Finding::severity)));
       for (int j = 0; j < i; j++) {
-        Machine other = new Machine(files.get(j));
+        ProcessHost other = new ProcessHost(files.get(j));
         boolean inContainers = !machine.file().pods().isEmpty() && !other.file().pods().isEmpty();
         if (inContainers) {
           volumes(machine.file(), other.file(), clash);
@@ -53,12 +51,12 @@ public final class SharedMachineRules implements Rule {
           }
         }
       }
-      byKey.values().forEach(report);
+      byKey.values().forEach(report::add);
     }
   }
 
   /** Returns the lesser of the two severities. */
-  private static Severity ofSharing(Machine one, Machine other) {
+  private static Severity ofSharing(ProcessHost one, ProcessHost other) {
     return Collections.max(List.of(one.ofSharing(), other.ofSharing()));
   }
 
@@ -66,23 +64,20 @@ public final class SharedMachineRules implements Rule {
     return severity == Severity.ERROR ? "" : ", unless each runs in a container of its own";
   }
 
-  private static void ownPorts(Machine machine, Consumer<Finding> report) {
+  private static void ownPorts(ProcessHost machine, Reporter report) {
     PropertyLines file = machine.file();
     Integer raft = machine.raftPort().orElse(null);
     String use = raft == null ? null : machine.ports().get(raft);
     if (use != null && file.kind() == Kind.BROKER) {
-      report.accept(
-          finding(
-              Severity.ERROR,
-              file,
-              "dLegerPeers",
-              "gives this broker the port %d, which is also %s: it does not start."
-                  .formatted(raft, use),
-              "Give the peers ports that nothing else uses."));
+      report.error(
+          file.at("dLegerPeers"),
+          "gives this broker the port %d, which is also %s: it does not start."
+              .formatted(raft, use),
+          "Give the peers ports that nothing else uses.");
     }
   }
 
-  private static void ports(Machine machine, Machine other, Consumer<Finding> report) {
+  private static void ports(ProcessHost machine, ProcessHost other, Reporter report) {
     if (differentAddresses(machine.file(), other.file())) {
       return;
     }
@@ -110,28 +105,22 @@ public final class SharedMachineRules implements Rule {
         return;
       }
       String peers = machine.file().kind() == Kind.BROKER ? "dLegerPeers" : "controllerDLegerPeers";
-      report.accept(
-          finding(
-              severity,
-              machine.file(),
-              raft ? peers : "listenPort",
-              "leads to a clash on port %d: %s here, %s in %s, on the same machine%s."
-                  .formatted(
-                      port,
-                      wanted.get(port),
-                      taken.get(port),
-                      other.file().name(),
-                      unless(severity)),
-              raft
-                  ? "Give the peers ports that nothing else uses."
-                  : "Leave ten ports between two brokers."));
+      report.add(
+          severity,
+          machine.file().at(raft ? peers : "listenPort"),
+          "leads to a clash on port %d: %s here, %s in %s, on the same machine%s."
+              .formatted(
+                  port, wanted.get(port), taken.get(port), other.file().name(), unless(severity)),
+          raft
+              ? "Give the peers ports that nothing else uses."
+              : "Leave ten ports between two brokers.");
     }
   }
 
-  private static boolean dialsMachine(Machine machine) {
+  private static boolean dialsMachine(ProcessHost machine) {
     return machine
         .ownPeer("dLegerPeers", "dLegerSelfId")
-        .map(Machine::hostOf)
+        .map(ProcessHost::hostOf)
         .equals(machine.address());
   }
 
@@ -140,7 +129,7 @@ public final class SharedMachineRules implements Rule {
         && file.pods().stream().allMatch(pods -> pods.inCompose() && pods.hosts().isIsolated());
   }
 
-  private static Map<Integer, String> allPorts(Machine machine) {
+  private static Map<Integer, String> allPorts(ProcessHost machine) {
     Map<Integer, String> ports = new TreeMap<>(machine.ports());
     machine.raftPort().ifPresent(port -> ports.putIfAbsent(port, RAFT));
     return ports;
@@ -156,56 +145,50 @@ public final class SharedMachineRules implements Rule {
         && !Set.of(first, second).contains("0.0.0.0");
   }
 
-  private static void stores(Machine machine, Machine other, Consumer<Finding> report) {
+  private static void stores(ProcessHost machine, ProcessHost other, Reporter report) {
     Severity severity = ofSharing(machine, other);
     String unless = unless(severity);
     PropertyLines file = machine.file();
     if (root(file).equals(root(other.file()))) {
-      report.accept(
-          finding(
-              severity,
-              file,
-              "storePathRootDir",
-              "is %s%s, the store of %s on the same machine too: the second broker does not start%s."
-                  .formatted(
-                      root(file),
-                      file.get("storePathRootDir") == null ? " by default" : "",
-                      other.file().name(),
-                      unless),
-              "Give each broker a directory of its own."));
+      report.add(
+          severity,
+          file.at("storePathRootDir"),
+          "is %s%s, the store of %s on the same machine too: the second broker does not start%s."
+              .formatted(
+                  root(file),
+                  file.get("storePathRootDir") == null ? " by default" : "",
+                  other.file().name(),
+                  unless),
+          "Give each broker a directory of its own.");
       return;
     }
     Set<String> shared = new TreeSet<>(commitLogs(file));
     shared.retainAll(commitLogs(other.file()));
     if (!shared.isEmpty()) {
-      report.accept(
-          finding(
-              severity,
-              file,
-              file.get("storePathCommitLog") == null ? "storePathRootDir" : "storePathCommitLog",
-              "makes %s the commit log, which is that of %s on the same machine too: the two brokers write into each other's messages%s."
-                  .formatted(String.join(", ", shared), other.file().name(), unless),
-              "Give each broker a directory of its own."));
+      report.add(
+          severity,
+          file.at(
+              file.get("storePathCommitLog") == null ? "storePathRootDir" : "storePathCommitLog"),
+          "makes %s the commit log, which is that of %s on the same machine too: the two brokers write into each other's messages%s."
+              .formatted(String.join(", ", shared), other.file().name(), unless),
+          "Give each broker a directory of its own.");
     }
   }
 
   /** Finds two services of one Compose file that have their commit logs in one directory. */
-  private static void volumes(PropertyLines file, PropertyLines other, Consumer<Finding> report) {
+  private static void volumes(PropertyLines file, PropertyLines other, Reporter report) {
     for (BrokerPods one : file.pods()) {
       String source = one.volumes().sourceOf(one.log(file));
       other.pods().stream()
           .filter(two -> two.manifest().equals(one.manifest()) && !two.name().equals(one.name()))
           .filter(two -> !source.isEmpty() && source.equals(two.volumes().sourceOf(two.log(other))))
-          .map(
+          .forEach(
               two ->
-                  finding(
-                      Severity.WARNING,
-                      file,
-                      "storePathRootDir",
+                  report.warning(
+                      file.at("storePathRootDir"),
                       "is on the same volume in %s and %s: the second broker does not start."
                           .formatted(two.name(), one.name()),
-                      "Give each broker a volume of its own."))
-          .forEach(report);
+                      "Give each broker a volume of its own."));
     }
   }
 
@@ -224,12 +207,5 @@ public final class SharedMachineRules implements Rule {
 
   private static String normal(String path) {
     return Path.of(path.strip()).normalize().toString();
-  }
-
-  /** Makes a finding at the line that sets a key, or about its absence. */
-  static Finding finding(
-      Severity severity, PropertyLines file, String key, String what, String advice) {
-    Entry entry = file.get(key);
-    return new Finding(severity, file.name(), entry == null ? 0 : entry.line(), key, what, advice);
   }
 }

@@ -4,9 +4,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.lint.deployment.Release;
 import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.Kind;
@@ -15,7 +16,7 @@ import org.ordeal.model.configuration.KnownKeys.Kind;
  * Rules for single lines: comments behind values, trailing blanks, unknown and repeated keys,
  * values that do not parse (rocketmq#7659, #7285, #9082).
  */
-public final class ValueRules implements Rule {
+final class ValueRules implements Rule {
   private static final Set<String> ADDRESS_LISTS =
       Set.of("namesrvAddr", "controllerAddr", "dLegerPeers", "controllerDLegerPeers");
 
@@ -32,173 +33,143 @@ public final class ValueRules implements Rule {
   private final KnownKeys keys;
   private final String version;
 
-  /**
-   * Makes the rules.
-   *
-   * @param version the version of RocketMQ that reads the files; empty for any
-   */
-  public ValueRules(KnownKeys keys, String version) {
-    this.keys = keys;
-    this.version = version;
+  ValueRules(Release release) {
+    keys = release.keys();
+    version = release.version();
   }
 
   @Override
-  public void check(List<PropertyLines> files, Consumer<Finding> report) {
+  public void check(List<PropertyLines> files, Reporter report) {
     for (PropertyLines file : files) {
       Set<String> seen = new HashSet<>();
       for (Entry entry : file.entries()) {
         if (!seen.add(entry.key())) {
-          report.accept(
-              finding(
-                  Severity.WARNING,
-                  file,
-                  entry,
-                  "is set more than once in this file; only this last value counts.",
-                  "Remove the other line."));
+          report.warning(
+              entry,
+              "is set more than once in this file; only this last value counts.",
+              "Remove the other line.");
         }
         checkEntry(file, entry, report);
       }
     }
   }
 
-  private void checkEntry(PropertyLines file, Entry entry, Consumer<Finding> report) {
+  private void checkEntry(PropertyLines file, Entry entry, Reporter report) {
     KnownKeys.Key known = keys.key(file.kind(), entry.key());
     if (known == null) {
       unknown(file, entry, report);
       return;
     }
     otherVersions(file, entry, known, report);
-    if (PropertyLines.placeholder(entry.value())) {
+    if (Values.isPlaceholder(entry.value())) {
       reference(file, entry, report);
       return;
     }
-    backslashes(file, entry, report);
+    backslashes(entry, report);
     KnownKeys.Type type = known.type();
     String value = entry.value();
     int comment = commentBehind(value);
     if (comment >= 0) {
-      report.accept(
-          finding(
-              Severity.ERROR,
-              file,
-              entry,
-              "has a comment behind its value, but a property file knows comments only at the"
-                  + " beginning of a line: the value is '%s'%s"
-                      .formatted(
-                          value,
-                          type == KnownKeys.Type.TEXT
-                              ? "."
-                              : ", which does not parse, and RocketMQ silently uses its default."),
-              "Put the comment on a line of its own."));
-      return;
-    }
-    if (!value.equals(value.strip())) {
-      report.accept(
-          finding(
-              type == KnownKeys.Type.TEXT ? Severity.WARNING : Severity.ERROR,
-              file,
-              entry,
-              "has blanks behind its value: the value is '%s'%s"
+      report.error(
+          entry,
+          "has a comment behind its value, but a property file knows comments only at the"
+              + " beginning of a line: the value is '%s'%s"
                   .formatted(
                       value,
                       type == KnownKeys.Type.TEXT
-                          ? ", blanks included before RocketMQ 5.2.0."
-                          : type == KnownKeys.Type.BOOLEAN
-                              ? ", which RocketMQ reads as false, whatever it says."
-                              : ", which does not parse, and RocketMQ silently uses its default."),
-              "Remove the blanks."));
+                          ? "."
+                          : ", which does not parse, and RocketMQ silently uses its default."),
+          "Put the comment on a line of its own.");
+      return;
+    }
+    if (!value.equals(value.strip())) {
+      report.add(
+          type == KnownKeys.Type.TEXT ? Severity.WARNING : Severity.ERROR,
+          entry,
+          "has blanks behind its value: the value is '%s'%s"
+              .formatted(
+                  value,
+                  type == KnownKeys.Type.TEXT
+                      ? ", blanks included before RocketMQ 5.2.0."
+                      : type == KnownKeys.Type.BOOLEAN
+                          ? ", which RocketMQ reads as false, whatever it says."
+                          : ", which does not parse, and RocketMQ silently uses its default."),
+          "Remove the blanks.");
       return;
     }
     if (!parses(type, value)) {
-      report.accept(
-          finding(
-              Severity.ERROR,
-              file,
-              entry,
-              "is '%s', which is no %s: RocketMQ silently uses %s."
-                  .formatted(
-                      value,
-                      switch (type) {
-                        case BOOLEAN -> "true or false";
-                        case INT, LONG -> "whole number";
-                        default -> "number";
-                      },
-                      type == KnownKeys.Type.BOOLEAN ? "false" : "its default"),
-              "Correct the value."));
+      report.error(
+          entry,
+          "is '%s', which is no %s: RocketMQ silently uses %s."
+              .formatted(
+                  value,
+                  switch (type) {
+                    case BOOLEAN -> "true or false";
+                    case INT, LONG -> "whole number";
+                    default -> "number";
+                  },
+                  type == KnownKeys.Type.BOOLEAN ? "false" : "its default"),
+          "Correct the value.");
     }
     if (ADDRESS_LISTS.contains(entry.key()) && value.contains(",")) {
-      report.accept(
-          finding(
-              Severity.ERROR,
-              file,
-              entry,
-              "separates addresses by ',', but RocketMQ splits at ';' and takes all of it for one"
-                  + " address.",
-              "Write ';' between the addresses."));
+      report.error(
+          entry,
+          "separates addresses by ',', but RocketMQ splits at ';' and takes all of it for one"
+              + " address.",
+          "Write ';' between the addresses.");
     }
   }
 
   /** Tells of a value that refers to another key of the file: no script is likely to fill it in. */
-  private static void reference(PropertyLines file, Entry entry, Consumer<Finding> report) {
+  private static void reference(PropertyLines file, Entry entry, Reporter report) {
     file.entries().stream()
         .map(Entry::key)
         .filter(key -> !key.equals(entry.key()) && entry.value().contains("${" + key + "}"))
         .findFirst()
         .ifPresent(
             key ->
-                report.accept(
-                    finding(
-                        Severity.WARNING,
-                        file,
-                        entry,
-                        "refers to ${%s}, which RocketMQ does not expand.".formatted(key),
-                        "Write the value out.")));
+                report.warning(
+                    entry,
+                    "refers to ${%s}, which RocketMQ does not expand.".formatted(key),
+                    "Write the value out."));
   }
 
-  private static void backslashes(PropertyLines file, Entry entry, Consumer<Finding> report) {
+  private static void backslashes(Entry entry, Reporter report) {
     if (entry.key().contains("Path") && entry.value().matches("(?s)[A-Za-z]:[^\\\\/].*")) {
-      report.accept(
-          finding(
-              Severity.ERROR,
-              file,
-              entry,
-              "has single backslashes, which a property file drops or reads as escapes.",
-              "Write / or two backslashes."));
+      report.error(
+          entry,
+          "has single backslashes, which a property file drops or reads as escapes.",
+          "Write / or two backslashes.");
     }
   }
 
   /** Tells of a key that the version at hand, or the newest, does not know. */
   private void otherVersions(
-      PropertyLines file, Entry entry, KnownKeys.Key known, Consumer<Finding> report) {
+      PropertyLines file, Entry entry, KnownKeys.Key known, Reporter report) {
     if (keys.lacks(version.isEmpty() ? keys.newest() : version, known)) {
-      report.accept(
-          finding(
-              version.isEmpty() ? Severity.NOTE : Severity.WARNING,
-              file,
-              entry,
-              "is known to RocketMQ %s only; %s passes it over in silence."
-                  .formatted(
-                      known.since().equals(known.until())
-                          ? known.since()
-                          : "%s to %s".formatted(known.since(), known.until()),
-                      version.isEmpty() ? keys.newest() : version),
-              keys.nearest(file.kind(), entry.key(), version)
-                  .map(near -> "There it may be %s.".formatted(near))
-                  .orElse("Remove it there.")));
+      report.add(
+          version.isEmpty() ? Severity.NOTE : Severity.WARNING,
+          entry,
+          "is known to RocketMQ %s only; %s passes it over in silence."
+              .formatted(
+                  known.since().equals(known.until())
+                      ? known.since()
+                      : "%s to %s".formatted(known.since(), known.until()),
+                  version.isEmpty() ? keys.newest() : version),
+          keys.nearest(file.kind(), entry.key(), version)
+              .map(near -> "There it may be %s.".formatted(near))
+              .orElse("Remove it there."));
     }
   }
 
-  private void unknown(PropertyLines file, Entry entry, Consumer<Finding> report) {
+  private void unknown(PropertyLines file, Entry entry, Reporter report) {
     if (entry.key().startsWith(BYTE_ORDER_MARK)) {
       String key = entry.key().substring(1);
       if (!key.isEmpty() && !key.startsWith("#")) {
-        report.accept(
-            finding(
-                Severity.ERROR,
-                file,
-                new Entry(entry.line(), key, entry.value()),
-                "has a byte-order mark before it, so RocketMQ does not know the key.",
-                "Save the file as UTF-8 without the mark."));
+        report.error(
+            new Entry(entry.file(), entry.line(), key, entry.value()),
+            "has a byte-order mark before it, so RocketMQ does not know the key.",
+            "Save the file as UTF-8 without the mark.");
       }
       return;
     }
@@ -206,23 +177,18 @@ public final class ValueRules implements Rule {
     if (derived != null && file.kind() == Kind.BROKER) {
       String place = file.value("storePathRootDir", "~/store").strip() + "/" + derived;
       boolean same = entry.value().strip().equals(place);
-      report.accept(
-          finding(
-              same ? Severity.NOTE : Severity.WARNING,
-              file,
-              entry,
-              "has no effect: the place is %s, below storePathRootDir.".formatted(place),
-              "Remove the line."));
+      report.add(
+          same ? Severity.NOTE : Severity.WARNING,
+          entry,
+          "has no effect: the place is %s, below storePathRootDir.".formatted(place),
+          "Remove the line.");
       return;
     }
     if (entry.key().equals("fastListenPort")) {
-      report.accept(
-          finding(
-              Severity.WARNING,
-              file,
-              entry,
-              "has no effect: the port of the fast channel is listenPort - 2.",
-              "Remove the line."));
+      report.warning(
+          entry,
+          "has no effect: the port of the fast channel is listenPort - 2.",
+          "Remove the line.");
       return;
     }
     Kind other = file.kind() == Kind.BROKER ? Kind.NAMESRV : Kind.BROKER;
@@ -232,15 +198,13 @@ public final class ValueRules implements Rule {
             : keys.nearest(file.kind(), entry.key(), version)
                 .map(near -> "Did you mean %s?".formatted(near))
                 .orElse("Remove it, unless your build has it.");
-    report.accept(
-        finding(
-            // A plug-in of the store has keys of its own.
-            file.get("messageStorePlugIn") == null ? Severity.WARNING : Severity.NOTE,
-            file,
-            entry,
-            "is no key that RocketMQ %s to %s knows here: it is passed over in silence."
-                .formatted(keys.oldest(), keys.newest()),
-            advice));
+    report.add(
+        // A plug-in of the store has keys of its own.
+        file.get("messageStorePlugIn") == null ? Severity.WARNING : Severity.NOTE,
+        entry,
+        "is no key that RocketMQ %s to %s knows here: it is passed over in silence."
+            .formatted(keys.oldest(), keys.newest()),
+        advice);
   }
 
   /** Returns where something that was meant as a comment begins in a value, or -1. */
@@ -271,10 +235,5 @@ public final class ValueRules implements Rule {
     } catch (NumberFormatException e) {
       return false;
     }
-  }
-
-  static Finding finding(
-      Severity severity, PropertyLines file, Entry entry, String what, String advice) {
-    return new Finding(severity, file.name(), entry.line(), entry.key(), what, advice);
   }
 }

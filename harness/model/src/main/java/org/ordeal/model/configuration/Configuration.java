@@ -14,6 +14,26 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
   /** Property of NameServers; {@code false} gives each controller a process of its own. */
   public static final String EMBEDDED_CONTROLLERS = "enableControllerInNamesrv";
 
+  /** Property of controllers that lets them elect a broker which may lack messages. */
+  public static final String UNCLEAN_ELECTION = "enableElectUncleanMaster";
+
+  /** The properties that a promise depends on. */
+  public static final List<String> PROMISING =
+      List.of(
+          "brokerRole",
+          "flushDiskType",
+          "enableControllerMode",
+          "enableDLegerCommitLog",
+          "allAckInSyncStateSet",
+          "inSyncReplicas",
+          "minInSyncReplicas",
+          "transientStorePoolEnable",
+          "enableSlaveActingMaster",
+          "enableAutoInSyncReplicas",
+          "duplicationEnable",
+          "flushIntervalCommitLog",
+          UNCLEAN_ELECTION);
+
   public Configuration {
     properties = Map.copyOf(properties);
   }
@@ -99,9 +119,12 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
    * inSyncReplicas} counts any slave, and another one may be elected.
    */
   public boolean electsComplete() {
-    return on("allAckInSyncStateSet")
-        && !on("enableElectUncleanMaster")
-        && !on("duplicationEnable");
+    return acknowledgesInAllReplicas() && !on(UNCLEAN_ELECTION) && !on("duplicationEnable");
+  }
+
+  /** Returns whether a master in controller mode waits for each replica that is in sync. */
+  public boolean acknowledgesInAllReplicas() {
+    return on("allAckInSyncStateSet");
   }
 
   /**

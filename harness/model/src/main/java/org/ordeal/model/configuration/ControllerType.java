@@ -1,6 +1,7 @@
 package org.ordeal.model.configuration;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 
 /** Implementation of Raft by which controllers agree. */
@@ -17,6 +18,11 @@ public enum ControllerType {
 
   ControllerType(String value) {
     this.value = value;
+  }
+
+  /** Returns the type that controllers run: RocketMQ takes any unknown spelling for DLedger. */
+  public static ControllerType of(Map<String, String> properties) {
+    return named(properties.getOrDefault(KEY, "")).orElse(DLEDGER);
   }
 
   /** Returns the type that a value of the property names, in Apache's exact spelling. */

@@ -2,8 +2,11 @@ package org.ordeal.model.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,17 +14,25 @@ class ConfigurationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "controllerHeartBeatTimeoutMills, 30000,      39",
-    "haMaxTimeSlaveNotCatchup,        40000,      49",
-    "haHousekeepingInterval,          2147483647, 300",
-    "haHousekeepingInterval,          -1,         24",
-    "haHousekeepingInterval,          soon,       24",
+    "enableDLegerCommitLog, true,         true,  DLEDGER",
+    "enableControllerMode,  TRUE,         true,  CONTROLLER",
+    "enableControllerMode,  yes,          true,  SINGLE",
+    "brokerRole,            SYNC_MASTER,  true,  SINGLE",
+    "brokerRole,            SYNC_MASTER,  false, SYNC_MASTER",
+    "brokerRole,            ASYNC_MASTER, false, ASYNC_MASTER",
   })
-  void shouldWaitAsLongAsTheSettingsNeedButNotForEver(String key, String value, long seconds) {
-    Configuration configuration =
-        new Configuration(Topology.CONTROLLER, Flush.SYNC, Map.of(key, value));
+  void shouldDeriveTheTopologyOfAGroup(String key, String value, boolean alone, Topology topology) {
+    assertThat(Configuration.topologyOf(List.of(Map.of(), Map.of(key, value)), alone))
+        .isEqualTo(topology);
+  }
 
-    assertThat(SystemTraits.apache("Apache", "5.5.0").reactionToSilence(configuration))
-        .hasValue(Duration.ofSeconds(seconds));
+  @Test
+  void shouldSpellItsPartsInJsonAsOnTheCommandLine() throws IOException {
+    ObjectMapper json = new ObjectMapper();
+
+    assertThat(
+            json.writeValueAsString(List.of(Topology.SYNC_MASTER, Flush.ASYNC, Requirement.KEEPS)))
+        .isEqualTo("[\"sync-master\",\"async\",\"keeps\"]");
+    assertThat(json.readValue("\"async-master\"", Topology.class)).isEqualTo(Topology.ASYNC_MASTER);
   }
 }

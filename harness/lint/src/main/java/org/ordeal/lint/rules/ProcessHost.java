@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.ordeal.lint.container.Values;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
@@ -14,9 +15,7 @@ import org.ordeal.model.configuration.KnownKeys.Kind;
  *
  * @param file the file of the process
  */
-public record Machine(PropertyLines file) {
-
-  public static final int NAMESRV_PORT = 9876;
+record ProcessHost(PropertyLines file) {
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final int BROKER_PORT = 10911;
@@ -25,24 +24,24 @@ public record Machine(PropertyLines file) {
    * Returns the address of the machine; empty where the file does not tell it. A process that finds
    * its name server by a loopback address runs beside it.
    */
-  public Optional<String> address() {
+  Optional<String> address() {
     String announced = file.value("brokerIP1", "").strip();
     if (AddressRules.isFillIn(announced)) {
       return Optional.empty(); // it will be the address of some machine
     }
     return Stream.of(
             host(file.value("brokerIP1", "")),
-            ownPeer("dLegerPeers", "dLegerSelfId").map(Machine::hostOf),
-            ownPeer("controllerDLegerPeers", "controllerDLegerSelfId").map(Machine::hostOf),
+            ownPeer("dLegerPeers", "dLegerSelfId").map(ProcessHost::hostOf),
+            ownPeer("controllerDLegerPeers", "controllerDLegerSelfId").map(ProcessHost::hostOf),
             host(hostOf(file.value("jRaftServerId", ""))),
             host(file.value("bindAddress", "")),
             Arrays.stream(file.value("namesrvAddr", "").split("[;,]"))
-                .map(Machine::hostOf)
-                .filter(Machine::loopback)
+                .map(ProcessHost::hostOf)
+                .filter(Values::isLoopback)
                 .findFirst())
         .flatMap(Optional::stream)
         .findFirst()
-        .map(host -> loopback(host) ? LOOPBACK : host);
+        .map(host -> Values.isLoopback(host) ? LOOPBACK : host);
   }
 
   /**
@@ -50,7 +49,7 @@ public record Machine(PropertyLines file) {
    * Containers announce the address of their machine and share neither. They find name servers by a
    * short name, by an option or by an address, but not on the loopback interface.
    */
-  public Severity ofSharing() {
+  Severity ofSharing() {
     if (!file.pods().isEmpty()
         && file.pods().stream().allMatch(pods -> pods.hosts().isIsolated())) {
       return Severity.NOTE;
@@ -58,11 +57,11 @@ public record Machine(PropertyLines file) {
     String first = hostOf(file.value("namesrvAddr", "").split("[;,]", -1)[0]);
     boolean peersOnLoopback =
         ownPeer("dLegerPeers", "dLegerSelfId")
-            .map(Machine::hostOf)
-            .filter(Machine::loopback)
+            .map(ProcessHost::hostOf)
+            .filter(Values::isLoopback)
             .isPresent();
     // Only a broker announces an address that it need not have.
-    if (loopback(first) || peersOnLoopback || file.kind() != Kind.BROKER) {
+    if (Values.isLoopback(first) || peersOnLoopback || file.kind() != Kind.BROKER) {
       return Severity.ERROR;
     }
     boolean inPods = file.name().contains("#") || first.matches(".*\\.svc(\\..*)?");
@@ -71,22 +70,18 @@ public record Machine(PropertyLines file) {
 
   private static Optional<String> host(String value) {
     String host = value.strip();
-    return !AddressRules.isHost(host) || host.equals("0.0.0.0") || PropertyLines.placeholder(host)
+    return !AddressRules.isHost(host) || host.equals("0.0.0.0") || Values.isPlaceholder(host)
         ? Optional.empty()
         : Optional.of(host);
   }
 
-  public static String hostOf(String address) {
+  static String hostOf(String address) {
     int colon = address.lastIndexOf(':');
     return (colon < 0 ? address : address.substring(0, colon)).strip();
   }
 
-  public static boolean loopback(String host) {
-    return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
-  }
-
   /** Returns {@code HOST:PORT} of this process in a list of peers. */
-  public Optional<String> ownPeer(String listKey, String selfKey) {
+  Optional<String> ownPeer(String listKey, String selfKey) {
     String self = file.value(selfKey, "").strip() + "-";
     return Arrays.stream(file.value(listKey, "").split(";"))
         .map(String::strip)
@@ -96,12 +91,13 @@ public record Machine(PropertyLines file) {
   }
 
   /** Returns the port at which clients find a broker or a name server. */
-  public int listenPort() {
-    return (int) file.number("listenPort", file.kind() == Kind.BROKER ? BROKER_PORT : NAMESRV_PORT);
+  int listenPort() {
+    return (int)
+        file.number("listenPort", file.kind() == Kind.BROKER ? BROKER_PORT : Values.NAMESRV_PORT);
   }
 
   /** Returns the ports that the process listens on, with the use of each in words. */
-  public Map<Integer, String> ports() {
+  Map<Integer, String> ports() {
     Map<Integer, String> ports = new TreeMap<>();
     if (file.kind() == Kind.BROKER) {
       int listen = listenPort();
@@ -120,7 +116,7 @@ public record Machine(PropertyLines file) {
   }
 
   /** Returns the port of this process in a list of peers, if it takes part there. */
-  public Optional<Integer> raftPort() {
+  Optional<Integer> raftPort() {
     return (file.isTrue("enableDLegerCommitLog")
             ? ownPeer("dLegerPeers", "dLegerSelfId")
             : ownPeer("controllerDLegerPeers", "controllerDLegerSelfId"))

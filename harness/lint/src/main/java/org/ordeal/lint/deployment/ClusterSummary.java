@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.configuration.SystemTraits.Defect;
 import org.ordeal.verdict.promise.FaultImpact;
 import org.ordeal.verdict.promise.Promises;
 
 /**
  * Says what a cluster is and what it keeps. A run holds a broker to its promise; these words leave
- * out what Apache RocketMQ is known to break of it ({@code docs/findings.md}).
+ * out the {@linkplain Defect known defects} of the release.
  */
-public final class ClusterWords {
+public final class ClusterSummary {
 
   /** The faults that the sentence covers, with the words for each. */
   private static final Map<FaultImpact, String> CIRCUMSTANCES =
@@ -28,18 +28,18 @@ public final class ClusterWords {
                   FaultImpact.POWER_ONE, "one machine loses power",
                   FaultImpact.POWER_MANY, "all machines lose power at once")));
 
-  private ClusterWords() {}
+  private ClusterSummary() {}
 
   /** Returns a sentence on the cluster, one on what it keeps, and one for each assumption. */
   public static String of(Deployment cluster) {
     List<String> sentences = new ArrayList<>(List.of(description(cluster), promise(cluster)));
-    if (cluster.topology() == Topology.SYNC_MASTER || cluster.topology() == Topology.ASYNC_MASTER) {
+    if (has(cluster, Defect.SLAVES_STAY_WRONG)) {
       sentences.add(
           cluster.flush() == Flush.SYNC
               ? "After the master loses power, its slaves may stay wrong."
               : "After the master loses power, its consumers miss what only a slave has, and the slaves may stay wrong.");
     }
-    if (cluster.topology() == Topology.DLEDGER) {
+    if (has(cluster, Defect.WRONG_MESSAGES_AFTER_KILL)) {
       sentences.add("From 5.2.0 on, a leader that was killed may serve wrong messages.");
     }
     if (cluster.origin().losesStore()) {
@@ -58,25 +58,29 @@ public final class ClusterWords {
         .count();
   }
 
+  private static boolean has(Deployment cluster, Defect defect) {
+    return cluster.system().has(defect, cluster.topology());
+  }
+
   private static Configuration configuration(Deployment cluster) {
-    Topology topology = cluster.topology();
-    // In DLedger mode nobody syncs before the acknowledgement, whatever flushDiskType says.
-    Flush effective = topology == Topology.DLEDGER ? Flush.ASYNC : cluster.flush();
-    Map<String, String> settings = new TreeMap<>(cluster.master());
+
+    Flush effective = has(cluster, Defect.ACKNOWLEDGES_UNSYNCED) ? Flush.ASYNC : cluster.flush();
+    Map<String, String> settings = new TreeMap<>(cluster.master().properties());
     // Only controllers read this key, and they read none of the others that a promise depends on.
-    settings.compute(Deployment.UNCLEAN, (key, _) -> cluster.controllers().get(key));
-    return new Configuration(topology, effective, settings);
+    settings.compute(Configuration.UNCLEAN_ELECTION, (key, _) -> cluster.controllers().get(key));
+    return new Configuration(cluster.topology(), effective, settings);
   }
 
   /** Returns the impacts of the sentence that cost no acknowledged message. */
   static Set<FaultImpact> kept(Deployment cluster) {
-    Topology topology = cluster.topology();
+
     Configuration configuration = configuration(cluster);
     return Set.copyOf(
         CIRCUMSTANCES.keySet().stream()
             .filter(impact -> Promises.of(configuration, impact).keeps())
-            // Slaves confirm what they have not synced, and one of them may be elected.
-            .filter(impact -> topology != Topology.CONTROLLER || impact != FaultImpact.POWER_MANY)
+            .filter(
+                impact ->
+                    !has(cluster, Defect.ELECTS_UNSYNCED_SLAVE) || impact != FaultImpact.POWER_MANY)
             .toList());
   }
 
@@ -101,8 +105,8 @@ public final class ClusterWords {
     List<String> loses = new ArrayList<>();
     Set<FaultImpact> kept = kept(cluster);
     CIRCUMSTANCES.forEach((impact, when) -> (kept.contains(impact) ? keeps : loses).add(when));
-    if (cluster.topology() == Topology.CONTROLLER) {
-      loses.add("the master is cut off from the others"); // it then acknowledges alone
+    if (has(cluster, Defect.ISOLATED_MASTER_ACKNOWLEDGES)) {
+      loses.add("the master is cut off from the others");
     }
     if (keeps.isEmpty()) {
       return "May lose the last seconds when %s.".formatted(or(loses));

@@ -1,0 +1,127 @@
+package org.ordeal.cli.options;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Systems;
+import org.ordeal.lint.Lint;
+import org.ordeal.lint.deployment.Deployment;
+import org.ordeal.lint.rules.Finding;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.failure.UsageException;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * The likeness of a run's cluster to the files of {@code --like}.
+ *
+ * @param properties the settings that brokers and controllers take over
+ * @param sentences what the cluster has in common with the files, and what not
+ * @param caveats the reasons why a verdict may not hold for the cluster of the files
+ */
+record Likeness(Map<String, String> properties, List<String> sentences, List<String> caveats) {
+
+  static final Likeness NONE = new Likeness(Map.of(), List.of(), List.of());
+
+  /** More groups do the same on one machine, and need more memory. */
+  private static final int MOST_GROUPS = 2;
+
+  /**
+   * Sets the options of a cluster to what files describe.
+   *
+   * @param given the command line
+   * @param workload the properties that the workload's checks rest on
+   * @param time length of the load
+   * @throws UsageException where the files cannot be read, or the command line contradicts them
+   */
+  static Likeness adopt(
+      List<Path> paths,
+      SystemOptions tested,
+      SizeOptions size,
+      ParseResult given,
+      Map<String, String> workload,
+      Duration time) {
+    for (String option : List.of("--topology", "--flush", "--groups", "--nodes")) {
+      if (given.hasMatchedOption(option)) {
+        throw new UsageException(
+            "--like and %s cannot be combined: the files already describe the cluster."
+                .formatted(option));
+      }
+    }
+    SystemTraits system = Systems.traits(tested.system);
+    Deployment files = Deployment.read(paths, system.release());
+    tested.topology = files.topology();
+    tested.flush = files.flush();
+    size.nodes = files.nodes();
+    size.groups = Math.min(files.groups(), MOST_GROUPS);
+    // A run has as many NameServers as controllers, whose number decides what they survive.
+    int servers = files.controllerCount() > 0 ? files.controllerCount() : files.nameServers();
+    List<String> caveats = new ArrayList<>();
+    if (system.lineage() == SystemTraits.Lineage.REFERENCE) {
+      caveats.add(
+          "This is Ordeal's reference broker, which keeps more than Apache RocketMQ; a system such as rocketmq:5.5.0 is closer to yours.");
+    }
+    if (!given.hasMatchedOption("--nameservers")) {
+      if (servers > 0) {
+        size.nameServers = Math.min(servers, ClusterSpec.MAX_NAME_SERVERS);
+      } else {
+        caveats.add(
+            "The files do not tell the number of NameServers; here there are %d."
+                .formatted(size.nameServers));
+      }
+    }
+    caveats.addAll(otherSizes(files, size.nameServers));
+    caveats.addAll(AdoptedProperties.assumptions(files));
+    errors(paths, system.release()).ifPresent(caveats::add);
+    AdoptedProperties adopted = AdoptedProperties.of(files, workload, time);
+    String summary =
+        "From your files: %s with %s, %d of %d groups of %d brokers%s."
+            .formatted(
+                files.topology(),
+                files.flush().property(),
+                size.groups,
+                files.groups(),
+                files.nodes(),
+                servers == 0 ? "" : ", %d NameServers".formatted(size.nameServers));
+    return new Likeness(
+        adopted.properties(),
+        Stream.of(List.of(summary), caveats, adopted.changes()).flatMap(List::stream).toList(),
+        List.copyOf(caveats));
+  }
+
+  private static List<String> otherSizes(Deployment files, int servers) {
+    List<String> caveats = new ArrayList<>();
+    if (files.controllerCount() > 0 && files.controllerCount() != servers) {
+      caveats.add(
+          "You have %d controllers; here there are %d."
+              .formatted(files.controllerCount(), servers));
+    }
+    if (files.nameServers() > 0 && files.nameServers() != servers) {
+      caveats.add(
+          "You have %d NameServers; here there are %d.".formatted(files.nameServers(), servers));
+    }
+    if (files.sizes().stream().anyMatch(brokers -> brokers != files.nodes())) {
+      caveats.add(
+          "Your groups have %s brokers; here each has %d.".formatted(files.sizes(), files.nodes()));
+    }
+    return caveats;
+  }
+
+  /** A new layout mends what is wrong with names, addresses and paths, and hides it. */
+  private static Optional<String> errors(List<Path> paths, String release) {
+    return new Lint(release.matches("[45](\\.\\d+)*") ? release : "")
+        .check(paths).stream()
+            .flatMap(report -> report.findings().stream())
+            .filter(finding -> finding.severity() == Finding.Severity.ERROR)
+            .map(Finding::key)
+            .distinct()
+            .reduce((some, other) -> some + ", " + other)
+            .map(
+                "Your files have errors, so your cluster may not work where this one does: see 'ordeal lint' on %s."
+                    ::formatted);
+  }
+}

@@ -1,0 +1,65 @@
+package org.ordeal.lint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.lint.rules.Finding;
+
+/** The findings and the sentence on what a cluster keeps rest on one model. */
+class LintPromiseTest {
+
+  private static final String GROUP =
+      """
+      brokerName=a
+      namesrvAddr=10.0.0.1:9876;10.0.0.2:9876
+      flushDiskType=ASYNC_FLUSH
+      """;
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource({
+    "'',    inSyncReplicas=2 enableAutoInSyncReplicas=true, ''",
+    "'',    inSyncReplicas=2 enableAutoInSyncReplicas=true enableSlaveActingMaster=true, degrades",
+    "'',    inSyncReplicas=2 enableAutoInSyncReplicas=true enableSlaveActingMaster=true minInSyncReplicas=2, ''",
+    "4.9.7, enableAutoInSyncReplicas=true enableSlaveActingMaster=true, ''",
+    "'',    inSyncReplicas=2 duplicationEnable=true, waits for no slave",
+    "'',    inSyncReplicas=1, inSyncReplicas is 1",
+  })
+  void shouldFaultASyncMasterExactlyWhereItsPromiseIsWeaker(
+      String release, String settings, String finding) throws IOException {
+    String shared = GROUP + settings.replace(' ', '\n') + "\n";
+    Files.writeString(directory.resolve("0.conf"), shared + "brokerRole=SYNC_MASTER\nbrokerId=0");
+    Files.writeString(directory.resolve("1.conf"), shared + "brokerRole=SLAVE\nbrokerId=1");
+
+    Lint.Report report = new Lint(release).check(List.of(directory)).getFirst();
+
+    assertThat(ofRole(report))
+        .hasSize(finding.isEmpty() ? 0 : 1)
+        .allMatch(what -> what.contains(finding));
+    assertThat(report.cluster().orElseThrow().contains("killed or one machine loses power;"))
+        .isEqualTo(finding.isEmpty());
+  }
+
+  @Test
+  void shouldNotFaultARoleThatAnElectionOverrides() throws IOException {
+    Files.writeString(
+        directory.resolve("0.conf"), GROUP + "brokerRole=SYNC_MASTER\nenableDLegerCommitLog=true");
+
+    assertThat(ofRole(new Lint("").check(List.of(directory)).getFirst())).isEmpty();
+  }
+
+  private static List<String> ofRole(Lint.Report report) {
+    return report.findings().stream()
+        .filter(finding -> finding.key().equals("brokerRole"))
+        .map(Finding::what)
+        .toList();
+  }
+}

@@ -1,0 +1,69 @@
+package org.ordeal.model.configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SystemTraitsTest {
+
+  private static final SystemTraits APACHE = SystemTraits.apache("Apache", "5.5.0");
+  private static final SystemTraits UNDECLARED = SystemTraits.undeclared("exec:./broker");
+
+  @ParameterizedTest
+  @CsvSource({
+    "controllerHeartBeatTimeoutMills, 30000,      39",
+    "haMaxTimeSlaveNotCatchup,        40000,      49",
+    "haHousekeepingInterval,          2147483647, 300",
+    "haHousekeepingInterval,          -1,         24",
+    "haHousekeepingInterval,          soon,       24",
+  })
+  void shouldWaitAsLongAsTheSettingsNeedButNotForEver(String key, String value, long seconds) {
+    Configuration configuration =
+        new Configuration(Topology.CONTROLLER, Flush.SYNC, Map.of(key, value));
+
+    assertThat(APACHE.reactionToSilence(configuration)).hasValue(Duration.ofSeconds(seconds));
+  }
+
+  @Test
+  void shouldGiveAnUndeclaredSystemNoneOfApachesExcuses() {
+    Configuration slow =
+        new Configuration(
+            Topology.SINGLE, Flush.ASYNC, Map.of("flushCommitLogThoroughInterval", "60000"));
+
+    assertThat(APACHE.longerFlushInterval(slow)).hasValue(Duration.ofMinutes(1));
+    assertThat(UNDECLARED.longerFlushInterval(slow)).isEmpty();
+    assertThat(UNDECLARED.unpromised()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4.9.7, DLEDGER, false",
+    "5.1.4, DLEDGER, false",
+    "5.2.0, DLEDGER, true",
+    "5.10.0, DLEDGER, true",
+    "'', DLEDGER, true",
+    "5.5.0, CONTROLLER, false"
+  })
+  void shouldKnowWhichReleaseHasADefect(String release, Topology topology, boolean has) {
+    assertThat(
+            SystemTraits.apache("Apache", release)
+                .has(SystemTraits.Defect.WRONG_MESSAGES_AFTER_KILL, topology))
+        .isEqualTo(has);
+  }
+
+  @Test
+  void shouldComeBackFromJson() throws IOException {
+    ObjectMapper json = new ObjectMapper();
+    for (SystemTraits traits : List.of(APACHE, UNDECLARED, SystemTraits.reference("Ours"))) {
+      assertThat(json.readValue(json.writeValueAsString(traits), SystemTraits.class))
+          .isEqualTo(traits);
+    }
+  }
+}
