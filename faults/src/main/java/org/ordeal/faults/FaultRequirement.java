@@ -2,18 +2,22 @@ package org.ordeal.faults;
 
 /** Requirement of a fault on the environment that it is injected into. */
 public enum FaultRequirement {
-  /** Nodes that can be killed, stopped, frozen and started. */
-  PROCESS,
-  /** A proxy on every directed link. */
-  NETWORK,
-  /** A fault disk under every broker's store. */
-  DISK,
-  /** A proxy between every fault disk and its storage. */
-  DISK_LINK,
-  /** A wall clock of its own for every node. */
-  CLOCK,
-  /** Broker groups that take an operator's commands. */
-  COMMANDS,
-  /** A second version or build that nodes can be restarted with. */
-  UPGRADE
+  PROCESS("nodes that can be killed, frozen and started"),
+  NETWORK("a proxy on every link"),
+  DISK("a fault disk under every broker"),
+  DISK_LINK("a fault disk under every broker, and a proxy before its storage"),
+  CLOCK("a clock of its own for every node"),
+  COMMANDS("broker groups that take commands"),
+  UPGRADE("nodes that can change their version (--runtime process)");
+
+  private final String words;
+
+  FaultRequirement(String words) {
+    this.words = words;
+  }
+
+  /** Returns what is required, as a noun phrase for messages. */
+  public String words() {
+    return words;
+  }
 }

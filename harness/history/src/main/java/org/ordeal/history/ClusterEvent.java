@@ -1,7 +1,9 @@
 package org.ordeal.history;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,12 @@ public sealed interface ClusterEvent {
     HEALED,
     /** An attempt to heal failed: the fault may still act. */
     NOT_HEALED;
+
+    /** Returns its name for people, such as {@code in force}. */
+    @JsonValue
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
 
     /** Returns whether the fault has stopped acting. */
     public boolean over() {

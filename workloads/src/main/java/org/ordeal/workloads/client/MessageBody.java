@@ -19,9 +19,10 @@ import org.ordeal.workloads.control.Layout;
  * <p>Both numbers have 8 hexadecimal digits. The padding is letters that are drawn from the
  * checksum, so that blocks that were swapped or belong to another message differ.
  */
-final class MessageBody {
+public final class MessageBody {
 
-  private static final String MAGIC = "ordeal:";
+  /** The first characters of every body. */
+  public static final String MAGIC = "ordeal:";
 
   /** Prefix of what {@link #read} returns for a damaged body. */
   static final String CORRUPT = "corrupt:";
@@ -55,7 +56,8 @@ final class MessageBody {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  private static String prefix(String value) {
+  /** Returns the beginning of the body that carries a value: enough to find it in a file. */
+  public static String prefix(String value) {
     return MAGIC + value + ":" + HexFormat.of().toHexDigits(crc(value)) + ":";
   }
 

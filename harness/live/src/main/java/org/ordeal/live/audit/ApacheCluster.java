@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,10 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -254,20 +259,12 @@ final class ApacheCluster implements LiveCluster {
   @Override
   public List<String> unawareOf(String topic, Collection<String> groups)
       throws InterruptedException {
-    Map<String, String> names = new TreeMap<>();
-    look().brokers().stream()
-        .filter(broker -> groups.contains(broker.group()))
-        .forEach(broker -> names.put(broker.address(), broker.name()));
-    Map<String, Reply<List<String>>> topics =
-        askAll(List.copyOf(names.keySet()), address -> wire.topics(address, CHANGE_MILLIS));
-    names
-        .keySet()
-        .removeIf(
-            address -> {
-              List<String> known = replyOf(topics, address).value();
-              return known != null && known.contains(topic);
-            });
-    return List.copyOf(names.values());
+    List<ClusterLook.Broker> brokers = look().brokers().stream().filter(broker -> groups.contains(broker.group())).toList();
+    Map<String, Reply<Boolean>> knows = askAll(brokers.stream().map(ClusterLook.Broker::address).toList(), address -> wire.topics(address, CHANGE_MILLIS).contains(topic));
+    return brokers.stream()
+        .filter(broker -> !Boolean.TRUE.equals(replyOf(knows, broker.address()).value()))
+        .map(ClusterLook.Broker::name)
+        .toList();
   }
 
   @Override
@@ -357,29 +354,19 @@ final class ApacheCluster implements LiveCluster {
   /** Asks all at once, since each may take as long as a time-out. */
   private static <T> Map<String, Reply<T>> askAll(List<String> addresses, Question<T> question)
       throws InterruptedException {
-    Map<String, Reply<T>> replies = new ConcurrentHashMap<>();
-    List<Thread> threads = new ArrayList<>();
-    for (String address : addresses) {
-      threads.add(
-          Thread.ofVirtual()
-              .start(
-                  () -> {
-                    try {
-                      replies.put(address, new Reply<>(question.ask(address), ""));
-                    } catch (InterruptedException ended) {
-                      Thread.currentThread().interrupt();
-                    } catch (RemotingException | MQBrokerException | RuntimeException e) {
-                      replies.put(address, new Reply<>(null, text(e)));
-                    }
-                  }));
-    }
-    for (Thread thread : threads) {
-      thread.join();
+    List<Callable<T>> calls = addresses.stream().<Callable<T>>map(address -> () -> question.ask(address)).toList();
+    Map<String, Reply<T>> replies = new HashMap<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Iterator<String> asked = addresses.iterator();
+      for (Future<T> call : threads.invokeAll(calls)) {
+        boolean answered = call.state() == Future.State.SUCCESS;
+        replies.put(asked.next(), answered ? new Reply<>(call.resultNow(), "") : new Reply<>(null, text(call.exceptionNow())));
+      }
     }
     return replies;
   }
 
-  private static String text(Exception e) {
+  private static String text(Throwable e) {
     String words =
         e instanceof MQBrokerException refused
             ? "code %d, %s".formatted(refused.getResponseCode(), refused.getErrorMessage())

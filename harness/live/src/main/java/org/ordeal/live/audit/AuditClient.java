@@ -58,8 +58,7 @@ interface AuditClient extends AutoCloseable {
   Reply.Drained drain(Layout layout, List<ServingNode> nodes, Duration bound)
       throws IOException, InterruptedException;
 
-  /** Returns the directory of its operation log. */
-  Path directory();
+  
 
   @Override
   void close() throws IOException;

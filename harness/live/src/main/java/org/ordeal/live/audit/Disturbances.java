@@ -23,8 +23,8 @@ import org.ordeal.live.audit.ClusterLook.Broker;
 import org.ordeal.runner.nemesis.Roles;
 
 /**
- * Tells from one look at a cluster after the other what happened to it: brokers that did not
- * answer, that began anew, that lost the leadership of their group.
+ * Infers from successive looks at a cluster what happened to it: brokers that did not answer,
+ * restarted, or lost the leadership of their group.
  *
  * <p>A disturbance of a group begins with the last look at which it was whole, since that is all
  * that is known, and ends with the first at which it is whole again and nothing more has happened.
@@ -46,7 +46,7 @@ final class Disturbances {
     FAIL_OVER("fail-over", Trait.DEPOSES_LEADER, "{nodes} ceased to lead {at}."),
     /** A member did not answer for a while; it is the same process as before. */
     OUTAGE("outage", Trait.DEPOSES_LEADER, "{nodes} did not answer {during}."),
-    /** The process of a broker began anew, or another took its place. */
+    /** The process of a broker restarted, or another took its place. */
     RESTART("restart", Trait.ENDS_PROCESS, "{nodes} {was} restarted {at}.");
 
     private final String fault;
@@ -63,13 +63,17 @@ final class Disturbances {
   private final Map<String, Disturbance> open = new TreeMap<>();
   private final List<Disturbance> all = new ArrayList<>();
   private final Map<String, Long> boots = new HashMap<>();
-  private final Map<String, Set<String>> members = new HashMap<>();
-  private final Map<String, Set<String>> named = new HashMap<>();
+  
+  
+/** Groups of which a broker has ever answered. */
+ private final Set<String> answered = new HashSet<>();
+
+ private final Map<String, Set<String>> named = new HashMap<>();
   private final Map<String, String> leaders = new HashMap<>();
   private final Roles roles = new Roles();
   private final List<Operation> events = new ArrayList<>();
   private @Nullable ClusterLook last;
-  private long quietSinceNanos;
+  
 
   private static final class Disturbance {
     final String group;
@@ -136,15 +140,13 @@ final class Disturbances {
           look.leader(group).isPresent() && look.of(group).stream().allMatch(Broker::answers);
       settle(group, look, whole && !happened);
     }
-    if (before == null || !open.isEmpty()) {
-      quietSinceNanos = look.nanos();
-    }
+    
   }
 
   /** Returns whether something happened to a group since the last look. */
   private boolean happened(ClusterLook look, String group, long since) {
     boolean happened = false;
-    Set<String> known = members.computeIfAbsent(group, any -> new LinkedHashSet<>());
+    
     for (Broker broker : look.of(group)) {
       ClusterLook.Answer answer = broker.answer();
       if (answer == null) {
@@ -158,7 +160,7 @@ final class Disturbances {
         disturbance(group, since)
             .note(Kind.RESTART, broker.name(), look.nanos(), "answers as a new process");
         happened = true;
-      } else if (boot == null && !known.isEmpty() && open.containsKey(group)) {
+      } else if (boot == null && answered.contains(group) && open.containsKey(group)) {
         disturbance(group, since)
             .note(Kind.RESTART, broker.name(), look.nanos(), "took the place of another broker");
         happened = true;
@@ -201,7 +203,7 @@ final class Disturbances {
       ClusterLook.Answer answer = broker.answer();
       if (answer != null) {
         boots.put(broker.name(), answer.bootMillis());
-        members.computeIfAbsent(group, any -> new LinkedHashSet<>()).add(broker.name());
+        answered.add(group);
       }
     }
     look.leader(group).ifPresent(leader -> leaders.put(group, leader.name()));
@@ -226,10 +228,7 @@ final class Disturbances {
     return last != null && open.isEmpty();
   }
 
-  /** Returns since when the cluster has been whole, in nanoseconds since the start of the audit. */
-  synchronized long quietSinceNanos() {
-    return quietSinceNanos;
-  }
+  
 
   /** Returns every name that a broker of a group has had: a new pod has a new address. */
   synchronized Map<String, List<String>> names() {
@@ -238,10 +237,7 @@ final class Disturbances {
     return names;
   }
 
-  /** Returns the last look. */
-  synchronized Optional<ClusterLook> last() {
-    return Optional.ofNullable(last);
-  }
+  
 
   /** Returns everything that happened, in order of its beginning. */
   synchronized List<FaultRecord> disturbances() {

@@ -24,7 +24,7 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 
 /**
- * The faults that whoever breaks a cluster tells of, a line each:
+ * The faults that a user or a script injected into an audited cluster, one line each:
  *
  * <pre>
  *   2026-12-18T18:40:00Z power-loss           10.0.0.5 10.0.0.6
@@ -170,22 +170,22 @@ record FaultLog(List<Entry> entries) {
    * no group count only where it hit no broker, since they may stand for any.
    */
   private static Stream<FaultRecord> byGroup(FaultRecord fault, Map<String, List<String>> groups) {
-    List<List<String>> parts =
+    List<List<String>> hitByGroup =
         new TreeMap<>(groups)
             .values().stream()
                 .map(brokers -> fault.nodes().stream().filter(brokers::contains).toList())
-                .filter(part -> !part.isEmpty())
+                .filter(hit -> !hit.isEmpty())
                 .distinct()
                 .toList();
-    if (parts.isEmpty()) {
+    if (hitByGroup.isEmpty()) {
       return Stream.of(fault);
     }
     // An address may have passed from one group to another.
-    return parts.stream()
+    return hitByGroup.stream()
         .filter(
-            part ->
-                parts.stream()
-                    .noneMatch(other -> other.size() > part.size() && other.containsAll(part)))
+            hit ->
+                hitByGroup.stream()
+                    .noneMatch(other -> other.size() > hit.size() && other.containsAll(hit)))
         .map(
             nodes ->
                 new FaultRecord(

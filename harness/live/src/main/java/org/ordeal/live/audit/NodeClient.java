@@ -2,7 +2,6 @@ package org.ordeal.live.audit;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +31,11 @@ final class NodeClient implements AuditClient {
   private static final String MARK = "mark";
 
   private final ClientNode node;
-  private final Path directory;
+  
 
-  private NodeClient(ClientNode node, Path directory) {
+  private NodeClient(ClientNode node) {
     this.node = node;
-    this.directory = directory;
+    
   }
 
   /** Returns an opener of clients that dial these NameServers. */
@@ -53,8 +52,7 @@ final class NodeClient implements AuditClient {
               originNanos,
               "127.0.0.1:0");
       return new NodeClient(
-          ClientNode.start(config, (workload, environment) -> program(environment), access),
-          directory);
+          ClientNode.start(config, (workload, environment) -> program(environment), access));
     };
   }
 
@@ -125,10 +123,7 @@ final class NodeClient implements AuditClient {
     throw new IOException("The client of the audit failed: " + reply);
   }
 
-  @Override
-  public Path directory() {
-    return directory;
-  }
+  
 
   @Override
   public void close() throws IOException {

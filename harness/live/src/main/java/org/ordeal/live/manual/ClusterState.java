@@ -29,9 +29,9 @@ public record ClusterState(
     long now,
     String nameServer,
     List<Node> nodes,
-    List<Wire> links,
+    List<Connection> links,
     List<LeaderPeriod> leaders,
-    List<Fault> faults,
+    List<FaultStatus> faults,
     List<Sample> samples,
     List<Topic> topics,
     List<Consumer> consumers,
@@ -47,7 +47,7 @@ public record ClusterState(
     consumers = List.copyOf(consumers);
   }
 
-  /** The same state in another phase. */
+  /** Returns the same state in another phase. */
   ClusterState in(String other) {
     return new ClusterState(
         system,
@@ -89,7 +89,7 @@ public record ClusterState(
    *
    * @param harm the toxics on them, such as {@code timeout} or {@code latency}; empty for none
    */
-  public record Wire(String from, String to, String harm) {}
+  public record Connection(String from, String to, String harm) {}
 
   /**
    * A time in which one node led a group.
@@ -99,30 +99,7 @@ public record ClusterState(
   public record LeaderPeriod(
       String group, String node, @Nullable Long term, long from, @Nullable Long to) {}
 
-  /** A fault; see {@link FaultStatus}. */
-  public record Fault(
-      int number,
-      String fault,
-      String target,
-      List<String> nodes,
-      String stage,
-      long from,
-      @Nullable Long to,
-      @Nullable String trouble) {
-
-    static Fault of(FaultStatus status) {
-      Long end = status.endNanos();
-      return new Fault(
-          status.number(),
-          status.fault(),
-          status.target(),
-          status.nodes(),
-          status.stage().name().toLowerCase(java.util.Locale.ROOT).replace('_', ' '),
-          status.beginNanos() / 1_000_000,
-          end == null ? null : (Long) (end / 1_000_000),
-          status.trouble());
-    }
-  }
+  
 
   /**
    * Half a second, as clients saw it.

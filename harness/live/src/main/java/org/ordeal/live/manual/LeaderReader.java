@@ -30,7 +30,7 @@ final class LeaderReader {
 
   /**
    * @param groups names of all groups
-   * @param leaders address of the leader of each group that has one, past all proxies
+   * @param leaders address of the leader of each group that has one, without a proxy
    */
   LeaderReader(BrokerWire wire, Collection<String> groups, Supplier<Map<String, String>> leaders) {
     this.wire = wire;

@@ -10,7 +10,7 @@ public interface LiveView {
   /** Returns the state of this moment; never waits for the cluster. */
   ClusterState state();
 
-  /** Commands to the cluster; empty where people may only watch. */
+  /** Returns the commands to the cluster; empty where people may only watch. */
   default Optional<Control> control() {
     return Optional.empty();
   }
@@ -21,7 +21,7 @@ public interface LiveView {
    */
   interface Control {
 
-    /** Every fault that there is. */
+    /** Returns all known faults. */
     List<FaultChoice> faults();
 
     /**

@@ -17,13 +17,13 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
 
   private final FaultCatalogue catalogue;
   private final ManualFaults faults;
-  private final StateSampler watch;
+  private final StateSampler sampler;
   private final LeaderReader reader;
   private final TestTraffic traffic;
   private final String nameServer;
 
   /**
-   * Begins to watch a cluster and to send to it.
+   * Starts to sample a cluster and to send to it.
    *
    * @param nameServer where clients find the cluster
    * @param perSecond rate of the steady traffic, 0 for none
@@ -33,23 +33,23 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
     this.catalogue = catalogue;
     this.nameServer = nameServer;
     this.faults = new ManualFaults(cluster, catalogue);
-    this.watch = new StateSampler(cluster, faults::progress);
-    this.reader = new LeaderReader(watch.wire(), cluster.groups(), watch::leaders);
+    this.sampler = new StateSampler(cluster, faults::progress);
+    this.reader = new LeaderReader(sampler.wire(), cluster.groups(), sampler::leaders);
     this.traffic =
         new TestTraffic(
             nameServer,
-            watch.wire(),
+            sampler.wire(),
             reader,
             cluster.groups(),
-            watch::leaders,
+            sampler::leaders,
             cluster::nanos,
             perSecond);
-    watch.follow(traffic);
+    sampler.follow(traffic);
   }
 
   @Override
   public ClusterState state() {
-    return watch.state("", nameServer);
+    return sampler.state("", nameServer);
   }
 
   @Override
@@ -101,7 +101,7 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
 
   @Override
   public String read() throws InterruptedException {
-    ClusterState.ReadBack read = traffic.read(watch.state("", nameServer).now());
+    ClusterState.ReadBack read = traffic.read(sampler.state("", nameServer).now());
     return sentence(read);
   }
 
@@ -150,6 +150,6 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
   @Override
   public void close() {
     traffic.close();
-    watch.close();
+    sampler.close();
   }
 }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
@@ -44,7 +43,7 @@ final class ManualFaults {
     this.catalogue = catalogue;
   }
 
-  /** Progress of every fault that is remembered, oldest first. */
+  /** Returns the progress of every fault that is remembered, oldest first. */
   List<FaultStatus> progress() {
     return actions.stream().flatMap(action -> action.status().stream()).toList();
   }
@@ -66,8 +65,7 @@ final class ManualFaults {
     FaultTarget target = target(fault, words, nodes, settings);
     check(fault, nodes.isEmpty() ? target : null, settings);
     int number = next.getAndIncrement();
-
-    long seed = random.nextLong();
+ long seed = random.nextLong();
     FaultAction action =
         new FaultAction(number, new Schedule.Entry(0, 0, name, target, nodes, settings), seed);
     List<String> others = FaultAction.displacedBy(actions);
@@ -125,13 +123,7 @@ final class ManualFaults {
   }
 
   private void check(Fault fault, @Nullable FaultTarget target, Map<String, Object> settings) {
-    refusal(fault)
-        .ifPresent(
-            sentence -> {
-              throw new ImpossibleException(sentence);
-            });
-    Optional<String> refused =
-        target == null ? Optional.empty() : fault.refusal(Selection.members(cluster), target);
+    Optional<String> refused = refusal(fault).or(() -> target == null ? Optional.empty() : fault.refusal(Selection.members(cluster), target));
     if (refused.isPresent()) {
       throw new ImpossibleException(refused.get());
     }
@@ -144,31 +136,17 @@ final class ManualFaults {
 
   /** Returns why this cluster cannot have a fault at all, as a sentence; empty where it can. */
   Optional<String> refusal(Fault fault) {
-    for (FaultRequirement need : fault.needs()) {
-      if (!cluster.offers().contains(need)) {
-        return Optional.of(
-            "The fault %s needs %s, which this cluster does not have."
-                .formatted(
-                    fault.name(),
-                    switch (need) {
-                      case PROCESS -> "nodes that can be killed";
-                      case NETWORK -> "proxies on its links";
-                      case DISK -> "fault disks";
-                      case DISK_LINK -> "proxies between fault disks and their storage";
-                      case CLOCK -> "a clock for every node";
-                      case COMMANDS -> "broker groups that take commands";
-                      case UPGRADE -> "a version to change to";
-                    }));
-      }
-    }
-    return Optional.empty();
+    return fault.needs().stream()
+        .filter(need -> !cluster.offers().contains(need))
+        .findFirst()
+        .map(need -> "The fault %s needs %s, which this cluster does not have.".formatted(fault.name(), need.words()));
   }
 
   private void remember(FaultAction action) {
     actions.add(action);
     if (actions.size() > MOST_REMEMBERED) {
       actions.stream()
-          .filter(old -> !old.status().orElseThrow().active())
+          .filter(old -> old.status().orElseThrow().stage().over())
           .findFirst()
           .ifPresent(actions::remove);
     }

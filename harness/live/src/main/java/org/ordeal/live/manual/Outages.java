@@ -33,12 +33,12 @@ final class Outages {
     last = Math.max(last, now);
   }
 
-  /** Nothing is sent for a while, so that nothing can be missed. */
+  /** Notes that nothing is sent for a while, which is no outage. */
   synchronized void pause() {
     last = NEVER;
   }
 
-  /** Every outage so far, oldest first; the last may still go on. */
+  /** Returns every outage so far, oldest first; the last may still go on. */
   synchronized List<ClusterState.Outage> until(long nanos, int perSecond) {
     least = Math.max(LEAST_MILLIS, LEAST_INTERVALS * 1_000L / Math.max(1, perSecond));
     List<ClusterState.Outage> all = new ArrayList<>(over);

@@ -8,8 +8,8 @@ import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.run.Progress;
 
 /**
- * A run in progress as the live page shows it, without commands; passes all that it hears on to
- * whoever else waits. After the run the page keeps its last state. Thread-safe.
+ * A run in progress as the live page shows it, without commands. Forwards all progress to
+ * another listener. After the run the page keeps its last state. Thread-safe.
  */
 public final class RunWatch implements Progress, LiveView {
 
@@ -20,11 +20,11 @@ public final class RunWatch implements Progress, LiveView {
 
   private final Progress next;
   private volatile String phase = "start";
-  private volatile @Nullable StateSampler watch;
+  private volatile @Nullable StateSampler sampler;
   private volatile ClusterState last = NOTHING;
 
   /**
-   * @param next hears everything too
+   * @param next receives all progress too
    */
   public RunWatch(Progress next) {
     this.next = next;
@@ -32,22 +32,22 @@ public final class RunWatch implements Progress, LiveView {
 
   @Override
   public ClusterState state() {
-    StateSampler present = watch;
+    StateSampler present = sampler;
     return present == null ? last.in(phase) : present.state(phase, "");
   }
 
   @Override
   public void serving(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {
-    watch = new StateSampler(cluster, faults);
+    sampler =  new StateSampler(cluster, faults);
     next.serving(cluster, faults);
   }
 
   @Override
   public void stopping() {
-    StateSampler present = watch;
+    StateSampler present = sampler;
     if (present != null) {
       last = present.state(phase, "");
-      watch = null;
+      sampler =  null;
       present.close();
     }
     next.stopping();

@@ -11,25 +11,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeState;
-import org.ordeal.history.NodeKind;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.workloads.client.BrokerWire;
 
 /**
- * Watches a running cluster and knows its state at any moment. It only asks: nothing that it does
- * changes the cluster. Thread-safe; ends with {@link #close}.
+ * Samples the state of a running cluster for the live page, and changes nothing in it.
+ * Thread-safe; ends with {@link #close}.
  */
 final class StateSampler implements AutoCloseable {
 
@@ -56,8 +55,8 @@ final class StateSampler implements AutoCloseable {
   private record Pair(String from, String to) {}
 
   /**
-   * Begins.
-   *
+   * Starts to sample.
+ *
    * @param faults gives the progress of every fault
    */
   StateSampler(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {
@@ -73,7 +72,7 @@ final class StateSampler implements AutoCloseable {
             () -> ROLES_INTERVAL,
             (_, known) -> cluster.groups().forEach(group -> history.note(known, group, now())));
     repeat("sample-queues", this::sample);
-    repeat("sample-links", this::lookAtLinks);
+    repeat("sample-links", this::sampleLinks);
   }
 
   private static List<Pair> pairs(RunningCluster cluster) {
@@ -118,7 +117,7 @@ final class StateSampler implements AutoCloseable {
     return wire;
   }
 
-  /** Address of the leader of each group that has one, past all proxies. */
+  /** Returns the direct address of the leader of each group that has one. */
   Map<String, String> leaders() {
     Map<String, String> leaders = new HashMap<>();
     for (String group : cluster.groups()) {
@@ -135,38 +134,32 @@ final class StateSampler implements AutoCloseable {
   }
 
   /** Toxics change only while a fault begins, lasts or ends: proxies are asked only then. */
-  private void lookAtLinks() {
-    if (harms.isEmpty() && faults.get().stream().noneMatch(FaultStatus::active)) {
+  private void sampleLinks() {
+    if (harms.isEmpty() && faults.get().stream().allMatch(fault -> fault.stage().over())) {
       return;
     }
     Map<Pair, String> found = new ConcurrentHashMap<>();
     pairs.parallelStream()
         .forEach(
             pair -> {
-              Set<String> toxics = new TreeSet<>();
-              for (Link link : links(cluster, pair)) {
-                toxics.addAll(toxics(link));
-              }
+              String toxics = links(cluster, pair).stream().flatMap(StateSampler::toxics).distinct().sorted().collect(Collectors.joining(", "));
               if (!toxics.isEmpty()) {
-                found.put(pair, String.join(", ", toxics));
+                found.put(pair, toxics);
               }
             });
     harms = found;
   }
 
-  private static List<String> toxics(Link link) {
+  private static Stream<String> toxics(Link link) {
     try {
       return link.proxy().toxics().getAll().stream()
           .filter(toxic -> !(toxic instanceof SlowClose)) // part of every cut
-          .map(toxic -> toxic.getClass().getSimpleName().toLowerCase(Locale.ROOT))
-          .toList();
-    } catch (IOException | RuntimeException unanswered) {
-      return List.of();
+          .map(toxic -> toxic.getClass().getSimpleName().toLowerCase(Locale.ROOT)); } catch (IOException | RuntimeException unanswered) { return Stream.empty();
     }
   }
 
   private void sample() throws InterruptedException {
-    long stored = queues.look(leaders(), now());
+    long stored = queues.sample(leaders(), now());
     long now = now();
     double seconds = Math.max(1, now - sampledMillis) / 1e3;
     sampledMillis = now;
@@ -205,10 +198,10 @@ final class StateSampler implements AutoCloseable {
         pairs.stream()
             .map(
                 pair ->
-                    new ClusterState.Wire(pair.from(), pair.to(), harmed.getOrDefault(pair, "")))
+                    new ClusterState.Connection(pair.from(), pair.to(), harmed.getOrDefault(pair, "")))
             .toList(),
         history.periods(),
-        faults.get().stream().map(ClusterState.Fault::of).toList(),
+        faults.get(),
         taken,
         queues.topics(),
         queues.consumers(),
@@ -217,13 +210,13 @@ final class StateSampler implements AutoCloseable {
 
   private ClusterState.Node node(ClusterNode node) {
     RoleReport report = roles.roles().of(node.name()).orElse(null);
-    boolean broker = node.member().kind() == NodeKind.BROKER;
+    
     return new ClusterState.Node(
         node.name(),
         node.member().kind().name().toLowerCase(Locale.ROOT),
         node.member().group(),
         node.state().name().toLowerCase(Locale.ROOT),
-        broker && report != null ? report.role().label() : "",
+        report != null ? report.role().label() : "",
         report != null && report.term().isPresent() ? (Long) report.term().getAsLong() : null,
         node.address().map(StateSampler::text).orElse(""));
   }

@@ -3,10 +3,8 @@ package org.ordeal.live.manual;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.MessageQueue;
@@ -17,8 +15,8 @@ import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
 import org.ordeal.workloads.client.BrokerWire;
 
 /**
- * Asks the groups' leaders for topics, the ends of their queues and the offsets of consumers. What
- * a group without a leader said last stands until it has one. Used by one thread; read by any.
+ * Asks the groups' leaders for topics, the ends of their queues and the offsets of consumers. A group
+ * without a leader keeps its last numbers. Sampled by one thread; read by any.
  */
 final class StoredQueues {
 
@@ -28,7 +26,7 @@ final class StoredQueues {
 
   private final BrokerWire wire;
   private final Map<String, Names> names = new HashMap<>();
-  private final Map<String, List<ClusterState.Queue>> queues = new TreeMap<>();
+  private final Map<String, Map<String, List<ClusterState.Queue>>> queuesByGroup = new TreeMap<>();
   private final Map<String, Long> ends = new HashMap<>();
   private final Map<String, List<ClusterState.Consumer>> consumers = new TreeMap<>();
   private volatile List<ClusterState.Topic> topics = List.of();
@@ -50,27 +48,25 @@ final class StoredQueues {
   }
 
   /**
-   * Looks once.
+   * Asks each leader once.
    *
    * @param leaders address of the leader of each group that has one
    * @param now the moment, in milliseconds
-   * @return how many messages were stored since the last look
+   * @return how many messages were stored since the last sample
    */
-  long look(Map<String, String> leaders, long now) throws InterruptedException {
+  long sample(Map<String, String> leaders, long now) throws InterruptedException {
     long more = 0;
     for (Map.Entry<String, String> leader : leaders.entrySet()) {
       try {
-        more += look(leader.getKey(), leader.getValue(), now);
+        more += sample(leader.getKey(), leader.getValue(), now);
       } catch (RemotingException | MQBrokerException | RuntimeException unanswered) {
-        // It is being deposed, or a fault has it: the numbers of before stand.
+        // Deposed or unreachable, probably because of a fault: keep its last numbers.
       }
     }
     Map<String, List<ClusterState.Queue>> byTopic = new TreeMap<>();
-    queues.forEach(
-        (key, some) ->
-            byTopic
-                .computeIfAbsent(key.substring(key.indexOf('/') + 1), _ -> new ArrayList<>())
-                .addAll(some));
+    for (Map<String, List<ClusterState.Queue>> ofGroup : queuesByGroup.values()) {
+      ofGroup.forEach((topic, some) -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(some));
+    }
     topics =
         byTopic.entrySet().stream()
             .map(topic -> new ClusterState.Topic(topic.getKey(), List.copyOf(topic.getValue())))
@@ -89,7 +85,7 @@ final class StoredQueues {
         a.name(), a.topic(), a.consumed() + b.consumed(), a.lag() + b.lag());
   }
 
-  private long look(String group, String address, long now)
+  private long sample(String group, String address, long now)
       throws RemotingException, MQBrokerException, InterruptedException {
     Names known = names.get(group);
     if (known == null || !known.address().equals(address) || now - known.at() >= NAMES_MILLIS) {
@@ -98,7 +94,7 @@ final class StoredQueues {
               address,
               now,
               wire.topics(address, ASK_MILLIS).stream()
-                  .filter(topic -> isOfUsers(topic, group))
+                  .filter(topic -> isUserTopic(topic, group))
                   .sorted()
                   .limit(MOST_TOPICS)
                   .toList(),
@@ -106,7 +102,7 @@ final class StoredQueues {
       names.put(group, known);
       consumers(group, address, known.groups());
     }
-    Set<String> seen = new HashSet<>();
+    Map<String, List<ClusterState.Queue>> queues = new TreeMap<>();
     long more = 0;
     for (String topic : known.topics()) {
       List<ClusterState.Queue> found = new ArrayList<>();
@@ -122,46 +118,36 @@ final class StoredQueues {
         more += before == null ? 0 : Math.max(0, offsets.getMaxOffset() - before);
       }
       found.sort(Comparator.comparingInt(ClusterState.Queue::id));
-      queues.put(group + "/" + topic, List.copyOf(found));
-      seen.add(group + "/" + topic);
-    }
-    queues.keySet().removeIf(key -> key.startsWith(group + "/") && !seen.contains(key));
+      queues.put(topic, found);
+ }
+ queuesByGroup.put(group, queues);
     return more;
   }
 
   private void consumers(String group, String address, List<String> named)
       throws InterruptedException {
-    Map<String, long[]> sums = new TreeMap<>();
+    List<ClusterState.Consumer> ofQueues = new ArrayList<>();
     for (String consumer : named) {
       try {
         for (Map.Entry<MessageQueue, OffsetWrapper> queue :
             wire.consumed(address, consumer, ASK_MILLIS).entrySet()) {
           String topic = queue.getKey().getTopic();
-          if (isOfUsers(topic, group)) {
-            long[] sum = sums.computeIfAbsent(consumer + "\n" + topic, _ -> new long[2]);
+          if (isUserTopic(topic, group)) {
+            
             OffsetWrapper offsets = queue.getValue();
             long consumed = Math.max(0, offsets.getConsumerOffset());
-            sum[0] += consumed;
-            sum[1] += Math.max(0, offsets.getBrokerOffset() - consumed);
+            long lag = Math.max(0, offsets.getBrokerOffset() - consumed);
+ ofQueues.add(new ClusterState.Consumer(consumer, topic, consumed, lag));
           }
         }
       } catch (RemotingException | MQBrokerException | RuntimeException nothingConsumed) {
         // Brokers refuse the question about a group that never consumed.
       }
     }
-    consumers.put(
-        group,
-        sums.entrySet().stream()
-            .map(
-                sum -> {
-                  String[] key = sum.getKey().split("\n", 2);
-                  return new ClusterState.Consumer(
-                      key[0], key[1], sum.getValue()[0], sum.getValue()[1]);
-                })
-            .toList());
+    consumers.put(group, ofQueues);
   }
 
-  private static boolean isOfUsers(String topic, String group) {
+  private static boolean isUserTopic(String topic, String group) {
     return !TopicValidator.isSystemTopic(topic)
         && !topic.equals(group)
         && !topic.startsWith("%RETRY%")

@@ -2,16 +2,21 @@ package org.ordeal.live.manual;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
@@ -39,6 +44,7 @@ final class TestTraffic implements AutoCloseable {
   private static final long TIMEOUT_MILLIS = 3_000;
   private static final long CREATE_PAUSE_MILLIS = 500;
   private static final String BODY = "ordeal message ";
+ private static final Pattern NUMBERED = Pattern.compile(BODY + "(\\d{1,9})");
 
   private final Sender sender;
   private final BrokerWire wire;
@@ -60,12 +66,12 @@ final class TestTraffic implements AutoCloseable {
   private volatile ClusterState.@Nullable ReadBack lastRead;
 
   /**
-   * Starts.
-   *
+   * Starts the steady traffic.
+ *
    * @param nameServer where clients find the cluster
    * @param reader reads the messages back
    * @param groups names of the groups
-   * @param leaders address of the leader of each group that has one, past all proxies
+   * @param leaders address of the leader of each group that has one, without a proxy
    * @param nanos nanoseconds since the cluster was launched
    * @param perSecond rate of the steady traffic, 0 for none
    */
@@ -91,7 +97,7 @@ final class TestTraffic implements AutoCloseable {
     this.steady = Thread.ofVirtual().name("steady-traffic").start(this::sendSteadily);
   }
 
-  /** Numbers of one look at the traffic. */
+  /** Sends since the last sample; latencies are in milliseconds. */
   record Tally(double refused, @Nullable Double median, @Nullable Double worst) {}
 
   /** Returns what happened since the last call. */
@@ -213,35 +219,25 @@ final class TestTraffic implements AutoCloseable {
    */
   String send(int count) throws InterruptedException {
     AtomicInteger left = new AtomicInteger(count);
-    AtomicInteger ok = new AtomicInteger();
-    List<String> reasons = new ArrayList<>();
+    Deque<String> failures = new ConcurrentLinkedDeque<>();
     long begun = System.nanoTime();
     createTopic();
-    List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < Math.min(AT_ONCE, count); i++) {
-      threads.add(
-          Thread.ofVirtual()
-              .start(
-                  () -> {
-                    while (left.getAndDecrement() > 0) {
-                      Outcome outcome = send(System.nanoTime());
-                      if (outcome.kind() == Outcome.Kind.ACKNOWLEDGED) {
-                        ok.incrementAndGet();
-                      } else {
-                        synchronized (reasons) {
-                          reasons.add(outcome.reason());
-                        }
-                      }
-                    }
-                  }));
-    }
-    for (Thread thread : threads) {
+    Runnable sendWhatIsLeft = () -> {
+      while (left.getAndDecrement() > 0) {
+        Outcome outcome = send(System.nanoTime());
+        if (outcome.kind() != Outcome.Kind.ACKNOWLEDGED) {
+          failures.add(String.valueOf(outcome.reason()));
+        }
+      }
+    };
+    for (Thread thread : Stream.generate(() -> Thread.startVirtualThread(sendWhatIsLeft)).limit(AT_ONCE).toList()) {
       thread.join();
     }
+    int failed = failures.size();
     String sentence =
         "Sent %,d messages in %.1f s: %,d acknowledged, %,d not."
-            .formatted(count, (System.nanoTime() - begun) / 1e9, ok.get(), count - ok.get());
-    return reasons.isEmpty() ? sentence : sentence + " The last reason: " + reasons.getLast() + ".";
+            .formatted(count, (System.nanoTime() - begun) / 1e9, count - failed, failed);
+    return failed == 0 ? sentence : sentence + " The last reason: " + failures.getLast() + ".";
   }
 
   /** Reads every queue to its end from its group's leader, and compares. */
@@ -251,9 +247,9 @@ final class TestTraffic implements AutoCloseable {
       expected = (BitSet) acknowledged.clone();
     }
     Map<String, String> addresses = reader.awaitLeaders();
-    BitSet found = new BitSet();
+    IntStream.Builder numbers = IntStream.builder();
     BitSet unread = new BitSet();
-    long duplicates = 0;
+    
     String trouble = null;
     for (int i = 0; i < queues.size(); i++) {
       Layout.Queue queue = queues.get(i);
@@ -262,7 +258,7 @@ final class TestTraffic implements AutoCloseable {
         if (leader == null) {
           throw new RemotingException("it has no leader");
         }
-        duplicates += read(leader, queue, found);
+        reader.read(leader, queue, message -> numbers.add(number(message.getBody())));
       } catch (RemotingException | MQBrokerException e) {
         trouble =
             "The queues of %s could not be read: %s.".formatted(queue.group(), e.getMessage());
@@ -271,6 +267,9 @@ final class TestTraffic implements AutoCloseable {
         }
       }
     }
+    int[] copies = numbers.build().filter(number -> number >= 0).toArray();
+    BitSet found = new BitSet();
+    IntStream.of(copies).forEach(found::set);
     expected.andNot(unread);
     BitSet lost = (BitSet) expected.clone();
     lost.andNot(found);
@@ -284,44 +283,18 @@ final class TestTraffic implements AutoCloseable {
             expected.cardinality(),
             (long) expected.cardinality() - lost.cardinality(),
             lost.cardinality(),
-            others.cardinality(),
-            duplicates,
+            others.cardinality(), (long) copies.length - found.cardinality(),
             trouble);
     lastRead = read;
     return read;
   }
 
-  private long read(String leader, Layout.Queue queue, BitSet found)
-      throws RemotingException, MQBrokerException, InterruptedException {
-    AtomicInteger duplicates = new AtomicInteger();
-    reader.read(
-        leader,
-        queue,
-        message -> {
-          int number = number(message.getBody());
-          if (number >= 0 && found.get(number)) {
-            duplicates.incrementAndGet();
-          } else if (number >= 0) {
-            found.set(number);
-          }
-        });
-    return duplicates.get();
-  }
+  
 
-  /** The number in a body; -1 for a message of somebody else. */
+  /** Returns the number in a body; -1 for another client's message. */
   static int number(byte[] body) {
-    byte[] begin = BODY.getBytes(StandardCharsets.UTF_8);
-    if (body.length <= begin.length || !Arrays.equals(begin, Arrays.copyOf(body, begin.length))) {
-      return -1;
-    }
-    try {
-      int number =
-          Integer.parseInt(
-              new String(body, begin.length, body.length - begin.length, StandardCharsets.UTF_8));
-      return Math.max(-1, number);
-    } catch (NumberFormatException e) {
-      return -1;
-    }
+    Matcher number = NUMBERED.matcher(new String(body, StandardCharsets.UTF_8));
+    return number.matches() ? Integer.parseInt(number.group(1)) : -1;
   }
 
   @Override

@@ -22,6 +22,7 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetOption;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
@@ -207,7 +208,7 @@ class ManualFaultsTest {
     assertThat(faults.heal(0)).isEqualTo("Healed: slow of n0.");
     assertThat(faults.progress())
         .extracting(FaultStatus::stage)
-        .containsExactly(FaultStatus.Stage.HEALED, FaultStatus.Stage.IN_FORCE);
+        .containsExactly(ClusterEvent.Stage.HEALED, ClusterEvent.Stage.IN_FORCE);
     assertThat(faults.heal(null)).isEqualTo("Healed: slow of n1.");
     assertThat(faults.heal(null)).isEqualTo("No fault is in force.");
   }
@@ -221,7 +222,7 @@ class ManualFaultsTest {
         .hasMessageContaining("stuck could not be healed: It does not go away.");
     assertThat(faults.progress())
         .extracting(FaultStatus::stage)
-        .containsExactly(FaultStatus.Stage.HEALED, FaultStatus.Stage.HEALING);
+        .containsExactly(ClusterEvent.Stage.HEALED, ClusterEvent.Stage.NOT_HEALED);
   }
 
   @Test
@@ -237,7 +238,7 @@ class ManualFaultsTest {
         .hasMessageContaining("between 1 and 1000");
     assertThatThrownBy(() -> faults.inject("torn", List.of()))
         .isInstanceOf(ImpossibleException.class)
-        .hasMessageContaining("needs fault disks");
+        .hasMessageContaining("needs a fault disk");
     assertThat(orders).isEmpty();
   }
 }

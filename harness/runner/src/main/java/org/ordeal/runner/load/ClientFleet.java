@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,72 +27,70 @@ public final class ClientFleet implements Fleet {
   private static final long SEND_TIMEOUT_MILLIS = 3_000;
   private static final Reply.Progress NOTHING = new Reply.Progress(false, 0, 0, 0, 0, 0, 0, 0, 0);
 
-  private final List<ClientSlot> seats;
+  private final List<Client> clients;
   private final LongSupplier nanos;
   private @Nullable LoadOrder order;
 
-  /** One client node and what the fleet knows of it. */
-  private static final class ClientSlot {
+  /** One client node, its connection and its counters. */
+  private static final class Client {
     private final ClusterNode node;
     private @Nullable ClientControl control;
-    private Reply.Progress formerLives = NOTHING;
-    private Reply.Progress thisLife = NOTHING;
+    private Reply.Progress beforeRestart = NOTHING;
+    private Reply.Progress sinceRestart = NOTHING;
 
-    ClientSlot(ClusterNode node) {
+    Client(ClusterNode node) {
       this.node = node;
     }
   }
 
   /**
-   * @param clients the client nodes
+   * @param nodes the client nodes
    * @param nanos nanoseconds since the start of the run
    */
-  public ClientFleet(List<ClusterNode> clients, LongSupplier nanos) {
-    this.seats = clients.stream().map(ClientSlot::new).toList();
+  public ClientFleet(List<ClusterNode> nodes, LongSupplier nanos) {
+    this.clients = nodes.stream().map(Client::new).toList();
     this.nanos = nanos;
   }
 
   @Override
   public void awaitReady(Duration bound) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + bound.toNanos();
-    for (ClientSlot seat : seats) {
-      while (!reach(seat)) {
-        if (seat.node.state() == NodeState.GONE || System.nanoTime() > deadline) {
+    for (Client client : clients) {
+      while (connect(client) == null) {
+        if (client.node.state() == NodeState.GONE || System.nanoTime() > deadline) {
           throw new IOException(
               "Client node %s took no requests within %s. Its last log lines:%n%s"
                   .formatted(
-                      seat.node.name(), bound, String.join("\n", seat.node.lastLogLines(15))));
+                      client.node.name(), bound, String.join("\n", client.node.lastLogLines(15))));
         }
         TimeUnit.MILLISECONDS.sleep(50);
       }
     }
   }
 
-  /** Makes sure that there is a connection; false where there is none now. */
-  private boolean reach(ClientSlot seat) throws InterruptedException {
-    ClientControl control = seat.control;
-    if (control != null && control.isOpen()) {
-      return true;
+  /** Returns the open connection to a client node, or a new one; null if it cannot be reached. */
+ private @Nullable ClientControl connect(Client client) throws InterruptedException {
+    ClientControl control = client.control;
+    if (control != null && control.isOpen()) { return control;
     }
-    if (seat.node.state() != NodeState.RUNNING) {
-      return false;
+    if (client.node.state() != NodeState.RUNNING) {
+      return null;
     }
     try {
-      InetSocketAddress address = ClientControl.addressIn(seat.node.directory());
+      InetSocketAddress address = ClientControl.addressIn(client.node.directory());
       if (address == null) {
-        return false;
+        return null;
       }
-      ClientControl fresh = ClientControl.dial(seat.node.name(), address, DIAL);
+      ClientControl fresh = ClientControl.dial(client.node.name(), address, DIAL);
       fresh.ask(new Request.Hello(), Reply.Ready.class, ANSWER);
       if (control != null) {
-        seat.formerLives = sum(seat.formerLives, seat.thisLife);
-        seat.thisLife = NOTHING;
+        client.beforeRestart = sum(client.beforeRestart, client.sinceRestart);
+        client.sinceRestart = NOTHING;
         control.close();
       }
-      seat.control = fresh;
-      return true;
+      client.control = fresh; return fresh;
     } catch (IOException notYet) {
-      return false;
+      return null;
     }
   }
 
@@ -110,52 +107,50 @@ public final class ClientFleet implements Fleet {
   @Override
   public void start(LoadOrder load) throws IOException, InterruptedException {
     order = load;
-    for (ClientSlot seat : seats) {
-      seat.formerLives = NOTHING;
-      seat.thisLife = NOTHING;
-      if (reach(seat)) {
-        begin(seat, load);
-      }
+    for (Client client : clients) {
+      client.beforeRestart = NOTHING;
+      client.sinceRestart = NOTHING;
+      ClientControl control = connect(client);
+ if (control != null) { begin(client, control, load); }
     }
   }
 
   @Override
   public void warmUp(LoadOrder load) throws IOException, InterruptedException {
-    for (ClientSlot seat : seats) {
-      ClientControl control = reach(seat) ? seat.control : null;
+    for (Client client : clients) {
+      ClientControl control = connect(client);
       if (control != null) {
         control.ask(
-            new Request.WarmUp(share(seat, load, load.startNanos(), load.durationMillis())),
+            new Request.WarmUp(share(client, load, load.startNanos(), load.durationMillis())),
             Reply.Done.class,
             ANSWER);
       }
     }
   }
 
-  private void begin(ClientSlot seat, LoadOrder load) throws IOException, InterruptedException {
-    ClientControl control = seat.control;
+  private void begin(Client client, ClientControl control, LoadOrder load) throws IOException, InterruptedException {
     long now = nanos.getAsLong();
     long late = Math.max(0, now - load.startNanos()) / 1_000_000;
     long left = load.durationMillis() - late;
-    if (control == null || left <= 0) {
+    if (left <= 0) {
       return;
     }
     control.ask(
-        share(seat, load, Math.max(now, load.startNanos()), left), Reply.Done.class, ANSWER);
+        share(client, load, Math.max(now, load.startNanos()), left), Reply.Done.class, ANSWER);
   }
 
-  /** The part of a load that falls to one client node. */
+  /** Returns one client node's share of a load. */
   private Request.Load share(
-      ClientSlot seat, LoadOrder load, long startNanos, long durationMillis) {
+      Client client, LoadOrder load, long startNanos, long durationMillis) {
     Map<String, Object> options = new HashMap<>(load.options());
     // Background readers are shared out between the client nodes.
-    options.put("clientIndex", seats.indexOf(seat));
-    options.put("clientCount", seats.size());
+    options.put("clientIndex", clients.indexOf(client));
+    options.put("clientCount", clients.size());
     return new Request.Load(
         load.workload(),
         load.layout(),
         load.seed(),
-        load.ratePerSecond() / seats.size(),
+        load.ratePerSecond() / clients.size(),
         load.processesPerQueue(),
         startNanos,
         durationMillis,
@@ -166,24 +161,20 @@ public final class ClientFleet implements Fleet {
   @Override
   public Reply.Progress progress() throws InterruptedException {
     Reply.Progress all = NOTHING;
-    for (ClientSlot seat : seats) {
-      ClientControl before = seat.control;
+    for (Client client : clients) {
+      ClientControl before = client.control;
       try {
-        if (seat.node.state() == NodeState.RUNNING && reach(seat)) {
-          LoadOrder load = order;
-          ClientControl control = seat.control;
-          if (before != control && load != null) {
-            begin(seat, load);
+        ClientControl control = client.node.state() == NodeState.RUNNING ? connect(client) : null;
+        if (control != null) {
+          if (before != control && order != null) {
+            begin(client, control, order);
           }
-          if (control != null) {
-            seat.thisLife =
-                control.ask(new Request.Progress(), Reply.Progress.class, PROGRESS_ANSWER);
-          }
+          client.sinceRestart = control.ask(new Request.Progress(), Reply.Progress.class, PROGRESS_ANSWER);
         }
       } catch (IOException unreachable) {
-        // A fault may have it: the numbers of before stand until it is back.
+        // Unreachable, probably because of a fault: keep its last counters.
       }
-      all = sum(all, sum(seat.formerLives, seat.thisLife));
+      all = sum(all, sum(client.beforeRestart, client.sinceRestart));
     }
     return all;
   }
@@ -191,11 +182,11 @@ public final class ClientFleet implements Fleet {
   @Override
   public void stop(Duration grace) throws InterruptedException {
     order = null;
-    for (ClientSlot seat : seats) {
-      ClientControl control = seat.control;
+    for (Client client : clients) {
+      ClientControl control = client.control;
       if (control != null && control.isOpen()) {
         try {
-          seat.thisLife =
+          client.sinceRestart =
               control.ask(
                   new Request.Stop(grace.toMillis()), Reply.Progress.class, grace.plus(ANSWER));
         } catch (IOException unreachable) {
@@ -225,8 +216,8 @@ public final class ClientFleet implements Fleet {
   }
 
   private ClientControl any() throws IOException, InterruptedException {
-    for (ClientSlot seat : seats) {
-      ClientControl control = reach(seat) ? seat.control : null;
+    for (Client client : clients) {
+      ClientControl control = connect(client);
       if (control != null) {
         return control;
       }
@@ -249,15 +240,13 @@ public final class ClientFleet implements Fleet {
 
   @Override
   public List<Path> directories() {
-    List<Path> directories = new ArrayList<>();
-    seats.forEach(seat -> directories.add(seat.node.directory()));
-    return directories;
+    return clients.stream().map(client -> client.node.directory()).toList();
   }
 
   @Override
   public void close() {
-    for (ClientSlot seat : seats) {
-      ClientControl control = seat.control;
+    for (Client client : clients) {
+      ClientControl control = client.control;
       if (control != null) {
         try {
           if (control.isOpen()) {

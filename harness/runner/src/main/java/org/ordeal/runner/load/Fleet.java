@@ -51,20 +51,20 @@ public interface Fleet extends AutoCloseable {
   /** Starts the load on every client node; returns once it is under way. */
   void start(LoadOrder order) throws IOException, InterruptedException;
 
-  /** Sums of all client nodes; brings nodes that were restarted by a fault back to their load. */
+  /** Returns the sums of all client nodes, and resumes the load on those that a fault restarted. */
   Reply.Progress progress() throws InterruptedException;
 
   /** Begins no more operations and waits for those under way. */
   void stop(Duration grace) throws InterruptedException;
 
-  /** Which groups take a message within the bound. */
+  /** Finds out which groups take a message within the bound. */
   Reply.Probed probe(List<String> groups, Duration bound) throws IOException, InterruptedException;
 
   /** Reads every queue to its end from each node, into the history. */
   Reply.Drained drain(String workload, Layout layout, List<ServingNode> nodes, Duration bound)
       throws IOException, InterruptedException;
 
-  /** Directories with the operation logs. */
+  /** Returns the directories with the operation logs. */
   List<Path> directories();
 
   /** Shuts the client nodes down where they can still be reached. */

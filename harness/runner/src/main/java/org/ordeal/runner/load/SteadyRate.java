@@ -24,7 +24,7 @@ public final class SteadyRate {
   private final Deque<Sample> samples = new ArrayDeque<>();
 
   /**
-   * Takes a sample.
+   * Adds a sample.
    *
    * @param nanos when, not before the sample before
    * @param done operations that had succeeded by then
@@ -52,13 +52,13 @@ public final class SteadyRate {
     return !samples.isEmpty() && samples.getLast().nanos - samples.getFirst().nanos >= PERIOD_NANOS;
   }
 
-  /** Operations a second in the last period; 0 before there are two samples. */
+  /** Returns the operations a second in the last period; 0 before there are two samples. */
   public double perSecond() {
     Sample last = samples.peekLast();
     return last == null ? 0 : rate(since(last.nanos - PERIOD_NANOS), last);
   }
 
-  /** The last sample that is at least so old, or the first. */
+  /** Returns the last sample taken at or before a time, or else the first. */
   private Sample since(long nanos) {
     Sample found = samples.getFirst();
     for (Sample sample : samples) {

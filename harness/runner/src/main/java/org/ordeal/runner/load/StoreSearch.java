@@ -1,6 +1,7 @@
 package org.ordeal.runner.load;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +21,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
+import org.ordeal.workloads.client.MessageBody;
 
 /**
- * Looks for messages in the files of a node, whatever their format: a message of a load client
- * carries {@code ordeal:VALUE:CRC:} in its body, with the CRC-32C of the value. What a log holds
+ * Looks for messages in the files of a node, whatever their format: each has a {@link MessageBody}. What a log holds
  * but no node returns is unreadable, not lost.
  *
  * <p>Bytes behind the end of a truncated log are no messages. The end is not read from the format,
@@ -35,13 +34,13 @@ import java.util.zip.CRC32C;
  */
 public final class StoreSearch {
 
-  private static final byte[] MAGIC = "ordeal:".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] MAGIC = MessageBody.MAGIC.getBytes(StandardCharsets.US_ASCII);
   private static final int CHUNK = 1 << 20;
 
   /** No value, with its checksum and colons, is longer. */
   private static final int LONGEST = 256;
 
-  private static final int CRC_DIGITS = 8;
+  
   private static final byte[] BLANK = new byte[4096];
 
   private StoreSearch() {}
@@ -131,25 +130,15 @@ public final class StoreSearch {
     List<Path> files = new ArrayList<>();
     try (Stream<Path> all = Files.walk(directory)) {
       all.filter(Files::isRegularFile).forEach(files::add);
-    } catch (IOException | java.io.UncheckedIOException unreadable) {
+    } catch (IOException | UncheckedIOException unreadable) {
       // What was listed by then is searched.
     }
     Collections.sort(files);
     return files;
   }
 
-  private static void search(
-      Path file, long atMost, Predicate<String> values, Consumer<String> found) {
-    try {
-      read(file, atMost, values, found);
-    } catch (IOException unreadable) {
-      // A message that only this file has counts as lost.
-    }
-  }
-
-  private static void read(Path file, long atMost, Predicate<String> values, Consumer<String> found)
-      throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+  private static void search(Path file, long atMost, Predicate<String> values, Consumer<String> found) {
+ try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       byte[] bytes = new byte[CHUNK + LONGEST];
       long position = 0;
       int kept = 0;
@@ -162,10 +151,9 @@ public final class StoreSearch {
         int end = kept + read;
         scan(bytes, end, values, found);
         kept = Math.min(end, LONGEST);
-        System.arraycopy(bytes, end - kept, bytes, 0, kept);
-      }
-    }
-  }
+        System.arraycopy(bytes, end - kept, bytes, 0, kept); } } catch (IOException unreadable) {
+ // A message that only this file has counts as lost.
+ } }
 
   private static void scan(
       byte[] bytes, int end, Predicate<String> values, Consumer<String> found) {
@@ -176,7 +164,7 @@ public final class StoreSearch {
         at += (written < 0 ? BLANK.length : written) - 1;
         continue;
       }
-      if (bytes[at] != MAGIC[0] || !matches(bytes, at)) {
+      if (bytes[at] != MAGIC[0] || !matches(bytes, at, end, MAGIC, MAGIC.length)) {
         continue;
       }
       int from = at + MAGIC.length;
@@ -184,32 +172,19 @@ public final class StoreSearch {
       while (colon < end && colon - from < LONGEST && bytes[colon] != ':') {
         colon++;
       }
-      if (colon + 1 + CRC_DIGITS > end || bytes[colon] != ':') {
-        continue;
-      }
+      
       String value = new String(bytes, from, colon - from, StandardCharsets.UTF_8);
-      if (values.test(value) && crc(value).equals(ascii(bytes, colon + 1))) {
-        found.accept(value);
+      if (values.test(value)) {
+        byte[] head = MessageBody.prefix(value).getBytes(StandardCharsets.UTF_8);
+        // The colon after the checksum proves nothing more.
+        if (matches(bytes, at, end, head, head.length - 1)) {
+          found.accept(value);
+        }
       }
     }
   }
 
-  private static boolean matches(byte[] bytes, int at) {
-    for (int i = 1; i < MAGIC.length; i++) {
-      if (bytes[at + i] != MAGIC[i]) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static String ascii(byte[] bytes, int from) {
-    return new String(bytes, from, CRC_DIGITS, StandardCharsets.US_ASCII);
-  }
-
-  private static String crc(String value) {
-    CRC32C crc = new CRC32C();
-    crc.update(value.getBytes(StandardCharsets.UTF_8));
-    return HexFormat.of().toHexDigits((int) crc.getValue());
+  private static boolean matches(byte[] bytes, int at, int end, byte[] wanted, int length) {
+    return at + length <= end && Arrays.equals(bytes, at, at + length, wanted, 0, length);
   }
 }

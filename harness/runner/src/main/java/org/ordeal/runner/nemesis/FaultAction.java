@@ -11,6 +11,7 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.NotRecoveredException;
+import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.Schedule;
@@ -27,7 +28,9 @@ public final class FaultAction {
   /** True once its own thread has nothing more to do. */
   volatile boolean finished;
 
-  volatile boolean begun;
+  /** Null until its injection begins. */
+  volatile @Nullable Stage stage;
+
   volatile long begunNanos;
   volatile long healBegunNanos;
   volatile @Nullable Injection injection;
@@ -52,12 +55,13 @@ public final class FaultAction {
   /** Notes that its injection begins, at a time since the start of the run. */
   public void begin(long nanos) {
     begunNanos = nanos;
-    begun = true;
+    stage = Stage.BEGINNING;
   }
 
   /** Notes that it is in force. */
   public void injected(Injection result) {
     injection = result;
+ stage = Stage.IN_FORCE;
   }
 
   /** Notes that it could not be injected. */
@@ -66,6 +70,7 @@ public final class FaultAction {
         failure instanceof NotRecoveredException
             || failure.getCause() instanceof NotRecoveredException;
     trouble = String.valueOf(failure.getMessage());
+ stage = injection == null ? Stage.REFUSED : stage;
   }
 
   /** Tries once to heal it, after it was injected; returns why that failed, if it did. */
@@ -74,13 +79,15 @@ public final class FaultAction {
     if (healBegunNanos == 0) {
       healBegunNanos = environment.nanos();
     }
-    try {
-      Objects.requireNonNull(injection).heal();
+    stage = Stage.HEALING;
+ try { Objects.requireNonNull(injection).heal();
       endNanos = environment.nanos();
       trouble = null;
+ stage = Stage.HEALED;
     } catch (FaultException | RuntimeException failed) {
       lifted = failed instanceof NotRecoveredException;
       trouble = String.valueOf(failed.getMessage());
+ stage = Stage.NOT_HEALED;
     }
     return Optional.ofNullable(trouble);
   }
@@ -121,7 +128,7 @@ public final class FaultAction {
     return brokeSystem ? OptionalLong.of(begunNanos) : startNanos();
   }
 
-  /** The nodes that it hits, or is planned to hit. */
+  /** Returns the nodes that it hits, or is planned to hit. */
   public List<String> nodes() {
     Injection present = injection;
     return present == null ? entry.nodes() : present.nodes();
@@ -136,32 +143,16 @@ public final class FaultAction {
             nodes.isEmpty() ? "" : " (" + String.join(" ", nodes) + ")");
   }
 
-  /** Returns how far it is; empty before it was begun. */
+  /** Returns its progress; empty before its injection begins. */
   public Optional<FaultStatus> status() {
-    if (!begun) {
+    Stage now = stage;
+    if (now == null) {
       return Optional.empty();
     }
-    Injection present = injection;
-    String what = trouble;
-    FaultStatus.Stage stage;
-    if (present == null) {
-      stage = what == null ? FaultStatus.Stage.BEGINNING : FaultStatus.Stage.REFUSED;
-    } else if (present.healed()) {
-      stage = FaultStatus.Stage.HEALED;
-    } else {
-      stage = healBegunNanos == 0 ? FaultStatus.Stage.IN_FORCE : FaultStatus.Stage.HEALING;
-    }
-    long begin = present == null ? begunNanos : present.startNanos();
-    return Optional.of(
-        new FaultStatus(
-            number,
-            entry.fault(),
-            entry.target().toString(),
-            nodes(),
-            stage,
-            begin,
-            stage == FaultStatus.Stage.REFUSED ? (Long) begin : endNanos,
-            what));
+    Long end = now == Stage.REFUSED ? (Long) begunNanos : endNanos;
+    long from = startNanos().orElse(begunNanos) / 1_000_000;
+    Long to = end == null ? null : (Long) (end / 1_000_000);
+    return Optional.of(new FaultStatus(number, entry.fault(), nodes(), now, from, to, trouble));
   }
 
   FaultRecord record() {
@@ -175,7 +166,7 @@ public final class FaultAction {
           new Evidence(
               begunNanos,
               String.join(" ", entry.nodes()),
-              begun || what != null
+              stage != null || what != null
                   ? "Not injected: " + (what == null ? "no reason is known." : what)
                   : "Never begun: the run ended before its time."));
     }
@@ -188,7 +179,7 @@ public final class FaultAction {
         entry.target(),
         nodes(),
         present == null ? entry.attributes() : present.attributes(),
-        present == null ? begunNanos : present.startNanos(),
+        startNanos().orElse(begunNanos),
         endNanos,
         present != null && present.took(),
         evidence);

@@ -29,13 +29,12 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.SeededRandom;
 
 /**
- * Carries out a schedule of faults, each entry on a thread of its own, and keeps what really
- * happened.
+ * Carries out a schedule of faults, each entry on its own thread, and records what happened.
  *
- * <p>An entry goes: wait for its time and until every earlier one is in force, inject, wait for its
- * end, heal. So a power loss within slow syncs comes after these held a sync back, on a busy
- * machine too. What could not be injected or healed is not thrown: it stays in the records, where
- * the verdict finds it. Safe for use by several threads.
+ * <p>An entry waits for its time and until every earlier entry is in force, is injected, waits for
+ * its end, and is healed. So a power loss within slow syncs comes after a sync was held back, on a
+ * busy machine too. A failure to inject or heal is not thrown: it stays in the records, where the
+ * verdict finds it. Thread-safe.
  */
 public final class Nemesis {
 
@@ -80,7 +79,7 @@ public final class Nemesis {
   }
 
   /**
-   * Begins; returns at once.
+   * Starts the threads of all entries, and returns at once.
    *
    * @param startNanos when the load starts, in nanoseconds since the start of the run
    */
@@ -101,7 +100,6 @@ public final class Nemesis {
 
   /** Heals what is in force and begins nothing more; entries that were not begun stay undone. */
   public void stop() {
-
     events.stop();
   }
 
@@ -116,23 +114,16 @@ public final class Nemesis {
     long deadline = clock.nanos() + boundNanos;
     List<String> unhealed = new ArrayList<>();
     for (FaultAction action : actions.reversed()) {
-      while (action.inForce()) {
-        heal(action);
-        if (!action.inForce()) {
-          break;
-        }
-        if (clock.nanos() >= deadline) {
-          unhealed.add("%s could not be healed: %s".formatted(action.words(), action.trouble));
-          break;
-        }
-        clock.sleep(Duration.ofMillis(250));
+      Duration left = Duration.ofNanos(deadline - clock.nanos());
+      if (action.inForce() && !clock.poll(left, () -> heal(action), healed -> healed)) {
+        unhealed.add("%s could not be healed: %s".formatted(action.words(), action.trouble));
       }
     }
     return unhealed;
   }
 
   /**
-   * Returns whether a fault is in force that we could not lift: what it keeps down is our doing.
+   * Returns whether a fault could not be lifted. A node that it keeps down is the harness's failure.
    */
   public boolean leftInForce() {
     return actions.stream().anyMatch(action -> action.inForce() && !action.lifted);
@@ -143,26 +134,23 @@ public final class Nemesis {
     return Overtime.needed(actions, clock.nanos(), recovery);
   }
 
-  /** Faults in force now, in words. */
+  /** Describes the faults that are in force now. */
   public String inForce() {
     return String.join(
         ", ", actions.stream().filter(FaultAction::inForce).map(FaultAction::words).toList());
   }
 
-  /** Progress of every fault that was begun, in order of the schedule. */
+  /** Returns the progress of every fault that has begun, in the order of the schedule. */
   public List<FaultStatus> progress() {
     return actions.stream().flatMap(action -> action.status().stream()).toList();
   }
 
-  /** Every planned fault with its evidence; those that never took have none. */
+  /** Returns every planned fault with its evidence, also those that never took effect. */
   public List<FaultRecord> records() {
     return actions.stream().map(FaultAction::record).toList();
   }
 
-  /** Returns whether every planned fault was begun. */
-  boolean complete() {
-    return actions.stream().allMatch(action -> action.begun);
-  }
+  
 
   /**
    * Returns what was really done, to be replayed: each fault with the nearest event before it, and
@@ -172,7 +160,7 @@ public final class Nemesis {
     return new ExecutedSchedule(events, loadStartNanos, clock.nanos()).of(schedule, actions);
   }
 
-  // ---- one entry ------------------------------------------------------------------------------
+  
 
   private void carryOut(FaultAction action) throws InterruptedException {
     try {
@@ -224,8 +212,8 @@ public final class Nemesis {
   }
 
   /**
-   * Waits for an election of a recorded run, but not much longer than that run did. It may have
-   * been chance, and to count only the replays that have it would overstate a failure's frequency.
+   * Waits for an election of a recorded run, but not much longer than that run did. The election may
+   * have been chance, and counting only the replays that repeat it would overstate a failure's frequency.
    */
   private void awaitRecordedElection(FaultAction action, Trigger when) throws InterruptedException {
     awaitTried(other -> other.number < action.number);
@@ -247,7 +235,7 @@ public final class Nemesis {
           return delay < outer.entry.durationMillis();
         }
         FaultAction between = actions.get(when.number());
-        // One that was refused never starts what waits for it.
+        // A refused entry never starts the entries that wait for it.
         when = between.trouble == null ? between.entry.when() : null;
       }
       return false;
@@ -303,20 +291,18 @@ public final class Nemesis {
   }
 
   /**
-   * The nodes that the other faults in force hit, or else those that the last one hit. Where the
-   * target rests on them, an earlier entry that is being injected is waited for.
+   * Returns the nodes that other faults have displaced. If the target depends on them, first waits
+ * for earlier entries that are being injected.
    */
   private List<String> hitByOthers(FaultAction action) throws InterruptedException {
     if (action.entry.target().isRelative()) {
-      awaitTried(other -> other.number < action.number && other.begun);
+      awaitTried(other -> other.number < action.number && other.stage != null);
     }
     boolean recorded = !action.entry.roles().isEmpty();
-    List<FaultAction> others =
-        actions.stream()
+    return FaultAction.displacedBy(actions.stream()
             .filter(other -> other != action)
             .filter(other -> !recorded || !amplifies(other.entry, action.entry))
-            .toList();
-    return FaultAction.displacedBy(others);
+            .toList());
   }
 
   /** Returns whether a search may have added a fault: to all brokers, or to an entry's own. */
@@ -325,7 +311,8 @@ public final class Nemesis {
         && (fault.target() == FaultTarget.ALL || fault.target() == entry.target());
   }
 
-  private void heal(FaultAction action) throws InterruptedException {
+  /** Tries once, and returns whether the fault is over. */
+  private boolean heal(FaultAction action) throws InterruptedException {
     if (action.healBegunNanos == 0) {
       say.accept("heal " + action.words());
     }
@@ -335,7 +322,7 @@ public final class Nemesis {
       events.entry(Event.HEALED, action.number, Objects.requireNonNull(action.endNanos));
     }
     record(action, failure.isEmpty() ? Stage.HEALED : Stage.NOT_HEALED, failure.orElse(null));
-  }
+ return !action.inForce(); }
 
   /** Records the brokers' flush interval with each fault, since it bounds what one excuses. */
   public void recordFlushInterval(Duration interval) {

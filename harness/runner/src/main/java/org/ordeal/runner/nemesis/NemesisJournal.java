@@ -15,7 +15,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 
 /**
- * Journal of the fault runner, in order of time: kept in memory for the merge, and on disk line by
+ * Journal of the nemesis, in order of time: kept in memory for the merge, and on disk line by
  * line, so that a crash of the harness leaves it. Safe for use by several threads.
  */
 public final class NemesisJournal implements Closeable {
@@ -46,8 +46,8 @@ public final class NemesisJournal implements Closeable {
   }
 
   /**
-   * Writes that messages were found on a node's disk, as an operation of a process of its own: the
-   * fault runner's own words are no evidence to a check.
+   * Writes that messages were found on a node's disk, as an operation of a separate process: checks
+ * take no event of the nemesis as evidence.
    *
    * @param key any queue of the run
    */
@@ -78,7 +78,7 @@ public final class NemesisJournal implements Closeable {
     }
   }
 
-  /** Everything so far. */
+  /** Returns everything that was written so far. */
   public synchronized List<Operation> operations() {
     return List.copyOf(operations);
   }

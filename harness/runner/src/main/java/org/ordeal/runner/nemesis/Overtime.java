@@ -35,7 +35,7 @@ public final class Overtime {
             .max()
             .orElse(0);
     long patienceNanos = recovery.plusMillis(delayMillis).toNanos();
-    return actions.stream().anyMatch(action -> action.begun && !action.finished)
+    return actions.stream().anyMatch(action -> action.stage != null && !action.finished)
         || (actions.stream().anyMatch(action -> !action.finished)
             && actions.stream()
                 .map(action -> action.endNanos)

@@ -32,7 +32,7 @@ final class RoleBinding {
   private final Map<String, String> nodes = new HashMap<>();
 
   /** Names of the schedule that were hit already. */
-  private final Set<String> struck = new HashSet<>();
+  private final Set<String> alreadyHit = new HashSet<>();
 
   /**
    * @param events tell who led before a fault left a group without a leader
@@ -69,7 +69,7 @@ final class RoleBinding {
         }
       }
     }
-    struck.addAll(entry.nodes());
+    alreadyHit.addAll(entry.nodes());
     return entry.nodes().stream().map(name -> nodes.getOrDefault(name, name)).toList();
   }
 
@@ -82,11 +82,11 @@ final class RoleBinding {
     if (now.size() == 1 && entry.nodes().size() == 1) {
       exchange(entry.nodes().getFirst(), now.getFirst());
     }
-    struck.addAll(entry.nodes());
+    alreadyHit.addAll(entry.nodes());
     return now;
   }
 
-  /** Whoever leads; where nobody does, whoever led last, unless the entry was aimed at a leader. */
+  /** Returns the leader, or else the last leader; an entry that aims at a leader waits for one. */
   private Optional<String> leader(Schedule.Entry entry, String group)
       throws FaultException, InterruptedException {
     return entry.target().aimsAtLeader()
@@ -115,7 +115,7 @@ final class RoleBinding {
         .filter(member -> member.group().equals(group))
         .map(PlannedNode::name)
         .filter(other -> !hit.contains(other))
-        .min(Comparator.comparing(struck::contains))
+        .min(Comparator.comparing(alreadyHit::contains))
         .ifPresent(other -> exchange(other, leader.get()));
   }
 

@@ -184,7 +184,7 @@ public final class Planner {
       if (!offers.contains(need)) {
         String sentence =
             "The fault %s needs %s, which this run cannot have here. %s"
-                .formatted(request, words(need), remedy(need));
+                .formatted(request, need.words(), remedy(need));
         throw switch (need) {
           // The machine lacks it: nothing is quietly replaced by a milder fault.
           case DISK, DISK_LINK, CLOCK -> new EnvironmentException(sentence);
@@ -219,18 +219,6 @@ public final class Planner {
               .formatted(request, fault.refusal(members, targets.getFirst()).orElse("no target.")));
     }
     return new Chosen(fault, null, candidates, attributes);
-  }
-
-  private static String words(FaultRequirement need) {
-    return switch (need) {
-      case PROCESS -> "nodes that can be killed, frozen and started";
-      case NETWORK -> "a proxy on every link";
-      case DISK -> "a fault disk under every broker";
-      case DISK_LINK -> "a fault disk under every broker, and a proxy before its storage";
-      case CLOCK -> "a clock of its own for every node";
-      case COMMANDS -> "broker groups that take commands";
-      case UPGRADE -> "nodes that can change their version (--runtime process)";
-    };
   }
 
   private static String remedy(FaultRequirement need) {
