@@ -259,8 +259,12 @@ final class ApacheCluster implements LiveCluster {
   @Override
   public List<String> unawareOf(String topic, Collection<String> groups)
       throws InterruptedException {
-    List<ClusterLook.Broker> brokers = look().brokers().stream().filter(broker -> groups.contains(broker.group())).toList();
-    Map<String, Reply<Boolean>> knows = askAll(brokers.stream().map(ClusterLook.Broker::address).toList(), address -> wire.topics(address, CHANGE_MILLIS).contains(topic));
+    List<ClusterLook.Broker> brokers =
+        look().brokers().stream().filter(broker -> groups.contains(broker.group())).toList();
+    Map<String, Reply<Boolean>> knows =
+        askAll(
+            brokers.stream().map(ClusterLook.Broker::address).toList(),
+            address -> wire.topics(address, CHANGE_MILLIS).contains(topic));
     return brokers.stream()
         .filter(broker -> !Boolean.TRUE.equals(replyOf(knows, broker.address()).value()))
         .map(ClusterLook.Broker::name)
@@ -354,13 +358,18 @@ final class ApacheCluster implements LiveCluster {
   /** Asks all at once, since each may take as long as a time-out. */
   private static <T> Map<String, Reply<T>> askAll(List<String> addresses, Question<T> question)
       throws InterruptedException {
-    List<Callable<T>> calls = addresses.stream().<Callable<T>>map(address -> () -> question.ask(address)).toList();
+    List<Callable<T>> calls =
+        addresses.stream().<Callable<T>>map(address -> () -> question.ask(address)).toList();
     Map<String, Reply<T>> replies = new HashMap<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Iterator<String> asked = addresses.iterator();
       for (Future<T> call : threads.invokeAll(calls)) {
         boolean answered = call.state() == Future.State.SUCCESS;
-        replies.put(asked.next(), answered ? new Reply<>(call.resultNow(), "") : new Reply<>(null, text(call.exceptionNow())));
+        replies.put(
+            asked.next(),
+            answered
+                ? new Reply<>(call.resultNow(), "")
+                : new Reply<>(null, text(call.exceptionNow())));
       }
     }
     return replies;

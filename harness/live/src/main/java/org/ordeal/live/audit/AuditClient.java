@@ -58,8 +58,6 @@ interface AuditClient extends AutoCloseable {
   Reply.Drained drain(Layout layout, List<ServingNode> nodes, Duration bound)
       throws IOException, InterruptedException;
 
-  
-
   @Override
   void close() throws IOException;
 }

@@ -63,17 +63,15 @@ final class Disturbances {
   private final Map<String, Disturbance> open = new TreeMap<>();
   private final List<Disturbance> all = new ArrayList<>();
   private final Map<String, Long> boots = new HashMap<>();
-  
-  
-/** Groups of which a broker has ever answered. */
- private final Set<String> answered = new HashSet<>();
 
- private final Map<String, Set<String>> named = new HashMap<>();
+  /** Groups of which a broker has ever answered. */
+  private final Set<String> answered = new HashSet<>();
+
+  private final Map<String, Set<String>> named = new HashMap<>();
   private final Map<String, String> leaders = new HashMap<>();
   private final Roles roles = new Roles();
   private final List<Operation> events = new ArrayList<>();
   private @Nullable ClusterLook last;
-  
 
   private static final class Disturbance {
     final String group;
@@ -140,13 +138,12 @@ final class Disturbances {
           look.leader(group).isPresent() && look.of(group).stream().allMatch(Broker::answers);
       settle(group, look, whole && !happened);
     }
-    
   }
 
   /** Returns whether something happened to a group since the last look. */
   private boolean happened(ClusterLook look, String group, long since) {
     boolean happened = false;
-    
+
     for (Broker broker : look.of(group)) {
       ClusterLook.Answer answer = broker.answer();
       if (answer == null) {
@@ -228,16 +225,12 @@ final class Disturbances {
     return last != null && open.isEmpty();
   }
 
-  
-
   /** Returns every name that a broker of a group has had: a new pod has a new address. */
   synchronized Map<String, List<String>> names() {
     Map<String, List<String>> names = new TreeMap<>();
     named.forEach((group, brokers) -> names.put(group, brokers.stream().sorted().toList()));
     return names;
   }
-
-  
 
   /** Returns everything that happened, in order of its beginning. */
   synchronized List<FaultRecord> disturbances() {

@@ -31,11 +31,9 @@ final class NodeClient implements AuditClient {
   private static final String MARK = "mark";
 
   private final ClientNode node;
-  
 
   private NodeClient(ClientNode node) {
     this.node = node;
-    
   }
 
   /** Returns an opener of clients that dial these NameServers. */
@@ -122,8 +120,6 @@ final class NodeClient implements AuditClient {
     }
     throw new IOException("The client of the audit failed: " + reply);
   }
-
-  
 
   @Override
   public void close() throws IOException {

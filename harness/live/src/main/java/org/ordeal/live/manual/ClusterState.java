@@ -99,8 +99,6 @@ public record ClusterState(
   public record LeaderPeriod(
       String group, String node, @Nullable Long term, long from, @Nullable Long to) {}
 
-  
-
   /**
    * Half a second, as clients saw it.
    *

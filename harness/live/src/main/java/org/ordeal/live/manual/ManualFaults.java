@@ -65,7 +65,7 @@ final class ManualFaults {
     FaultTarget target = target(fault, words, nodes, settings);
     check(fault, nodes.isEmpty() ? target : null, settings);
     int number = next.getAndIncrement();
- long seed = random.nextLong();
+    long seed = random.nextLong();
     FaultAction action =
         new FaultAction(number, new Schedule.Entry(0, 0, name, target, nodes, settings), seed);
     List<String> others = FaultAction.displacedBy(actions);
@@ -123,7 +123,13 @@ final class ManualFaults {
   }
 
   private void check(Fault fault, @Nullable FaultTarget target, Map<String, Object> settings) {
-    Optional<String> refused = refusal(fault).or(() -> target == null ? Optional.empty() : fault.refusal(Selection.members(cluster), target));
+    Optional<String> refused =
+        refusal(fault)
+            .or(
+                () ->
+                    target == null
+                        ? Optional.empty()
+                        : fault.refusal(Selection.members(cluster), target));
     if (refused.isPresent()) {
       throw new ImpossibleException(refused.get());
     }
@@ -139,7 +145,10 @@ final class ManualFaults {
     return fault.needs().stream()
         .filter(need -> !cluster.offers().contains(need))
         .findFirst()
-        .map(need -> "The fault %s needs %s, which this cluster does not have.".formatted(fault.name(), need.words()));
+        .map(
+            need ->
+                "The fault %s needs %s, which this cluster does not have."
+                    .formatted(fault.name(), need.words()));
   }
 
   private void remember(FaultAction action) {

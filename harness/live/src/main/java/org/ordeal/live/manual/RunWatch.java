@@ -8,8 +8,8 @@ import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.run.Progress;
 
 /**
- * A run in progress as the live page shows it, without commands. Forwards all progress to
- * another listener. After the run the page keeps its last state. Thread-safe.
+ * A run in progress as the live page shows it, without commands. Forwards all progress to another
+ * listener. After the run the page keeps its last state. Thread-safe.
  */
 public final class RunWatch implements Progress, LiveView {
 
@@ -38,7 +38,7 @@ public final class RunWatch implements Progress, LiveView {
 
   @Override
   public void serving(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {
-    sampler =  new StateSampler(cluster, faults);
+    sampler = new StateSampler(cluster, faults);
     next.serving(cluster, faults);
   }
 
@@ -47,7 +47,7 @@ public final class RunWatch implements Progress, LiveView {
     StateSampler present = sampler;
     if (present != null) {
       last = present.state(phase, "");
-      sampler =  null;
+      sampler = null;
       present.close();
     }
     next.stopping();

@@ -27,8 +27,8 @@ import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.workloads.client.BrokerWire;
 
 /**
- * Samples the state of a running cluster for the live page, and changes nothing in it.
- * Thread-safe; ends with {@link #close}.
+ * Samples the state of a running cluster for the live page, and changes nothing in it. Thread-safe;
+ * ends with {@link #close}.
  */
 final class StateSampler implements AutoCloseable {
 
@@ -56,7 +56,7 @@ final class StateSampler implements AutoCloseable {
 
   /**
    * Starts to sample.
- *
+   *
    * @param faults gives the progress of every fault
    */
   StateSampler(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {
@@ -142,7 +142,12 @@ final class StateSampler implements AutoCloseable {
     pairs.parallelStream()
         .forEach(
             pair -> {
-              String toxics = links(cluster, pair).stream().flatMap(StateSampler::toxics).distinct().sorted().collect(Collectors.joining(", "));
+              String toxics =
+                  links(cluster, pair).stream()
+                      .flatMap(StateSampler::toxics)
+                      .distinct()
+                      .sorted()
+                      .collect(Collectors.joining(", "));
               if (!toxics.isEmpty()) {
                 found.put(pair, toxics);
               }
@@ -154,7 +159,9 @@ final class StateSampler implements AutoCloseable {
     try {
       return link.proxy().toxics().getAll().stream()
           .filter(toxic -> !(toxic instanceof SlowClose)) // part of every cut
-          .map(toxic -> toxic.getClass().getSimpleName().toLowerCase(Locale.ROOT)); } catch (IOException | RuntimeException unanswered) { return Stream.empty();
+          .map(toxic -> toxic.getClass().getSimpleName().toLowerCase(Locale.ROOT));
+    } catch (IOException | RuntimeException unanswered) {
+      return Stream.empty();
     }
   }
 
@@ -198,7 +205,8 @@ final class StateSampler implements AutoCloseable {
         pairs.stream()
             .map(
                 pair ->
-                    new ClusterState.Connection(pair.from(), pair.to(), harmed.getOrDefault(pair, "")))
+                    new ClusterState.Connection(
+                        pair.from(), pair.to(), harmed.getOrDefault(pair, "")))
             .toList(),
         history.periods(),
         faults.get(),
@@ -210,7 +218,7 @@ final class StateSampler implements AutoCloseable {
 
   private ClusterState.Node node(ClusterNode node) {
     RoleReport report = roles.roles().of(node.name()).orElse(null);
-    
+
     return new ClusterState.Node(
         node.name(),
         node.member().kind().name().toLowerCase(Locale.ROOT),

@@ -15,8 +15,8 @@ import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
 import org.ordeal.workloads.client.BrokerWire;
 
 /**
- * Asks the groups' leaders for topics, the ends of their queues and the offsets of consumers. A group
- * without a leader keeps its last numbers. Sampled by one thread; read by any.
+ * Asks the groups' leaders for topics, the ends of their queues and the offsets of consumers. A
+ * group without a leader keeps its last numbers. Sampled by one thread; read by any.
  */
 final class StoredQueues {
 
@@ -65,7 +65,8 @@ final class StoredQueues {
     }
     Map<String, List<ClusterState.Queue>> byTopic = new TreeMap<>();
     for (Map<String, List<ClusterState.Queue>> ofGroup : queuesByGroup.values()) {
-      ofGroup.forEach((topic, some) -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(some));
+      ofGroup.forEach(
+          (topic, some) -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(some));
     }
     topics =
         byTopic.entrySet().stream()
@@ -119,8 +120,8 @@ final class StoredQueues {
       }
       found.sort(Comparator.comparingInt(ClusterState.Queue::id));
       queues.put(topic, found);
- }
- queuesByGroup.put(group, queues);
+    }
+    queuesByGroup.put(group, queues);
     return more;
   }
 
@@ -133,11 +134,11 @@ final class StoredQueues {
             wire.consumed(address, consumer, ASK_MILLIS).entrySet()) {
           String topic = queue.getKey().getTopic();
           if (isUserTopic(topic, group)) {
-            
+
             OffsetWrapper offsets = queue.getValue();
             long consumed = Math.max(0, offsets.getConsumerOffset());
             long lag = Math.max(0, offsets.getBrokerOffset() - consumed);
- ofQueues.add(new ClusterState.Consumer(consumer, topic, consumed, lag));
+            ofQueues.add(new ClusterState.Consumer(consumer, topic, consumed, lag));
           }
         }
       } catch (RemotingException | MQBrokerException | RuntimeException nothingConsumed) {

@@ -44,7 +44,7 @@ final class TestTraffic implements AutoCloseable {
   private static final long TIMEOUT_MILLIS = 3_000;
   private static final long CREATE_PAUSE_MILLIS = 500;
   private static final String BODY = "ordeal message ";
- private static final Pattern NUMBERED = Pattern.compile(BODY + "(\\d{1,9})");
+  private static final Pattern NUMBERED = Pattern.compile(BODY + "(\\d{1,9})");
 
   private final Sender sender;
   private final BrokerWire wire;
@@ -67,7 +67,7 @@ final class TestTraffic implements AutoCloseable {
 
   /**
    * Starts the steady traffic.
- *
+   *
    * @param nameServer where clients find the cluster
    * @param reader reads the messages back
    * @param groups names of the groups
@@ -222,15 +222,17 @@ final class TestTraffic implements AutoCloseable {
     Deque<String> failures = new ConcurrentLinkedDeque<>();
     long begun = System.nanoTime();
     createTopic();
-    Runnable sendWhatIsLeft = () -> {
-      while (left.getAndDecrement() > 0) {
-        Outcome outcome = send(System.nanoTime());
-        if (outcome.kind() != Outcome.Kind.ACKNOWLEDGED) {
-          failures.add(String.valueOf(outcome.reason()));
-        }
-      }
-    };
-    for (Thread thread : Stream.generate(() -> Thread.startVirtualThread(sendWhatIsLeft)).limit(AT_ONCE).toList()) {
+    Runnable sendWhatIsLeft =
+        () -> {
+          while (left.getAndDecrement() > 0) {
+            Outcome outcome = send(System.nanoTime());
+            if (outcome.kind() != Outcome.Kind.ACKNOWLEDGED) {
+              failures.add(String.valueOf(outcome.reason()));
+            }
+          }
+        };
+    for (Thread thread :
+        Stream.generate(() -> Thread.startVirtualThread(sendWhatIsLeft)).limit(AT_ONCE).toList()) {
       thread.join();
     }
     int failed = failures.size();
@@ -249,7 +251,7 @@ final class TestTraffic implements AutoCloseable {
     Map<String, String> addresses = reader.awaitLeaders();
     IntStream.Builder numbers = IntStream.builder();
     BitSet unread = new BitSet();
-    
+
     String trouble = null;
     for (int i = 0; i < queues.size(); i++) {
       Layout.Queue queue = queues.get(i);
@@ -283,13 +285,12 @@ final class TestTraffic implements AutoCloseable {
             expected.cardinality(),
             (long) expected.cardinality() - lost.cardinality(),
             lost.cardinality(),
-            others.cardinality(), (long) copies.length - found.cardinality(),
+            others.cardinality(),
+            (long) copies.length - found.cardinality(),
             trouble);
     lastRead = read;
     return read;
   }
-
-  
 
   /** Returns the number in a body; -1 for another client's message. */
   static int number(byte[] body) {

@@ -25,7 +25,7 @@ final class FakeAuditClient implements AuditClient {
   private static final int PAGE = 100;
 
   private final FakeLiveCluster cluster;
-  
+
   private final Recorder recorder;
   private final RecordedProcess process;
   private @Nullable Order order;
@@ -39,7 +39,7 @@ final class FakeAuditClient implements AuditClient {
   FakeAuditClient(FakeLiveCluster cluster, Path directory, int processes, long originNanos)
       throws IOException {
     this.cluster = cluster;
-    
+
     LongSupplier nanos = () -> cluster.clock.originNanos() + cluster.clock.nanos() - originNanos;
     recorder = Recorder.open(directory, processes, processes + 1_000, nanos, 1 << 16);
     process = recorder.newProcess();
@@ -118,8 +118,6 @@ final class FakeAuditClient implements AuditClient {
     }
     return pairs;
   }
-
-  
 
   @Override
   public void close() throws IOException {

@@ -69,9 +69,10 @@ public final class ClientFleet implements Fleet {
   }
 
   /** Returns the open connection to a client node, or a new one; null if it cannot be reached. */
- private @Nullable ClientControl connect(Client client) throws InterruptedException {
+  private @Nullable ClientControl connect(Client client) throws InterruptedException {
     ClientControl control = client.control;
-    if (control != null && control.isOpen()) { return control;
+    if (control != null && control.isOpen()) {
+      return control;
     }
     if (client.node.state() != NodeState.RUNNING) {
       return null;
@@ -88,7 +89,8 @@ public final class ClientFleet implements Fleet {
         client.sinceRestart = NOTHING;
         control.close();
       }
-      client.control = fresh; return fresh;
+      client.control = fresh;
+      return fresh;
     } catch (IOException notYet) {
       return null;
     }
@@ -111,7 +113,9 @@ public final class ClientFleet implements Fleet {
       client.beforeRestart = NOTHING;
       client.sinceRestart = NOTHING;
       ClientControl control = connect(client);
- if (control != null) { begin(client, control, load); }
+      if (control != null) {
+        begin(client, control, load);
+      }
     }
   }
 
@@ -128,7 +132,8 @@ public final class ClientFleet implements Fleet {
     }
   }
 
-  private void begin(Client client, ClientControl control, LoadOrder load) throws IOException, InterruptedException {
+  private void begin(Client client, ClientControl control, LoadOrder load)
+      throws IOException, InterruptedException {
     long now = nanos.getAsLong();
     long late = Math.max(0, now - load.startNanos()) / 1_000_000;
     long left = load.durationMillis() - late;
@@ -140,8 +145,7 @@ public final class ClientFleet implements Fleet {
   }
 
   /** Returns one client node's share of a load. */
-  private Request.Load share(
-      Client client, LoadOrder load, long startNanos, long durationMillis) {
+  private Request.Load share(Client client, LoadOrder load, long startNanos, long durationMillis) {
     Map<String, Object> options = new HashMap<>(load.options());
     // Background readers are shared out between the client nodes.
     options.put("clientIndex", clients.indexOf(client));
@@ -169,7 +173,8 @@ public final class ClientFleet implements Fleet {
           if (before != control && order != null) {
             begin(client, control, order);
           }
-          client.sinceRestart = control.ask(new Request.Progress(), Reply.Progress.class, PROGRESS_ANSWER);
+          client.sinceRestart =
+              control.ask(new Request.Progress(), Reply.Progress.class, PROGRESS_ANSWER);
         }
       } catch (IOException unreachable) {
         // Unreachable, probably because of a fault: keep its last counters.

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.ordeal.workloads.client.MessageBody;
 
 /**
- * Looks for messages in the files of a node, whatever their format: each has a {@link MessageBody}. What a log holds
- * but no node returns is unreadable, not lost.
+ * Looks for messages in the files of a node, whatever their format: each has a {@link MessageBody}.
+ * What a log holds but no node returns is unreadable, not lost.
  *
  * <p>Bytes behind the end of a truncated log are no messages. The end is not read from the format,
  * which each broker has its own of: before each drain a probe is appended to the log of every
@@ -40,7 +40,6 @@ public final class StoreSearch {
   /** No value, with its checksum and colons, is longer. */
   private static final int LONGEST = 256;
 
-  
   private static final byte[] BLANK = new byte[4096];
 
   private StoreSearch() {}
@@ -137,8 +136,9 @@ public final class StoreSearch {
     return files;
   }
 
-  private static void search(Path file, long atMost, Predicate<String> values, Consumer<String> found) {
- try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+  private static void search(
+      Path file, long atMost, Predicate<String> values, Consumer<String> found) {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       byte[] bytes = new byte[CHUNK + LONGEST];
       long position = 0;
       int kept = 0;
@@ -151,9 +151,12 @@ public final class StoreSearch {
         int end = kept + read;
         scan(bytes, end, values, found);
         kept = Math.min(end, LONGEST);
-        System.arraycopy(bytes, end - kept, bytes, 0, kept); } } catch (IOException unreadable) {
- // A message that only this file has counts as lost.
- } }
+        System.arraycopy(bytes, end - kept, bytes, 0, kept);
+      }
+    } catch (IOException unreadable) {
+      // A message that only this file has counts as lost.
+    }
+  }
 
   private static void scan(
       byte[] bytes, int end, Predicate<String> values, Consumer<String> found) {
@@ -172,7 +175,7 @@ public final class StoreSearch {
       while (colon < end && colon - from < LONGEST && bytes[colon] != ':') {
         colon++;
       }
-      
+
       String value = new String(bytes, from, colon - from, StandardCharsets.UTF_8);
       if (values.test(value)) {
         byte[] head = MessageBody.prefix(value).getBytes(StandardCharsets.UTF_8);

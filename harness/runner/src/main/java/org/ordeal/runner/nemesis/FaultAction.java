@@ -61,7 +61,7 @@ public final class FaultAction {
   /** Notes that it is in force. */
   public void injected(Injection result) {
     injection = result;
- stage = Stage.IN_FORCE;
+    stage = Stage.IN_FORCE;
   }
 
   /** Notes that it could not be injected. */
@@ -70,7 +70,7 @@ public final class FaultAction {
         failure instanceof NotRecoveredException
             || failure.getCause() instanceof NotRecoveredException;
     trouble = String.valueOf(failure.getMessage());
- stage = injection == null ? Stage.REFUSED : stage;
+    stage = injection == null ? Stage.REFUSED : stage;
   }
 
   /** Tries once to heal it, after it was injected; returns why that failed, if it did. */
@@ -80,14 +80,15 @@ public final class FaultAction {
       healBegunNanos = environment.nanos();
     }
     stage = Stage.HEALING;
- try { Objects.requireNonNull(injection).heal();
+    try {
+      Objects.requireNonNull(injection).heal();
       endNanos = environment.nanos();
       trouble = null;
- stage = Stage.HEALED;
+      stage = Stage.HEALED;
     } catch (FaultException | RuntimeException failed) {
       lifted = failed instanceof NotRecoveredException;
       trouble = String.valueOf(failed.getMessage());
- stage = Stage.NOT_HEALED;
+      stage = Stage.NOT_HEALED;
     }
     return Optional.ofNullable(trouble);
   }

@@ -15,7 +15,13 @@ import org.ordeal.history.ClusterEvent.Stage;
  * @param trouble why it could not be injected or healed; null if nothing went wrong
  */
 public record FaultStatus(
-    int number, String fault, List<String> nodes, Stage stage, long from, @Nullable Long to, @Nullable String trouble) {
+    int number,
+    String fault,
+    List<String> nodes,
+    Stage stage,
+    long from,
+    @Nullable Long to,
+    @Nullable String trouble) {
 
   public FaultStatus {
     nodes = List.copyOf(nodes);

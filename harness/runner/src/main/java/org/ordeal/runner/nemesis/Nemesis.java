@@ -123,7 +123,8 @@ public final class Nemesis {
   }
 
   /**
-   * Returns whether a fault could not be lifted. A node that it keeps down is the harness's failure.
+   * Returns whether a fault could not be lifted. A node that it keeps down is the harness's
+   * failure.
    */
   public boolean leftInForce() {
     return actions.stream().anyMatch(action -> action.inForce() && !action.lifted);
@@ -150,8 +151,6 @@ public final class Nemesis {
     return actions.stream().map(FaultAction::record).toList();
   }
 
-  
-
   /**
    * Returns what was really done, to be replayed: each fault with the nearest event before it, and
    * with the role of each node that it hit.
@@ -159,8 +158,6 @@ public final class Nemesis {
   public Schedule executed() {
     return new ExecutedSchedule(events, loadStartNanos, clock.nanos()).of(schedule, actions);
   }
-
-  
 
   private void carryOut(FaultAction action) throws InterruptedException {
     try {
@@ -212,8 +209,9 @@ public final class Nemesis {
   }
 
   /**
-   * Waits for an election of a recorded run, but not much longer than that run did. The election may
-   * have been chance, and counting only the replays that repeat it would overstate a failure's frequency.
+   * Waits for an election of a recorded run, but not much longer than that run did. The election
+   * may have been chance, and counting only the replays that repeat it would overstate a failure's
+   * frequency.
    */
   private void awaitRecordedElection(FaultAction action, Trigger when) throws InterruptedException {
     awaitTried(other -> other.number < action.number);
@@ -292,14 +290,15 @@ public final class Nemesis {
 
   /**
    * Returns the nodes that other faults have displaced. If the target depends on them, first waits
- * for earlier entries that are being injected.
+   * for earlier entries that are being injected.
    */
   private List<String> hitByOthers(FaultAction action) throws InterruptedException {
     if (action.entry.target().isRelative()) {
       awaitTried(other -> other.number < action.number && other.stage != null);
     }
     boolean recorded = !action.entry.roles().isEmpty();
-    return FaultAction.displacedBy(actions.stream()
+    return FaultAction.displacedBy(
+        actions.stream()
             .filter(other -> other != action)
             .filter(other -> !recorded || !amplifies(other.entry, action.entry))
             .toList());
@@ -322,7 +321,8 @@ public final class Nemesis {
       events.entry(Event.HEALED, action.number, Objects.requireNonNull(action.endNanos));
     }
     record(action, failure.isEmpty() ? Stage.HEALED : Stage.NOT_HEALED, failure.orElse(null));
- return !action.inForce(); }
+    return !action.inForce();
+  }
 
   /** Records the brokers' flush interval with each fault, since it bounds what one excuses. */
   public void recordFlushInterval(Duration interval) {

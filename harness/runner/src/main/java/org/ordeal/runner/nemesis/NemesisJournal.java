@@ -15,8 +15,8 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 
 /**
- * Journal of the nemesis, in order of time: kept in memory for the merge, and on disk line by
- * line, so that a crash of the harness leaves it. Safe for use by several threads.
+ * Journal of the nemesis, in order of time: kept in memory for the merge, and on disk line by line,
+ * so that a crash of the harness leaves it. Safe for use by several threads.
  */
 public final class NemesisJournal implements Closeable {
 
@@ -47,7 +47,7 @@ public final class NemesisJournal implements Closeable {
 
   /**
    * Writes that messages were found on a node's disk, as an operation of a separate process: checks
- * take no event of the nemesis as evidence.
+   * take no event of the nemesis as evidence.
    *
    * @param key any queue of the run
    */

@@ -33,7 +33,7 @@ import org.ordeal.workloads.control.ServingNode;
  * @param startMillis wall-clock time of the start of the run
  */
 record DrainStage(
-    RunPlan plan, RunContext parts, Progress progress, RunFindings findings, long startMillis) {
+    RunPlan plan, RunContext context, Progress progress, RunFindings findings, long startMillis) {
 
   void drain(
       RunDirectory run, RunningCluster cluster, Fleet fleet, Layout layout, Recovery recovery)
@@ -45,7 +45,7 @@ record DrainStage(
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }
-    WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), parts.checks());
+    WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), context.checks());
     Collection<CheckResult> results =
         checks.judge(HistorySource.of(run.history()), CheckBudget.standard()).values();
     if (results.stream().noneMatch(WorkloadChecks::missesMessages)) {

@@ -61,31 +61,31 @@ public final class Run {
   private static final long TICK_MILLIS = 500;
 
   private final RunPlan plan;
-  private final RunContext parts;
+  private final RunContext context;
   private final Progress progress;
   private final Interruption interruption;
   private final RunClock clock;
-  private final long startMillis;
+
   private final RunFindings findings = new RunFindings();
 
   private static final String ENDED = "The run was interrupted before it was complete.";
 
   Run(
       RunPlan plan,
-      RunContext parts,
+      RunContext context,
       Progress progress,
       Interruption interruption,
       RunClock clock) {
     this.clock = clock;
-    this.startMillis = clock.startMillis();
+
     this.plan = plan;
-    this.parts = parts;
+    this.context = context;
     this.progress = progress;
     this.interruption = interruption;
   }
 
   /**
-   * A run of the parts that are on the class path.
+   * Returns a run with the faults, checks and reports of the class path, on the real clock.
    *
    * @throws UsageException where there is no such system to upgrade to
    * @throws EnvironmentException where it cannot be had
@@ -127,10 +127,10 @@ public final class Run {
    */
   public RunOutcome execute(Invocation invocation, ClusterPool pool) {
     interruption.runBy(Thread.currentThread());
-    plan.check(parts.system());
-    var upgrade = parts.upgrade();
+    plan.check(context.system());
+    var upgrade = context.upgrade();
     if (upgrade != null) {
-      plan.checkUpgrade(parts.system(), upgrade);
+      plan.checkUpgrade(context.system(), upgrade);
     }
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
@@ -139,15 +139,16 @@ public final class Run {
   }
 
   private RunOutcome execute(RunDirectory run, List<String> command, ClusterPool pool) {
-    RunResults results = new RunResults(run, parts.checks(), parts.reports(), progress);
+    RunResults results = new RunResults(run, context.checks(), context.reports(), progress);
     @Nullable ClusterLease lease = null;
     try {
-      RunInfo.Origin origin = RunInfo.Origin.here(command, Instant.ofEpochMilli(startMillis));
-      run.write(plan.describe(origin, parts.system(), parts.upgrade()));
+      RunInfo.Origin origin =
+          RunInfo.Origin.here(command, Instant.ofEpochMilli(clock.startMillis()));
+      run.write(plan.describe(origin, context.system(), context.upgrade()));
       Documents.write(run.schedule(), plan.schedule());
       progress.phase("start");
       try {
-        lease = pool.lease(plan, parts.runtime(), launch(run));
+        lease = pool.lease(plan, context.runtime(), launch(run));
         onCluster(run, lease);
       } catch (InterruptedException ended) {
         findings.doubt(ENDED);
@@ -163,7 +164,8 @@ public final class Run {
     } catch (OrdealException refused) {
       findings.doubt(String.valueOf(refused.getMessage()));
       interruption.done(Thread.currentThread());
-      results.abandon(findings.history(startMillis), findings.evidence(), refused.exitCode());
+      results.abandon(
+          findings.history(clock.startMillis()), findings.evidence(), refused.exitCode());
       throw refused;
     } catch (IOException ours) {
       findings.doubt("The run broke off: %s.".formatted(ours.getMessage()));
@@ -171,7 +173,8 @@ public final class Run {
     interruption.done(Thread.currentThread());
     // Files cannot be written by a thread that is interrupted.
     Thread.interrupted();
-    RunOutcome outcome = results.conclude(findings.history(startMillis), findings.evidence());
+    RunOutcome outcome =
+        results.conclude(findings.history(clock.startMillis()), findings.evidence());
     if (lease != null) {
       giveBack(lease, outcome.results());
     }
@@ -188,14 +191,14 @@ public final class Run {
 
   private ClusterRuntime.Launch launch(RunDirectory run) {
     return new ClusterRuntime.Launch(
-        parts.system(),
+        context.system(),
         plan.spec(),
-        new ClientLaunch(parts.system(), plan.spec(), clock.originNanos()),
+        new ClientLaunch(context.system(), plan.spec(), clock.originNanos()),
         run.path(),
         clock.originNanos(),
         plan.disks(),
         plan.needs().contains(FaultRequirement.CLOCK),
-        parts.upgrade(),
+        context.upgrade(),
         progress::say);
   }
 
@@ -212,10 +215,11 @@ public final class Run {
     try (lease;
         NemesisJournal journal =
             new NemesisJournal(run.file("nodes/nemesis.jsonl"), cluster::nanos);
-        Fleet fleet = parts.fleets().apply(cluster)) {
+        Fleet fleet = context.fleets().apply(cluster)) {
       RunEvents events = new RunEvents(clock);
       Nemesis nemesis =
-          new Nemesis(cluster, parts.catalogue(), plan.schedule(), journal, events, progress::say);
+          new Nemesis(
+              cluster, context.catalogue(), plan.schedule(), journal, events, progress::say);
       plan.traits()
           .longerFlushInterval(plan.configuration())
           .ifPresent(nemesis::recordFlushInterval);
@@ -340,7 +344,7 @@ public final class Run {
                 "No broker was seen to take the place of a leader, so no fail-over was tested."));
       }
     }
-    new DrainStage(plan, parts, progress, findings, startMillis)
+    new DrainStage(plan, context, progress, findings, clock.startMillis())
         .drain(run, cluster, fleet, layout, recovery);
     if (!findings.unrecovered().isEmpty()) {
       findings.blameHarness(

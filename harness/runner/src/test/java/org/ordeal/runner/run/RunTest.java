@@ -554,7 +554,7 @@ class RunTest {
                     conduct,
                     world::send)));
     RunPlan plan = RunPlan.of(request, List.of(FakeWorld.workload()), catalogue, world.runtime());
-    RunContext parts =
+    RunContext context =
         new RunContext(
             world.runtime(),
             world.system(),
@@ -563,7 +563,7 @@ class RunTest {
             Map.of("durability", new FakeCheck()),
             world::fleet,
             List.of());
-    return new Run(plan, parts, progress, interruption, world.clock)
+    return new Run(plan, context, progress, interruption, world.clock)
         .execute(new Invocation(List.of("ordeal", "run"), store));
   }
 
