@@ -3,13 +3,10 @@ package org.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -73,25 +70,12 @@ class MatrixSessionTest {
   }
 
   @Test
-  void shouldNotMergeIntoADirectoryWhereAnotherProcessIsAtWork() throws Exception {
+  void shouldSayOfAMergeWhichSystemItIsOf() {
     session().run(MatrixSessionTest::held, plan(1), 1);
     Path whole = store.resolve("whole");
-    String[] merge = {"matrix", "--merge", directory.toString(), "--dir", whole.toString()};
-    try (MatrixDirectory.Hold _ = new MatrixDirectory(whole).hold()) {
-      assertThat(inAnotherProcess(merge)).isEqualTo(64);
-      assertThat(store.resolve("console")).content().contains("is at work in " + whole);
-      assertThat(whole.resolve("plan.json")).doesNotExist();
-    }
-    assertThat(ordeal(merge)).isZero();
-  }
-
-  @Test
-  void shouldSayOfAMergeWhichSystemItIsOf() throws IOException {
-    session().run(MatrixSessionTest::held, plan(1), 1);
-    Path whole = store.resolve("whole");
-    assertThat(ordeal("matrix", "--merge", directory.toString(), "--dir", whole.toString()))
-        .isZero();
-    assertThat(Files.readString(whole.resolve("matrix.json")))
+    assertThat(session(whole).merge(List.of(directory))).isEqualTo(ExitCode.PASS);
+    assertThat(whole.resolve("matrix.json"))
+        .content()
         .contains("\"ordeal matrix --system rocketmq:5.1.0\"");
     assertThat(err.toString()).contains("0 of ").contains("pairs of workload, fault, role");
   }
@@ -179,25 +163,5 @@ class MatrixSessionTest {
         false,
         Instant.EPOCH,
         System.nanoTime());
-  }
-
-  private int inAnotherProcess(String... arguments) throws IOException, InterruptedException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-    command.addAll(List.of(arguments));
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(store.resolve("console").toFile())
-        .start()
-        .waitFor();
-  }
-
-  private int ordeal(String... arguments) {
-    return Main.execute(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
   }
 }

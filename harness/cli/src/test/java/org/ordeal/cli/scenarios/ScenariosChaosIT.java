@@ -2,14 +2,14 @@ package org.ordeal.cli.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.cli.CommandRun;
@@ -17,10 +17,11 @@ import org.ordeal.model.failure.ExitCode;
 
 /**
  * The scenarios of {@code mvn verify -Pchaos}: workload, topology, flush mode and faults. {@code
- * -Dordeal.scenarios=full} runs all of them, {@code short} those that a change should pass.
+ * -Dordeal.scenarios=full} runs all of them, {@code short} those that a change should pass. A
+ * scenario that is inconclusive fails.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ScenariosIT {
+class ScenariosChaosIT {
 
   private final AtomicInteger carriedOut = new AtomicInteger();
 
@@ -70,37 +71,35 @@ class ScenariosIT {
     };
   }
 
-  /** Returns the command line; system properties put another broker, or more time, to the same. */
-  private static String[] command(String scenario) {
-    String[] words = scenario.split(" ");
-    List<String> command = new ArrayList<>(List.of("run", words[0]));
-    command.add("--topology=" + words[1]);
-    command.add("--flush=" + words[2]);
-    command.add("--faults=" + words[3]);
-    command.add("--system=" + System.getProperty("ordeal.system", "reference"));
-    command.add("--runtime=" + System.getProperty("ordeal.runtime", "process"));
-    command.add("--time=" + System.getProperty("ordeal.time", "30s"));
-    command.add("--seed=" + System.getProperty("ordeal.seed", "1"));
-    command.add("--store=" + System.getProperty("ordeal.store", "target/store"));
-    return command.toArray(String[]::new);
-  }
-
   @ParameterizedTest(name = "{0}")
   @MethodSource("scenarios")
-  void shouldKeepItsPromises(String scenario) {
-    assertPasses(command(scenario));
+  void shouldKeepItsPromises(String scenario, @TempDir Path directory) {
+    String[] words = scenario.split(" ");
+    // System properties put another broker, or more time, to the same scenarios.
+    assertPasses(
+        WaitingSchedule.run(
+            directory,
+            words[3],
+            words[0],
+            "--topology=" + words[1],
+            "--flush=" + words[2],
+            "--system=" + System.getProperty("ordeal.system", "reference"),
+            "--runtime=" + System.getProperty("ordeal.runtime", "process"),
+            "--time=" + System.getProperty("ordeal.time", "30s"),
+            "--seed=" + System.getProperty("ordeal.seed", "1"),
+            "--store=" + System.getProperty("ordeal.store", "target/store")));
   }
 
   @Test
   void shouldPassTheSmokeTest() {
     assertPasses(
-        "smoke",
-        "--system=" + System.getProperty("ordeal.system", "reference"),
-        "--store=" + System.getProperty("ordeal.store", "target/store"));
+        CommandRun.of(
+            "smoke",
+            "--system=" + System.getProperty("ordeal.system", "reference"),
+            "--store=" + System.getProperty("ordeal.store", "target/store")));
   }
 
-  private void assertPasses(String... command) {
-    CommandRun run = CommandRun.of(command);
+  private void assertPasses(CommandRun run) {
 
     System.out.println(run.output());
     Assumptions.assumeTrue(

@@ -25,7 +25,7 @@ import org.ordeal.model.store.Documents;
  * Two of three DLedger nodes lose power while the third is paused; they elect each other and
  * truncate the only good copy.
  */
-class TruncatedGoodCopyIT {
+class TruncatedGoodCopyChaosIT {
 
   private static final String SCHEDULE =
       "src/test/resources/org/ordeal/cli/scenarios/two-cut-third-paused.json";

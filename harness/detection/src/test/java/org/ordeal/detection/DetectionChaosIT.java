@@ -9,14 +9,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cli.Main;
-import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.disk.FuseSupport;
 
 /**
  * Brokers with a known bug are caught on a real cluster, by anomalies that name the bug; the whole
  * set is run by {@code ordeal detect}. Without this a pass would mean nothing.
  */
-class DetectionIT {
+class DetectionChaosIT {
 
   /** On a busy machine a leader may be deposed before the fault is in force. */
   private static final String ATTEMPTS = "4";
@@ -25,9 +24,7 @@ class DetectionIT {
 
   @Test
   void shouldCatchLostMessagesAndStaleReads() {
-    assumeThat(ReferenceProvider.home().resolve("reference-broker/target/lib"))
-        .as("the reference broker must be packaged: mvn package -pl reference-broker")
-        .isDirectory();
+
     assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
     StringWriter said = new StringWriter();
 

@@ -1,7 +1,6 @@
 package org.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -16,10 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.daemon.StaleMounts;
 import org.ordeal.history.Results;
@@ -29,7 +26,7 @@ import org.ordeal.model.store.RunDirectory;
 /**
  * A harness that is told to stop, or killed, in the midst of its work: nothing of it stays behind.
  */
-class EndedHarnessTest {
+class EndedHarnessIT {
 
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -43,13 +40,6 @@ class EndedHarnessTest {
 
   @TempDir private Path directory;
   private @Nullable Process harness;
-
-  @BeforeEach
-  void needsABroker() {
-    assumeThat(ReferenceProvider.home().resolve("reference-broker/target/lib"))
-        .as("the reference broker must be packaged: mvn package -pl reference-broker")
-        .isDirectory();
-  }
 
   private void beginARun() throws IOException {
     List<String> words =

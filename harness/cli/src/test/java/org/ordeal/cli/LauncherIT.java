@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.systems.ReferenceProvider;
 
 /** The script {@code ordeal}, on a build without a class in it. */
-class LauncherTest {
+class LauncherIT {
 
   @TempDir Path home;
 
