@@ -47,6 +47,11 @@ public interface Fault {
   /** Returns the requirements on the environment. */
   Set<FaultRequirement> needs();
 
+  /** Returns how it wants the fault disks of a run; empty where any way will do. */
+  default Optional<DiskSetup> diskSetup(Map<String, Object> attributes) {
+    return Optional.empty();
+  }
+
   /**
    * Returns whether it is over by itself when {@link #inject} returns, so that healing only
    * verifies.

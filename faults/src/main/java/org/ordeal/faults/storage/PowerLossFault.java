@@ -2,8 +2,10 @@ package org.ordeal.faults.storage;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.faults.Attribute;
+import org.ordeal.faults.DiskSetup;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
@@ -104,29 +106,15 @@ public final class PowerLossFault extends DiskFault {
         SETUP);
   }
 
-  /**
-   * Returns whether a power loss with these attributes wants all disks written back before the load
-   * begins.
-   *
-   * @throws IllegalArgumentException with a sentence, where an attribute is unknown or out of
-   *     bounds
-   */
-  public boolean wantsDurableSetup(Map<String, Object> given) {
-    return DURABLE.equals(complete(given).get(SETUP.name()));
-  }
-
-  /**
-   * Returns how the disks of a run are to be mounted for a power loss with these attributes.
-   *
-   * @throws IllegalArgumentException with a sentence, where an attribute is unknown or out of
-   *     bounds
-   */
-  public WriteBackPolicy writeBack(Map<String, Object> given) {
+  @Override
+  public Optional<DiskSetup> diskSetup(Map<String, Object> given) {
     Map<String, Object> attributes = complete(given);
-    return new WriteBackPolicy(
-        MetadataMode.of(String.valueOf(attributes.get(METADATA.name()))),
-        ToxicFault.number(attributes, DATA_AGE.name()),
-        ToxicFault.number(attributes, METADATA_AGE.name()));
+    WriteBackPolicy writeBack =
+        new WriteBackPolicy(
+            MetadataMode.of(String.valueOf(attributes.get(METADATA.name()))),
+            ToxicFault.number(attributes, DATA_AGE.name()),
+            ToxicFault.number(attributes, METADATA_AGE.name()));
+    return Optional.of(new DiskSetup(writeBack, DURABLE.equals(attributes.get(SETUP.name()))));
   }
 
   /** Beside what every attribute refuses, ages that leave the canary no time to prove a disk. */

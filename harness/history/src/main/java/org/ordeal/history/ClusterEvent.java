@@ -33,6 +33,7 @@ public sealed interface ClusterEvent {
    * One injection of a fault.
    *
    * @param number unique among the faults of a history
+   * @param traits what it can do; a history keeps no wording
    * @param nodes the nodes that it hits; empty while they are not known
    * @param attributes the settings that were asked for, without defaults
    * @param flushInterval of the brokers, if it is longer than RocketMQ's default
@@ -40,7 +41,8 @@ public sealed interface ClusterEvent {
   record Fault(
       String name,
       int number,
-      String target,
+      FaultTraits traits,
+      FaultTarget target,
       List<String> nodes,
       Map<String, Object> attributes,
       @Nullable Duration flushInterval) {

@@ -106,7 +106,8 @@ record EventFormat(Operation operation, String source, long line) {
   /** Fills the value of a fault's event, and returns the type of its operation. */
   private static OperationType write(FaultChanged change, Map<String, Object> value) {
     Fault fault = change.fault();
-    value.put("target", fault.target());
+    value.put("traits", fault.traits().labels());
+    value.put("target", fault.target().toString());
     value.put("nodes", fault.nodes());
     value.put("number", (long) fault.number());
     if (!fault.attributes().isEmpty()) {
@@ -175,7 +176,10 @@ record EventFormat(Operation operation, String source, long line) {
         new Fault(
             operation.f(),
             number("number").orElse(0L).intValue(),
-            text("target"),
+            value().containsKey("traits")
+                ? FaultTraits.ofLabels(names("traits"))
+                : OlderFaults.traits(operation.f(), map("attributes")),
+            FaultTarget.named(text("target")).orElse(FaultTarget.TOLD),
             names("nodes"),
             map("attributes"),
             number("flush_interval_ms").map(Duration::ofMillis).orElse(null));

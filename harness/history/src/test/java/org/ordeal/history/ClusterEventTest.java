@@ -29,12 +29,19 @@ import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
+import org.ordeal.history.FaultTraits.Trait;
 
 class ClusterEventTest {
 
   private static final Fault CUT =
       new Fault(
-          "power-loss", 2, "all", List.of("n0"), Map.of("data_age_ms", 5L), Duration.ofSeconds(60));
+          "power-loss",
+          2,
+          FaultTraits.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED),
+          FaultTarget.ALL,
+          List.of("n0"),
+          Map.of("data_age_ms", 5L),
+          Duration.ofSeconds(60));
 
   private static final String BEGUN =
       "'type':'invoke','f':'kill','value':{'stage':'inject','number':1}";

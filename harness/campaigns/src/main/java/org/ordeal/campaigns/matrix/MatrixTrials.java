@@ -11,6 +11,8 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
@@ -142,13 +144,18 @@ public record MatrixTrials(
    * @throws ImpossibleException where the system cannot have the cell, or it could give no verdict
    */
   public RunPlan plan(MatrixCell cell, long seed) {
-    if (Systems.traits(system).has(SystemTraits.Behaviour.MAPPED_LOG)
-        && cell.words().stream().anyMatch(word -> word.startsWith("disk-full"))) {
-      throw new ImpossibleException(
-          "disk-full is left out for %s: it writes its log through memory maps, and a fault disk cannot answer a store to a map with SIGBUS, as a full local disk does."
-              .formatted(system));
-    }
     RunSpec request = request(cell, seed);
+    for (FaultRequest fault : request.faults().requests()) {
+      if (Systems.traits(system).has(SystemTraits.Behaviour.MAPPED_LOG)
+          && catalogue
+              .traits()
+              .getOrDefault(fault.fault(), FaultTraits.UNKNOWN)
+              .has(Trait.FILLS_DISK)) {
+        throw new ImpossibleException(
+            "%s is left out for %s: it writes its log through memory maps, and a fault disk cannot answer a store to a map with SIGBUS, as a full local disk does."
+                .formatted(fault.fault(), system));
+      }
+    }
     RunPlan plan = RunPlan.of(request, Workloads.all(), catalogue, clusters);
     if (request.faults().requests().contains(FaultRequest.MIXED)) {
       throw new UsageException(

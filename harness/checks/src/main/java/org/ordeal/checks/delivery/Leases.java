@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.ordeal.checks.explanation.FaultEffect;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
@@ -48,7 +47,7 @@ final class Leases {
       disturbed = true;
       contested = false;
     }
-    if (FaultEffect.of(change.fault().name()).destroys()) {
+    if (change.fault().traits().destroys()) {
       leases.clear();
       // After a failed attempt to heal the data is gone already: a later grant counts.
       if (change.stage().over() || change.stage() == ClusterEvent.Stage.NOT_HEALED) {

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.ordeal.checks.explanation.FaultEffect;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * Tracks the faults that may keep a consumer from reading a replica that is up: those of the
@@ -18,9 +18,6 @@ final class ReadObstacles {
 
   /** Stands for the end of a fault that has not ended. */
   private static final long NEVER = Long.MAX_VALUE;
-
-  private static final Set<String> NETWORK_FAULTS =
-      Set.of("partition", "latency", "bandwidth", "reset", "blackhole");
 
   private record Obstacle(ClusterEvent.Fault fault, long endNanos) {}
 
@@ -57,10 +54,12 @@ final class ReadObstacles {
     for (Obstacle obstacle : faults.values()) {
       ClusterEvent.Fault fault = obstacle.fault;
       boolean own = fault.nodes().contains(replica);
-      if (own && FaultEffect.of(fault.name()).destroys()) {
+      if (own && fault.traits().destroys()) {
         return NEVER;
       }
-      if (own || NETWORK_FAULTS.contains(fault.name()) || !brokers.containsAll(fault.nodes())) {
+      if (own
+          || fault.traits().has(Trait.SLOWS_NETWORK, Trait.CUTS_NETWORK)
+          || !brokers.containsAll(fault.nodes())) {
         since = Math.max(since, obstacle.endNanos);
       }
     }

@@ -5,17 +5,15 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Operation;
 
 /**
- * Times in which the fault {@code clock} had set the wall clock of a node wrong. Brokers count by
- * it when a message is due, or no longer hidden: nothing is concluded from a time across such a
- * fault, nor from the time after it in which the clock may not have come to where it had been. Not
- * thread-safe.
+ * Times in which a fault had set the wall clock of a node wrong. Brokers count by it when a message
+ * is due, or no longer hidden: nothing is concluded from a time across such a fault, nor from the
+ * time after it in which the clock may not have come to where it had been. Not thread-safe.
  */
 final class WrongClocks {
-
-  private static final String CLOCK = "clock";
 
   /** Offset of a fault that does not tell it: the default. */
   private static final long OFFSET_MILLIS = 60_000;
@@ -31,7 +29,7 @@ final class WrongClocks {
   /** Takes the next event of the fault runner. */
   void take(Operation event) {
     if (!(ClusterEvent.of(event) instanceof FaultChanged change)
-        || !change.fault().name().equals(CLOCK)) {
+        || !change.fault().traits().has(Trait.SHIFTS_CLOCK)) {
       return;
     }
     if (change.stage() == ClusterEvent.Stage.BEGINNING) {

@@ -14,14 +14,17 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.Explanation;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
 
 /**
@@ -36,6 +39,9 @@ import org.ordeal.history.Operation;
  * message): what a single damaged node of three had, the others have too. A log is damaged from the
  * first damaged byte on, which the fault runner tells by the send of the message in front of it.
  * They explain none of a message that was sent, or still read, after the recovery.
+ *
+ * <p>A fault that only slows nodes, such as latency, explains a loss only where a fail-over was
+ * seen under it.
  *
  * <p>A leader has everything that its group acknowledged. So a fault explains no loss where the
  * same node led from before it to the end, and kept its data: see {@link SparedLeaders}.
@@ -72,6 +78,9 @@ public final class FaultTimeline {
   /** By name of a broker group: its nodes, as the fault runner tells their roles. */
   private final Map<String, Set<String>> groups = new HashMap<>();
 
+  /** By name of a broker group: the node that last claimed to lead it. */
+  private final Map<String, String> lastLeaders = new HashMap<>();
+
   private final SparedLeaders leaders = new SparedLeaders(groups, windows);
 
   private final TreeMap<Long, Long> positions = new TreeMap<>();
@@ -107,11 +116,36 @@ public final class FaultTimeline {
     } else if (event instanceof RoleChanged change) {
       groups.computeIfAbsent(change.group(), name -> new HashSet<>()).add(change.node());
       leaders.take(position, change);
+      if (change.role() == BrokerRole.LEADER) {
+        String former = lastLeaders.put(change.group(), change.node());
+        if (former != null && !former.equals(change.node())) {
+          failedOver(change.group());
+        }
+      }
     } else if (event instanceof RolesUnknown) {
       leaders.forget();
     } else if (event instanceof RecoveryEnded recovery && recovery.recovered()) {
       settling.forEach(window -> window.settle(position, nanos));
       settling.clear();
+    }
+  }
+
+  /**
+   * Attributes a fail-over to the faults that only slow a group, unless another one explains it.
+   */
+  private void failedOver(String group) {
+    Set<String> members = groups.getOrDefault(group, Set.of());
+    List<FaultWindow> acting =
+        windows.stream()
+            .filter(window -> window.settledAt == FaultWindow.OPEN && mayHit(window, group))
+            .filter(window -> !window.nodes.stream().allMatch(NodeKind.CLIENT::names))
+            .toList();
+    if (acting.stream()
+        .noneMatch(
+            window ->
+                window.traits.takes(LossCause.UNREPLICATED)
+                    && !Collections.disjoint(window.nodes, members))) {
+      acting.forEach(window -> window.causedFailOver = true);
     }
   }
 
@@ -149,12 +183,12 @@ public final class FaultTimeline {
     long from = Math.max(0, nanos - age);
     for (int i = windows.size() - 1; i >= 0; i--) {
       FaultWindow earlier = windows.get(i);
-      if (earlier.effect.holdsSyncs() && earlier.healedNanos >= from) {
+      if (earlier.traits.has(Trait.STALLS_SYNCS, Trait.FAILS_SYNCS)
+          && earlier.healedNanos >= from) {
         from = Math.min(from, Math.max(0, earlier.beganNanos - age));
       }
     }
-    return new FaultWindow(
-        fault.name(), fault.number(), position, nanos, firstSince(from, position), from);
+    return new FaultWindow(fault, position, nanos, firstSince(from, position), from);
   }
 
   /** Returns the position of the first event since a time, to within the resolution. */
@@ -256,7 +290,7 @@ public final class FaultTimeline {
 
   /** Returns the first position of which {@link #damagedMost} holds. */
   private long damagedMostSince(FaultWindow damage) {
-    return damage.effect.takes(LossCause.DAMAGED)
+    return damage.traits.takes(LossCause.DAMAGED)
         ? windows.stream()
             .flatMapToLong(
                 window ->
@@ -274,8 +308,8 @@ public final class FaultTimeline {
         .filter(window -> window.nodes.isEmpty() || window.nodes.contains(node))
         .anyMatch(
             window ->
-                (window.effect.takes(LossCause.DAMAGED) && storedTo >= window.damagedSince(node))
-                    || (window.effect.takes(LossCause.UNREPLICATED)
+                (window.traits.takes(LossCause.DAMAGED) && storedTo >= window.damagedSince(node))
+                    || (window.traits.takes(LossCause.UNREPLICATED)
                         && window.reachesBackTo <= storedTo
                         && storedFrom <= window.settledAt));
   }
@@ -314,7 +348,7 @@ public final class FaultTimeline {
       FaultWindow window = windows.get(i);
       BitSet causes = new BitSet();
       for (LossCause cause : LossCause.values()) {
-        causes.set(bit(i, cause), window.effect.takes(cause) && !leaders.keepAll(window, cause));
+        causes.set(bit(i, cause), window.takes(cause) && !leaders.keepAll(window, cause));
       }
       if (causes.isEmpty() || !mayHit(window, key)) {
         continue;

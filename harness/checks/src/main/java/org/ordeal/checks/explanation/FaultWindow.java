@@ -2,7 +2,10 @@ package org.ordeal.checks.explanation;
 
 import java.util.Map;
 import java.util.Set;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Explanation;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 
 /**
@@ -15,7 +18,7 @@ final class FaultWindow {
   static final long OPEN = Long.MAX_VALUE;
 
   final String fault;
-  final FaultEffect effect;
+  final FaultTraits traits;
   final long beganAt;
   final long beganNanos;
 
@@ -38,6 +41,9 @@ final class FaultWindow {
   /** Nodes that the fault hits; empty where the history does not name them. */
   Set<String> nodes = Set.of();
 
+  /** True once a fail-over was seen that only this fault, or one like it, can have caused. */
+  boolean causedFailOver;
+
   long healedNanos = OPEN;
 
   /** Last event of the time in which a message that is sent may be lost to this fault. */
@@ -46,15 +52,14 @@ final class FaultWindow {
   long settledNanos = OPEN;
 
   FaultWindow(
-      String fault,
-      int number,
+      ClusterEvent.Fault fault,
       long beganAt,
       long beganNanos,
       long reachesBackTo,
       long reachesBackToNanos) {
-    this.fault = fault;
-    this.effect = FaultEffect.of(fault);
-    this.number = number;
+    this.fault = fault.name();
+    this.traits = fault.traits();
+    this.number = fault.number();
     this.beganAt = beganAt;
     this.beganNanos = beganNanos;
     this.reachesBackTo = reachesBackTo;
@@ -66,12 +71,17 @@ final class FaultWindow {
     settledNanos = nanos;
   }
 
+  /** Returns whether the fault can take messages by a cause: by its traits, or as was seen. */
+  boolean takes(LossCause cause) {
+    return traits.takes(cause) || (cause == LossCause.UNREPLICATED && causedFailOver);
+  }
+
   /**
    * Returns whether the fault can have taken a message by this cause, if the replicas that it
    * spared did not have the message.
    */
   boolean explains(LossCause cause, Disappearance gone) {
-    return effect.takes(cause)
+    return takes(cause)
         && beganAt < gone.missedAt()
         && gone.sentAt() <= settledAt
         && gone.presentAt() <= settledAt
@@ -87,11 +97,11 @@ final class FaultWindow {
 
   /** Returns the first event at which a message may stand in the damaged data of a node. */
   long damagedSince(String node) {
-    return damagedSince.getOrDefault(node, effect == FaultEffect.ROLLS_BACK ? reachesBackTo : 0);
+    return damagedSince.getOrDefault(node, traits.has(Trait.ROLLS_BACK_FILES) ? reachesBackTo : 0);
   }
 
   private long damagedSinceNanos() {
-    if (effect == FaultEffect.ROLLS_BACK) {
+    if (traits.has(Trait.ROLLS_BACK_FILES)) {
       return reachesBackToNanos;
     }
     return damagedSince.keySet().containsAll(nodes) ? sparedUntilNanos : 0;

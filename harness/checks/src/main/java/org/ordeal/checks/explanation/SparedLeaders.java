@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 
 /**
@@ -62,14 +63,14 @@ final class SparedLeaders {
 
   private boolean mayHaveLost(String leader, FaultWindow fault, LossCause cause) {
     // With transientStorePoolEnable, acknowledged messages are in the memory of the process.
-    if (fault.effect == FaultEffect.ENDS_PROCESS && fault.nodes.contains(leader)) {
+    if (fault.traits.has(Trait.ENDS_PROCESS) && fault.nodes.contains(leader)) {
       return true;
     }
     // A follower gets again what it forgot; damage may stay unseen until the leader's copy is gone.
     return windows.stream()
         .filter(other -> other.beganAt <= fault.settledAt || cause == LossCause.DAMAGED)
         .filter(other -> other.nodes.contains(leader) || !ofBrokers(other))
-        .anyMatch(other -> other.effect.destroys());
+        .anyMatch(other -> other.traits.destroys() || other.traits.has(Trait.UNKNOWN));
   }
 
   /** Returns whether a fault names its nodes, and all of them are known as brokers. */

@@ -6,7 +6,7 @@
  * with the result. Whoever knows what the configuration promises to survive excuses these and
  * nothing else: an occurrence without an explanation is a failure everywhere.
  *
- * <p>{@link org.ordeal.checks.explanation.FaultEffect} is the table of what each fault can take.
+ * <p>The {@link org.ordeal.history.FaultTraits} in a fault's events say what it can take.
  */
 @NullMarked
 package org.ordeal.checks.explanation;

@@ -82,7 +82,7 @@ class LogExplanationsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"latency", "bandwidth", "disk-full", "slow-fsync", "a-plug-in's"})
+  @ValueSource(strings = {"latency", "bandwidth", "disk-full", "slow-fsync"})
   void shouldExplainNothingByFaultsThatTakeNothing(String fault) {
     CheckResult result =
         fault(new LogHistory().sent("a", 0), fault)

@@ -154,7 +154,8 @@ public final class ReproduceCommand implements Callable<Integer> {
     String build =
         Digests.ofClassPath(System.getProperty("java.class.path"))
             + system.digest()
-            + plan.upgradeTo()
+            + plan.needs()
+                .upgradeTo()
                 .map(other -> Systems.resolve(other, console::say).digest())
                 .orElse("");
     Signature signature = Signature.of(failed);

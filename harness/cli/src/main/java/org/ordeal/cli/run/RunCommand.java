@@ -74,7 +74,7 @@ public final class RunCommand implements Callable<Integer> {
     Systems.check(request.system());
     ClusterRuntime runtime = Runtimes.named(request.cluster().runtime());
     RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
-    plan.upgradeTo().ifPresent(Systems::check);
+    plan.needs().upgradeTo().ifPresent(Systems::check);
     Systems.outline(request.system()).ifPresent(plan::check);
     // A schedule on standard output is one that --schedule reads: nothing else goes there.
     Console console = Console.of(spec, json || dryRun);

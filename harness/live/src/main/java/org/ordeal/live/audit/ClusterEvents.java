@@ -44,7 +44,8 @@ final class ClusterEvents {
           new ClusterEvent.Fault(
               fault.fault(),
               number,
-              fault.target().toString(),
+              fault.traits(),
+              fault.target(),
               fault.nodes(),
               Map.of(),
               flushInterval.apply(fault).orElse(null));

@@ -1,13 +1,13 @@
 package org.ordeal.model.run;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.runner.plan.FaultCatalogue;
 
 /**
  * One fault as the user asked for it.
@@ -80,7 +80,14 @@ public record FaultRequest(
   private static FaultTarget target(String fault, String label) {
     return FaultTarget.named(label)
         .orElseThrow(
-            () -> FaultCatalogue.unknownTarget(FaultCatalogue.ofClassPath().named(fault), label));
+            () ->
+                UsageException.unknownName(
+                    "target of " + fault,
+                    label,
+                    EnumSet.complementOf(EnumSet.of(FaultTarget.OBSERVED, FaultTarget.TOLD))
+                        .stream()
+                        .map(FaultTarget::toString)
+                        .toList()));
   }
 
   private static Map<String, Object> attributes(String word, List<String> settings) {

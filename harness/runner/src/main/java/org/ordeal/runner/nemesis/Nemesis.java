@@ -338,7 +338,8 @@ public final class Nemesis {
     return new ClusterEvent.Fault(
         entry.fault(),
         action.number,
-        entry.target().toString(),
+        entry.traits(),
+        entry.target(),
         action.nodes(),
         entry.attributes(),
         flushInterval);

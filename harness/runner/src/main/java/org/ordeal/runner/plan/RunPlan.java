@@ -3,13 +3,10 @@ package org.ordeal.runner.plan;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterSpec;
@@ -18,9 +15,6 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
-import org.ordeal.faults.disk.WriteBackPolicy;
-import org.ordeal.faults.process.UpgradeFault;
-import org.ordeal.faults.storage.PowerLossFault;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
@@ -58,11 +52,7 @@ public record RunPlan(
     Schedule schedule,
     Promise promise,
     double ratePerSecond,
-    Set<FaultRequirement> needs) {
-
-  public RunPlan {
-    needs = Set.copyOf(needs);
-  }
+    FaultNeeds needs) {
 
   /** A bound on what is asked of the clients; the recorder keeps up with a tenth of it. */
   private static final int MOST_RATE = 1_000_000;
@@ -129,8 +119,7 @@ public record RunPlan(
       schedule = planner.declare(request.faults().schedule());
     }
     checkControllers(spec, schedule);
-    checkDisks(schedule);
-    checkUpgrades(schedule);
+
     Promise documented = Promises.documented(configuration, schedule, groups(spec));
     return new RunPlan(
         request,
@@ -139,7 +128,7 @@ public record RunPlan(
         schedule,
         Promises.required(request.requirement(), documented),
         request.load().rate() == null ? workload.defaults().ratePerSecond() : request.load().rate(),
-        needs(schedule, catalogue));
+        FaultNeeds.of(schedule, catalogue));
   }
 
   private static Schedule draw(
@@ -148,12 +137,8 @@ public record RunPlan(
         planner.plan(request.seed(), request.load().time().toMillis(), request.faults().requests());
     return Systems.traits(request.system())
         .reactionToSilence(configuration)
-        .filter(
-            _ ->
-                !request
-                    .faults()
-                    .requests()
-                    .contains(FaultRequest.MIXED)) // its steps wait for events
+        // The steps of mixed faults wait for events.
+        .filter(_ -> !request.faults().requests().contains(FaultRequest.MIXED))
         .map(reaction -> SilentFaults.outlasting(drawn, reaction))
         // Two losses with nothing but a longer partition between them still count as one.
         .filter(
@@ -182,12 +167,12 @@ public record RunPlan(
   /**
    * Returns {@code run.json}, which has no secret.
    *
-   * @param upgrade the system that {@link #upgradeTo} names
+   * @param upgrade the system that {@link FaultNeeds#upgradeTo} names
    */
   public RunInfo describe(
       RunInfo.Origin origin, SystemUnderTest system, @Nullable SystemUnderTest upgrade) {
     Map<String, String> given = request.cluster().properties();
-    StoreDisks disks = disks();
+    StoreDisks disks = needs.disks();
     return new RunInfo(
         origin,
         request
@@ -232,13 +217,14 @@ public record RunPlan(
             sentence -> {
               throw new ImpossibleException(sentence);
             });
-    if (needs.contains(FaultRequirement.COMMANDS)
+    String commanding = needs.requirements().get(FaultRequirement.COMMANDS);
+    if (commanding != null
         && system
             .commands(spec, (node, port) -> InetSocketAddress.createUnresolved(node.name(), 0))
             .isEmpty()) {
       throw new ImpossibleException(
-          "The faults transfer and membership need a group that takes an operator's commands, and %s in the topology %s has none."
-              .formatted(system.name(), spec.topology().label()));
+          "The fault %s needs a group that takes an operator's commands, and %s in the topology %s has none."
+              .formatted(commanding, system.name(), spec.topology().label()));
     }
   }
 
@@ -301,40 +287,6 @@ public record RunPlan(
     }
   }
 
-  private static Set<FaultRequirement> needs(Schedule schedule, FaultCatalogue catalogue) {
-    Set<FaultRequirement> needs = EnumSet.noneOf(FaultRequirement.class);
-    schedule.faults().forEach(entry -> needs.addAll(catalogue.named(entry.fault()).needs()));
-    return needs;
-  }
-
-  /** The fault disks under every broker's store; null for none. */
-  public @Nullable StoreDisks disks() {
-    if (!needs.contains(FaultRequirement.DISK)) {
-      return null;
-    }
-    List<WriteBackPolicy> ways = writeBack(schedule);
-    return new StoreDisks(
-        ways.isEmpty() ? WriteBackPolicy.LINUX : ways.getFirst(),
-        needs.contains(FaultRequirement.DISK_LINK));
-  }
-
-  /** Returns whether the disks are to be written back before the load begins. */
-  public boolean wantsDurableSetup() {
-    PowerLossFault fault = new PowerLossFault();
-    return schedule.faults().stream()
-        .filter(entry -> entry.fault().equals(fault.name()))
-        .anyMatch(entry -> fault.wantsDurableSetup(entry.attributes()));
-  }
-
-  private static List<WriteBackPolicy> writeBack(Schedule schedule) {
-    PowerLossFault fault = new PowerLossFault();
-    return schedule.faults().stream()
-        .filter(entry -> entry.fault().equals(fault.name()))
-        .map(entry -> fault.writeBack(entry.attributes()))
-        .distinct()
-        .toList();
-  }
-
   private static void checkControllers(ClusterSpec spec, Schedule schedule) {
     for (Schedule.Entry entry : schedule.faults()) {
       if (entry.target().needsControllers() && spec.controllers().isEmpty()) {
@@ -342,36 +294,6 @@ public record RunPlan(
             "The fault %s:%s needs controllers, and the topology %s has none."
                 .formatted(entry.fault(), entry.target(), spec.topology().label()));
       }
-    }
-  }
-
-  private static void checkDisks(Schedule schedule) {
-    if (writeBack(schedule).size() > 1) {
-      throw new UsageException(
-          "A disk is mounted with one way to write back what is not synced, so all power losses of"
-              + " a run must name the same metadata, data_age_ms and metadata_age_ms.");
-    }
-  }
-
-  /** The system that the fault {@code upgrade} changes to; empty where it is not injected. */
-  public Optional<String> upgradeTo() {
-    return upgrades(schedule).stream().findFirst();
-  }
-
-  private static List<String> upgrades(Schedule schedule) {
-    return schedule.faults().stream()
-        .filter(entry -> entry.fault().equals(UpgradeFault.NAME))
-        .map(entry -> String.valueOf(entry.attributes().get(UpgradeFault.TO)))
-        .distinct()
-        .toList();
-  }
-
-  private static void checkUpgrades(Schedule schedule) {
-    List<String> systems = upgrades(schedule);
-    if (systems.size() > 1) {
-      throw new UsageException(
-          "All upgrades of a run must be to the same system, not to %s."
-              .formatted(String.join(" and ", systems)));
     }
   }
 

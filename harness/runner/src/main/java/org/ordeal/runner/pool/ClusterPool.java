@@ -58,9 +58,9 @@ public final class ClusterPool implements AutoCloseable {
   static boolean mayShare(RunPlan plan) {
     return plan.request().cluster().runtime().equals("process")
         && WORKLOADS.contains(plan.workload().name())
-        && PLAIN.containsAll(plan.needs())
+        && PLAIN.containsAll(plan.needs().requirements().keySet())
         && plan.schedule().faults().stream().noneMatch(entry -> leavesDamage(entry.traits()))
-        && (plan.disks() == null || StoreDisks.PLAIN.equals(plan.disks()));
+        && (plan.needs().disks() == null || StoreDisks.PLAIN.equals(plan.needs().disks()));
   }
 
   /**

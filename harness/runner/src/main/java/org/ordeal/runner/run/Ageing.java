@@ -62,7 +62,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    * Dirty pages of memory maps stay with the kernel.
    */
   void writeBack() throws IOException {
-    if (!plan.wantsDurableSetup()) {
+    if (!plan.needs().durableSetup()) {
       return;
     }
     DiskControl disks = cluster.disks().orElseThrow();

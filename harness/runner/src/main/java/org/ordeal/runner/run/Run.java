@@ -96,7 +96,8 @@ public final class Run {
       org.ordeal.cluster.SystemUnderTest system,
       Progress progress,
       Interruption interruption) {
-    var upgrade = plan.upgradeTo().map(name -> Systems.resolve(name, progress::say)).orElse(null);
+    var upgrade =
+        plan.needs().upgradeTo().map(name -> Systems.resolve(name, progress::say)).orElse(null);
     return new Run(
         plan,
         RunContext.ofClassPath(runtime, system, upgrade),
@@ -196,8 +197,8 @@ public final class Run {
         new ClientLaunch(context.system(), plan.spec(), clock.originNanos()),
         run.path(),
         clock.originNanos(),
-        plan.disks(),
-        plan.needs().contains(FaultRequirement.CLOCK),
+        plan.needs().disks(),
+        plan.needs().requirements().containsKey(FaultRequirement.CLOCK),
         context.upgrade(),
         progress::say);
   }
@@ -241,7 +242,7 @@ public final class Run {
 
   /** Returns whether a verdict may rest on what the disks do; nothing is loaded where none may. */
   private boolean disksAreProven(RunningCluster cluster) {
-    if (plan.disks() == null) {
+    if (plan.needs().disks() == null) {
       return true;
     }
     List<String> brokers =
@@ -256,7 +257,7 @@ public final class Run {
 
   /** Returns whether disk faults can hit the brokers' logs; nothing is loaded where they cannot. */
   private boolean logsAreOnFaultDisks(RunningCluster cluster) throws InterruptedException {
-    if (plan.disks() == null) {
+    if (plan.needs().disks() == null) {
       return true;
     }
     List<String> without =

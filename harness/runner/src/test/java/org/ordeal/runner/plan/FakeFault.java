@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.ordeal.faults.Attribute;
+import org.ordeal.faults.DiskSetup;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -18,6 +19,7 @@ import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetOption;
+import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
@@ -110,6 +112,14 @@ public record FakeFault(
   @Override
   public FaultTraits traits(Map<String, Object> attributes) {
     return OlderFaults.traits(name, attributes);
+  }
+
+  @Override
+  public Optional<DiskSetup> diskSetup(Map<String, Object> attributes) {
+    return name.equals("power-loss")
+        ? Optional.of(
+            new DiskSetup(WriteBackPolicy.LINUX, "durable".equals(attributes.get("setup"))))
+        : Optional.empty();
   }
 
   @Override

@@ -1,0 +1,69 @@
+package org.ordeal.runner.plan;
+
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.StoreDisks;
+import org.ordeal.faults.DiskSetup;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.disk.WriteBackPolicy;
+import org.ordeal.faults.process.UpgradeFault;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.failure.UsageException;
+
+/**
+ * The requirements of a schedule's faults on the cluster, as the faults declare them.
+ *
+ * @param requirements each with the name of the first fault that has it
+ * @param disks the fault disks under every broker's store; null for none
+ * @param durableSetup whether the disks are written back before the load begins
+ * @param upgradeTo the system that nodes change to; empty where none does
+ */
+public record FaultNeeds(
+    Map<FaultRequirement, String> requirements,
+    @Nullable StoreDisks disks,
+    boolean durableSetup,
+    Optional<String> upgradeTo) {
+
+  /**
+   * Asks the faults.
+   *
+   * @throws UsageException where two of them contradict each other
+   */
+  static FaultNeeds of(Schedule schedule, FaultCatalogue catalogue) {
+    Map<FaultRequirement, String> requirements = new EnumMap<>(FaultRequirement.class);
+    Set<DiskSetup> setups = new LinkedHashSet<>();
+    Set<String> systems = new LinkedHashSet<>();
+    for (Schedule.Entry entry : schedule.faults()) {
+      Fault fault = catalogue.named(entry.fault());
+      fault.needs().forEach(need -> requirements.putIfAbsent(need, fault.name()));
+      fault.diskSetup(entry.attributes()).ifPresent(setups::add);
+      if (fault.needs().contains(FaultRequirement.UPGRADE)) {
+        systems.add(String.valueOf(entry.attributes().get(UpgradeFault.TO)));
+      }
+    }
+    WriteBackPolicy writeBack =
+        setups.stream().map(DiskSetup::writeBack).findFirst().orElse(WriteBackPolicy.LINUX);
+    if (setups.stream().anyMatch(setup -> !setup.writeBack().equals(writeBack))) {
+      throw new UsageException(
+          "A disk is mounted with one way to write back what is not synced, so all power losses of"
+              + " a run must name the same metadata, data_age_ms and metadata_age_ms.");
+    }
+    if (systems.size() > 1) {
+      throw new UsageException(
+          "All upgrades of a run must be to the same system, not to %s."
+              .formatted(String.join(" and ", systems)));
+    }
+    return new FaultNeeds(
+        Map.copyOf(requirements),
+        requirements.containsKey(FaultRequirement.DISK)
+            ? new StoreDisks(writeBack, requirements.containsKey(FaultRequirement.DISK_LINK))
+            : null,
+        setups.stream().anyMatch(DiskSetup::durable),
+        systems.stream().findFirst());
+  }
+}
