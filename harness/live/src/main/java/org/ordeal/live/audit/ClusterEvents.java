@@ -15,8 +15,8 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Operation;
 
 /**
- * Writes what happened to a cluster as events of a history, in the words of the fault runner: the
- * checks read there which losses a fault explains.
+ * Turns what happened to an audited cluster into {@link ClusterEvent}s, from which the checks learn
+ * which losses a fault explains.
  */
 final class ClusterEvents {
 

@@ -5,13 +5,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -95,27 +97,54 @@ record Ledger(
   /**
    * Returns the sends of the audit, in order of time, without those that are known to be gone. An
    * audit that was killed has no history yet: then they come from its client's operation log.
+   *
+   * @return a stream that the caller must close
    */
-  Iterator<Operation> sends() throws IOException {
-    Iterator<Operation> all =
-        Files.isRegularFile(run.results()) && Files.isRegularFile(run.history())
-            ? HistorySource.of(run.history()).open()
-            : HistoryMerge.open(List.of(run.node("c0")), Collections.emptyIterator());
-    return new Sends(all, lost);
+  Stream<Operation> sends() throws IOException {
+    return operations()
+        .filter(operation -> !operation.byNemesis() && LogOperations.appends(operation.f()))
+        .filter(send -> !lost.contains(valueOf(send)));
+  }
+
+  private boolean finished() {
+    return Files.isRegularFile(run.results()) && Files.isRegularFile(run.history());
+  }
+
+  private Stream<Operation> operations() throws IOException {
+    if (!finished()) {
+      return stream(HistoryMerge.open(List.of(run.node("c0")), Collections.emptyIterator()));
+    }
+    OperationStream history = HistorySource.of(run.history()).open();
+    return stream(history)
+        .onClose(
+            () -> {
+              try {
+                history.close();
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
+  }
+
+  private static Stream<Operation> stream(Iterator<Operation> operations) {
+    return StreamSupport.stream(
+        Spliterators.spliteratorUnknownSize(operations, Spliterator.ORDERED), false);
+  }
+
+  private static String valueOf(Operation send) {
+    return String.valueOf(send.value() instanceof List<?> pair ? pair.getLast() : send.value());
   }
 
   /** Returns a sentence where the history lacks sends that the results count; else empty. */
   Optional<String> incomplete() throws IOException {
-    if (!Files.isRegularFile(run.results()) || !Files.isRegularFile(run.history())) {
+    if (!finished()) {
       return Optional.empty();
     }
-    long acknowledged = 0;
-    try (OperationStream operations = HistorySource.of(run.history()).open()) {
-      while (operations.hasNext()) {
-        Operation operation = operations.next();
-        acknowledged +=
-            LogOperations.appends(operation.f()) && operation.type() == OperationType.OK ? 1 : 0;
-      }
+    long acknowledged;
+    try (Stream<Operation> all = operations()) {
+      acknowledged =
+          all.filter(send -> LogOperations.appends(send.f()) && send.type() == OperationType.OK)
+              .count();
     }
     long counted = run.readResults().messages().acknowledged();
     return acknowledged < counted
@@ -127,73 +156,19 @@ record Ledger(
 
   /** Returns the groups to which messages were sent. */
   Set<String> groupsWithSends() throws IOException {
-    Set<String> keys = new HashSet<>();
-    sends().forEachRemaining(send -> keys.add(String.valueOf(send.key())));
-    return keys.stream()
-        .flatMap(key -> LogOperations.groupOf(key, audit.groups().keySet()).stream())
-        .collect(Collectors.toSet());
+    try (Stream<Operation> sends = sends()) {
+      return sends
+          .map(send -> String.valueOf(send.key()))
+          .distinct()
+          .flatMap(key -> LogOperations.groupOf(key, audit.groups().keySet()).stream())
+          .collect(Collectors.toSet());
+    }
   }
 
   /** Returns the time of the last send, in nanoseconds since the start of the audit. */
   long lastNanos() throws IOException {
-    long last = 0;
-    for (Iterator<Operation> sends = sends(); sends.hasNext(); ) {
-      last = Math.max(last, sends.next().time());
-    }
-    return last;
-  }
-
-  /** Sends only, one ahead. */
-  private static final class Sends implements Iterator<Operation> {
-    private final Iterator<Operation> all;
-    private final Set<String> without;
-    private @Nullable Operation next;
-
-    Sends(Iterator<Operation> all, Set<String> without) {
-      this.all = all;
-      this.without = without;
-      advance();
-    }
-
-    private void advance() {
-      next = null;
-      while (next == null && all.hasNext()) {
-        Operation operation = all.next();
-        if (!operation.byNemesis()
-            && LogOperations.appends(operation.f())
-            && !without.contains(valueOf(operation))) {
-          next = operation;
-        }
-      }
-      if (next == null && all instanceof AutoCloseable stream) {
-        try {
-          stream.close();
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        } catch (Exception e) {
-          throw new IllegalStateException(e);
-        }
-      }
-    }
-
-    private static String valueOf(Operation operation) {
-      Object value = operation.value();
-      return String.valueOf(value instanceof List<?> pair ? pair.getLast() : value);
-    }
-
-    @Override
-    public boolean hasNext() {
-      return next != null;
-    }
-
-    @Override
-    public Operation next() {
-      Operation operation = next;
-      if (operation == null) {
-        throw new java.util.NoSuchElementException("the ledger has ended");
-      }
-      advance();
-      return operation;
+    try (Stream<Operation> sends = sends()) {
+      return sends.mapToLong(Operation::time).max().orElse(0);
     }
   }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.ordeal.checks.delivery.LedgerCheck;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
@@ -43,8 +44,8 @@ import org.ordeal.workloads.control.ServingNode;
  * Reads the messages of an audit back, at any later time and from any cluster that ought to have
  * them. For one use, by one thread.
  *
- * <p>Its history has one axis of time with that of the audit: the sends of then, and the drain of
- * now. A message is found by its value, in whichever queue it is.
+ * <p>Its history has the audit's sends and the new drain, on the audit's time axis. A message is
+ * found by its value, in whichever queue it is.
  */
 public final class Resume {
 
@@ -70,6 +71,9 @@ public final class Resume {
   private final Progress progress;
   private final List<Doubt> doubts = new ArrayList<>();
 
+  /** Passes over the ledger; the merge of a history makes several. */
+  private final List<Stream<Operation>> opened = new ArrayList<>();
+
   /** Groups that have the topic now. */
   private final Set<String> routed = new TreeSet<>();
 
@@ -77,7 +81,7 @@ public final class Resume {
   private long aheadNanos;
 
   /**
-   * Makes one.
+   * Prepares the reading.
    *
    * @param request names the topic, where it is another than then; its time does not count
    * @param copy whether the cluster is another than the audit's, though groups have the same names
@@ -106,7 +110,7 @@ public final class Resume {
         "reading the topic %s of the cluster %s for the messages of %s"
             .formatted(topic, cluster.name(), ledger.run().path()));
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
-      // What is missing is so all the same: this is no reason to think that queues were not read.
+      // Not NOT_DRAINED: a message that the ledger has and the cluster lacks is still lost.
       ledger.incomplete().ifPresent(told -> doubts.add(new Doubt(Doubt.Kind.HARNESS, told)));
       run.write(info(topic));
       aheadNanos = Math.max(0, ledger.lastNanos() + 1 - sinceStart());
@@ -136,6 +140,8 @@ public final class Resume {
           "The messages of %s could not be read back: %s"
               .formatted(ledger.run().path(), ours.getMessage()),
           ours);
+    } finally {
+      opened.forEach(Stream::close);
     }
   }
 
@@ -265,27 +271,16 @@ public final class Resume {
   }
 
   private Iterator<Operation> sendsAnd(List<Operation> after) {
-    Iterator<Operation> sends;
     try {
-      sends = ledger.sends();
+      Stream<Operation> sends = ledger.sends();
+      opened.add(sends);
+      return Stream.concat(sends, after.stream()).iterator();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-    Iterator<Operation> rest = after.iterator();
-    return new Iterator<>() {
-      @Override
-      public boolean hasNext() {
-        return sends.hasNext() || rest.hasNext();
-      }
-
-      @Override
-      public Operation next() {
-        return sends.hasNext() ? sends.next() : rest.next();
-      }
-    };
   }
 
-  /** The description of the audit, for what is done now. */
+  /** Returns the description of the audit, adapted to this reading. */
   private RunInfo info(String topic) {
     RunInfo then = ledger.info();
     AuditInfo audit = ledger.audit();

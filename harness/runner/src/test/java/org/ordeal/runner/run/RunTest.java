@@ -588,7 +588,7 @@ class RunTest {
       Requirement require,
       @Nullable Integer rate) {
     return RunSpec.of(workload)
-        .withSystem("fake")
+        .withSystem("exec:fake")
         .withCluster(RunSpec.Cluster.of(topology, flush).withNameServers(1))
         .withSchedule(schedule)
         .withRate(rate)
