@@ -11,14 +11,13 @@ import org.ordeal.model.configuration.SystemTraits;
  */
 public interface SystemProvider {
 
-  /**
-   * Returns the part before the colon, such as {@code rocketmq}; the whole name where there is
-   * none.
-   */
-  String scheme();
-
   /** Returns how it is written, such as {@code rocketmq:<version>}. */
   String usage();
+
+  /** Returns the part of the usage before the colon; all of it where there is none. */
+  default String scheme() {
+    return usage().split(":", -1)[0];
+  }
 
   /** Returns a description of one clause. */
   String description();

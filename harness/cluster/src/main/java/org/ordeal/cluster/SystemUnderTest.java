@@ -40,9 +40,4 @@ public interface SystemUnderTest {
       ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
     return Optional.empty();
   }
-
-  /** Returns whether a group's leader can change while the cluster runs. */
-  default boolean elects(ClusterSpec spec) {
-    return spec.topology().elects();
-  }
 }

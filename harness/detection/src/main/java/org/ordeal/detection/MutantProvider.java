@@ -21,11 +21,6 @@ import org.ordeal.model.store.FileTree;
 public final class MutantProvider implements SystemProvider {
 
   @Override
-  public String scheme() {
-    return "mutant";
-  }
-
-  @Override
   public String usage() {
     return "mutant:<name>";
   }

@@ -1,7 +1,6 @@
 package org.ordeal.verdict;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.checks.availability.Availability;
 import org.ordeal.checks.log.EarlierReads;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.HistoryFormatException;
@@ -22,6 +22,7 @@ import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.history.Unavailability;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
@@ -139,6 +140,9 @@ public final class Judge {
             ? MissingMessages.in(history)
             : MissingMessages.NONE;
     found.replaceAll((_, result) -> withLateReads(result, excuses, budget));
+    if (info.traits().lineage() == SystemTraits.Lineage.UNDECLARED) {
+      found.replaceAll((_, result) -> ofUndeclaredSystem(result, excuses, budget));
+    }
     List<Doubt> doubts = doubts(exposure);
     if (!found.isEmpty() || !doubts.isEmpty()) {
       // Beside other checks only: that a disk is one proves nothing of what runs on it.
@@ -220,9 +224,9 @@ public final class Judge {
     if (entry == null || result.verdict() != Verdict.FAIL) {
       return result;
     }
-    Duration late = entry.afterAcknowledgement().orElse(Duration.ZERO);
+
     CheckResult again =
-        checks.judgeOrDoubt(result.check(), new EarlierReads(history, late), budget);
+        checks.judgeOrDoubt(result.check(), new EarlierReads(history, entry.window()), budget);
     if (again.verdict() == Verdict.PASS) {
       String permitted = "%s This is permitted: %s".formatted(result.reason(), entry.reason());
       return result.with(Verdict.PASS, permitted).inDoubt(null);
@@ -231,6 +235,26 @@ public final class Judge {
             || entry.anomalies().containsAll(Causes.anomalies(result))
         ? again
         : result;
+  }
+
+  /**
+   * Leaves undecided what Apache RocketMQ does not promise: nobody knows whether a system without
+   * declared traits promises it.
+   */
+  private CheckResult ofUndeclaredSystem(CheckResult result, Excuses own, CheckBudget budget) {
+    Excuses apaches = own.as(SystemTraits.apache("Apache RocketMQ", ""));
+    return fails(result, own) && !fails(withLateReads(result, apaches, budget), apaches)
+        ? result.with(
+            Verdict.UNKNOWN,
+            "%s Apache RocketMQ may do the same, and this system does not declare what it promises; --require keeps makes it a failure."
+                .formatted(result.reason()))
+        : result;
+  }
+
+  private boolean fails(CheckResult result, Excuses excuses) {
+    Set<AnomalyKind> found = Causes.anomalies(result);
+    return result.verdict() == Verdict.FAIL
+        && (found.isEmpty() || excuses.of(result, found, evidence.faults()).isEmpty());
   }
 
   private List<Unavailability> unavailability() throws IOException {

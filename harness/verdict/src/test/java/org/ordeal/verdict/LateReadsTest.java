@@ -19,6 +19,7 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
@@ -73,6 +74,17 @@ class LateReadsTest {
     RunSpec spec = RunSpec.of("log").withSystem(system).withRequirement(require);
     RunInfo info =
         SampleRuns.info(spec, new Promise(true, "It keeps all."), "log", "linearizable-log");
+    if (system.startsWith("exec:")) {
+      info =
+          new RunInfo(
+              info.origin(),
+              spec,
+              "",
+              SystemTraits.undeclared(system),
+              info.setup(),
+              info.criteria(),
+              null);
+    }
     WorkloadChecks checks = new WorkloadChecks(info.criteria().checks(), HistoryChecks.byName());
     return new Judge(info, RunEvidence.of(List.of(), List.of()), history, checks)
         .judge(CheckBudget.standard());
@@ -91,6 +103,13 @@ class LateReadsTest {
   @CsvSource({"reference, DOCUMENTED", "rocketmq:5.5.0, KEEPS"})
   void shouldFailWhoPromisesMore(String system, Requirement require) {
     assertThat(judge(missedAfter(300), system, require).verdict()).isEqualTo(Verdict.FAIL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, DOCUMENTED, UNKNOWN", "300, KEEPS, FAIL", "3000, DOCUMENTED, FAIL"})
+  void shouldNotGuessWhetherAnUndeclaredSystemPromisesMoreThanApache(
+      long millis, Requirement require, Verdict verdict) {
+    assertThat(judge(missedAfter(millis), "exec:./broker", require).verdict()).isEqualTo(verdict);
   }
 
   /** A message that was read is in its queue for good, however young its acknowledgement is. */

@@ -52,11 +52,6 @@ public final class ImageProvider implements SystemProvider {
   }
 
   @Override
-  public String scheme() {
-    return "image";
-  }
-
-  @Override
   public String usage() {
     return "image:<ref>";
   }

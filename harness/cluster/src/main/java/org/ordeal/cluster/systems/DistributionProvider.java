@@ -21,11 +21,6 @@ import org.ordeal.model.failure.UsageException;
 public final class DistributionProvider implements SystemProvider {
 
   @Override
-  public String scheme() {
-    return "dist";
-  }
-
-  @Override
   public String usage() {
     return "dist:<directory>";
   }

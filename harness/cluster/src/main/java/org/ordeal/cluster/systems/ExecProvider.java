@@ -20,11 +20,6 @@ public final class ExecProvider implements SystemProvider {
   private static final String ALL_JARS = "/*";
 
   @Override
-  public String scheme() {
-    return "exec";
-  }
-
-  @Override
   public String usage() {
     return "exec:<command>";
   }

@@ -26,11 +26,6 @@ import org.ordeal.model.failure.UsageException;
 public final class ReferenceProvider implements SystemProvider {
 
   @Override
-  public String scheme() {
-    return "reference";
-  }
-
-  @Override
   public String usage() {
     return "reference";
   }

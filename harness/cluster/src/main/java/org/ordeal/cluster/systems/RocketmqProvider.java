@@ -26,11 +26,6 @@ public final class RocketmqProvider implements SystemProvider {
   }
 
   @Override
-  public String scheme() {
-    return "rocketmq";
-  }
-
-  @Override
   public String usage() {
     return "rocketmq:<version>";
   }

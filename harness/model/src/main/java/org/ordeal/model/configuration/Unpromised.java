@@ -2,28 +2,28 @@ package org.ordeal.model.configuration;
 
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 
 /**
  * The table of what Apache RocketMQ does not promise, although the reference broker does. An
- * anomaly that stands here is reported and fails no run of Apache RocketMQ or of a build of it,
- * unless {@code --require keeps} asks for everything.
+ * anomaly that stands here is reported and fails no run of a system whose {@link SystemTraits} name
+ * it, unless {@code --require keeps} asks for everything.
  */
 public enum Unpromised {
   /** Offsets of consumer groups as registers. */
   GROUP_OFFSETS(
       Set.of("linearizable-register"),
       EnumSet.of(AnomalyKind.NOT_LINEARIZABLE),
-      null,
+      When.ALWAYS,
+      Duration.ZERO,
       "Apache RocketMQ keeps the offsets of groups in its broker's memory and writes and copies"
           + " them every few seconds: it never promised that they are linearizable."),
   /** Order and exclusive ownership when a broker fails. */
   ORDER_ACROSS_FAULTS(
       Set.of("ordered-delivery"),
       EnumSet.of(AnomalyKind.ORDER_VIOLATION, AnomalyKind.DOUBLE_OWNERSHIP),
+      When.AFTER_FAULTS,
       Duration.ofSeconds(60), // REBALANCE_LOCK_MAX_LIVE_TIME
       "Apache RocketMQ keeps the locks of queues in its broker's memory: it promises order for as"
           + " long as no broker fails."),
@@ -31,6 +31,7 @@ public enum Unpromised {
   POPS_ACROSS_FAULTS(
       Set.of("pops"),
       EnumSet.of(AnomalyKind.REDELIVERED),
+      When.AFTER_FAULTS,
       Duration.ofSeconds(60), // a broker that starts reads its pops again from its last checkpoint
       "Apache RocketMQ keeps how far a group has popped in its broker's memory and writes it every"
           + " few seconds: after a failure, messages may come again."),
@@ -39,6 +40,7 @@ public enum Unpromised {
       Set.of("log", "linearizable-log"),
       EnumSet.of(
           AnomalyKind.STALE_READ, AnomalyKind.END_OFFSET_REGRESSION, AnomalyKind.NOT_LINEARIZABLE),
+      When.AFTER_FAULTS,
       Duration.ofSeconds(30), // a controller forgets a silent master after 10 s, then elects
       "Apache RocketMQ does not promise that a read finds every acknowledged message, or the end of a"
           + " queue, while a master is replaced: one that was deposed may go on answering."),
@@ -47,9 +49,20 @@ public enum Unpromised {
       Set.of("log", "linearizable-log"),
       EnumSet.of(
           AnomalyKind.STALE_READ, AnomalyKind.END_OFFSET_REGRESSION, AnomalyKind.NOT_LINEARIZABLE),
+      When.AFTER_ACKNOWLEDGEMENT,
+      Duration.ofSeconds(1),
       "Apache RocketMQ enters a message into its queue after it has acknowledged it, usually within"
-          + " milliseconds: until then, reads do not find it.",
-      Duration.ofSeconds(1));
+          + " milliseconds: until then, reads do not find it.");
+
+  /** The times at which an anomaly breaks no promise. At any other time it breaks one. */
+  public enum When {
+    /** At any time. */
+    ALWAYS,
+    /** During a fault, and for the window after its end. */
+    AFTER_FAULTS,
+    /** For the window after the acknowledgement of the message that a read misses. */
+    AFTER_ACKNOWLEDGEMENT
+  }
 
   @SuppressWarnings("ImmutableEnumChecker") // never changed after construction
   private final Set<String> checks;
@@ -57,31 +70,16 @@ public enum Unpromised {
   @SuppressWarnings("ImmutableEnumChecker") // never changed after construction
   private final Set<AnomalyKind> anomalies;
 
-  private final @Nullable Duration afterFaults;
-  private final @Nullable Duration afterAcknowledgement;
+  private final When when;
+  private final Duration window;
   private final String reason;
 
   Unpromised(
-      Set<String> checks,
-      Set<AnomalyKind> anomalies,
-      @Nullable Duration afterFaults,
-      String reason) {
+      Set<String> checks, Set<AnomalyKind> anomalies, When when, Duration window, String reason) {
     this.checks = checks;
     this.anomalies = anomalies;
-    this.afterFaults = afterFaults;
-    this.afterAcknowledgement = null;
-    this.reason = reason;
-  }
-
-  Unpromised(
-      Set<String> checks,
-      Set<AnomalyKind> anomalies,
-      String reason,
-      Duration afterAcknowledgement) {
-    this.checks = checks;
-    this.anomalies = anomalies;
-    this.afterFaults = null;
-    this.afterAcknowledgement = afterAcknowledgement;
+    this.when = when;
+    this.window = window;
     this.reason = reason;
   }
 
@@ -95,26 +93,13 @@ public enum Unpromised {
     return Set.copyOf(anomalies);
   }
 
-  /**
-   * Returns for how long after the end of a fault such an anomaly breaks no promise. One that
-   * showed at another time than this, or the fault's own, breaks it all the same. Empty where
-   * faults do not matter.
-   */
-  public Optional<Duration> afterFaults() {
-    return Optional.ofNullable(afterFaults);
+  public When when() {
+    return when;
   }
 
-  /**
-   * Returns for how long after the acknowledgement of a message a read may miss it, at any time of
-   * a run. Empty where that is not what the entry is about.
-   */
-  public Optional<Duration> afterAcknowledgement() {
-    return Optional.ofNullable(afterAcknowledgement);
-  }
-
-  /** Returns whether such an anomaly never breaks a promise. */
-  public boolean always() {
-    return afterFaults == null && afterAcknowledgement == null;
+  /** Returns the length of the time that {@link #when} names. */
+  public Duration window() {
+    return window;
   }
 
   /** Returns why, in a sentence. */

@@ -22,6 +22,7 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.Unpromised;
+import org.ordeal.model.configuration.Unpromised.When;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunInfo;
 
@@ -76,6 +77,11 @@ public record Excuses(
     return new Excuses(run.traits(), promise, everything, controllers);
   }
 
+  /** Returns the excuses that another system would have in the same run. */
+  public Excuses as(SystemTraits other) {
+    return new Excuses(other, promise, everything, controllers, groups);
+  }
+
   /** Returns the same for a cluster with these groups, by node. */
   public Excuses in(Map<String, String> byNode) {
     return new Excuses(system, promise, everything, controllers, byNode);
@@ -108,13 +114,13 @@ public record Excuses(
    */
   public boolean waivesLosses(String check) {
     return unpromised().stream()
-        .anyMatch(entry -> entry.always() && entry.checks().contains(check));
+        .anyMatch(entry -> entry.when() == When.ALWAYS && entry.checks().contains(check));
   }
 
   /** Returns what the system does not promise of reads that a check looks at; empty for nothing. */
   public Optional<Unpromised> ofReads(String check) {
     return unpromised().stream()
-        .filter(entry -> entry.afterAcknowledgement().isPresent())
+        .filter(entry -> entry.when() == When.AFTER_ACKNOWLEDGEMENT)
         .filter(entry -> entry.checks().contains(check))
         .findFirst();
   }
@@ -127,9 +133,9 @@ public record Excuses(
       CheckResult result, AnomalyKind anomaly, Collection<FaultRecord> faults) {
     for (Unpromised entry : unpromised()) {
       if (entry.checks().contains(result.check()) && entry.anomalies().contains(anomaly)) {
-        Optional<Duration> after = entry.afterFaults();
-        if (entry.always()
-            || (after.isPresent() && showedUnder(faults, after.get(), result, anomaly))) {
+        if (entry.when() == When.ALWAYS
+            || (entry.when() == When.AFTER_FAULTS
+                && showedUnder(faults, entry.window(), result, anomaly))) {
           return Optional.of(entry.reason());
         }
       }

@@ -204,7 +204,7 @@ class ExcusesTest {
   @Test
   void shouldKnowTheTimeOfEveryAnomalyThatIsExcusedForAWhile() {
     for (Unpromised entry : Unpromised.values()) {
-      if (entry.afterFaults().isPresent()) {
+      if (entry.when() == Unpromised.When.AFTER_FAULTS) {
         assertThat(entry.anomalies()).as(entry.name()).allMatch(Occurrences::timed);
       }
     }

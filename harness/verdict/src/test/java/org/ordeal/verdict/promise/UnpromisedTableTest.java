@@ -31,18 +31,13 @@ class UnpromisedTableTest {
         .formatted(
             code(entry.checks()),
             code(entry.anomalies().stream().map(AnomalyKind::id).toList()),
-            entry
-                .afterFaults()
-                .map(after -> "during a fault and for %d s after it".formatted(after.toSeconds()))
-                .or(
-                    () ->
-                        entry
-                            .afterAcknowledgement()
-                            .map(
-                                after ->
-                                    "for %d s after the acknowledgement of what the read misses"
-                                        .formatted(after.toSeconds())))
-                .orElse("always"),
+            (switch (entry.when()) {
+                  case ALWAYS -> "always";
+                  case AFTER_FAULTS -> "during a fault and for %d s after it";
+                  case AFTER_ACKNOWLEDGEMENT ->
+                      "for %d s after the acknowledgement of what the read misses";
+                })
+                .formatted(entry.window().toSeconds()),
             entry.reason());
   }
 
