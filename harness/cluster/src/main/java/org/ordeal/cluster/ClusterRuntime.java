@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
@@ -19,13 +18,13 @@ import org.ordeal.model.failure.UsageException;
  */
 public interface ClusterRuntime {
 
-  /** As on the command line. */
+  /** Returns its name on the command line. */
   String name();
 
-  /** One clause. */
+  /** Returns a description in one clause. */
   String description();
 
-  /** Which needs of faults its clusters can meet on this machine. */
+  /** Returns the requirements of faults that its clusters can meet on this machine. */
   Set<FaultRequirement> offers();
 
   /**
@@ -73,9 +72,7 @@ public interface ClusterRuntime {
    * @param clients what client nodes run; unused where the specification has none
    * @param directory the run's directory; each node gets {@code nodes/<name>/} below it
    * @param originNanos {@link System#nanoTime} at the start of the run
-   * @param disks the fault disks under every broker's store; null for none
-   * @param clocks whether each broker and NameServer gets a wall clock of its own
-   * @param upgrade what brokers and NameServers can be restarted with; null for nothing else
+   * @param provisions what faults will need
    * @param progress takes a line for whoever waits
    */
   record Launch(
@@ -84,22 +81,8 @@ public interface ClusterRuntime {
       ClientPrograms clients,
       Path directory,
       long originNanos,
-      @Nullable StoreDisks disks,
-      boolean clocks,
-      @Nullable SystemUnderTest upgrade,
+      Provisions provisions,
       Consumer<String> progress) {
-
-    /** A launch of nodes that read the machine's clock and keep their version. */
-    public Launch(
-        SystemUnderTest system,
-        ClusterSpec spec,
-        ClientPrograms clients,
-        Path directory,
-        long originNanos,
-        @Nullable StoreDisks disks,
-        Consumer<String> progress) {
-      this(system, spec, clients, directory, originNanos, disks, false, null, progress);
-    }
 
     /** Returns the program of a node. */
     public NodeProgram program(PlannedNode node, Addresses addresses) {
@@ -115,8 +98,7 @@ public interface ClusterRuntime {
 
     /** Returns the same launch in another directory. */
     public Launch in(Path other) {
-      return new Launch(
-          system, spec, clients, other, originNanos, disks, clocks, upgrade, progress);
+      return new Launch(system, spec, clients, other, originNanos, provisions, progress);
     }
   }
 }

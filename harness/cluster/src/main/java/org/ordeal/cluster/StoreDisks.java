@@ -10,6 +10,6 @@ import org.ordeal.faults.disk.WriteBackPolicy;
  */
 public record StoreDisks(WriteBackPolicy writeBack, boolean linked) {
 
-  /** As Linux with ext4 writes back, and without a proxy. */
+  /** Disks that write back as Linux with ext4 does, without a proxy. */
   public static final StoreDisks PLAIN = new StoreDisks(WriteBackPolicy.LINUX, false);
 }

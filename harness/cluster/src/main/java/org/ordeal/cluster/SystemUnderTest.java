@@ -11,7 +11,7 @@ import org.ordeal.faults.PlannedNode;
 /** One build of one piece of broker software, ready to be started. Immutable. */
 public interface SystemUnderTest {
 
-  /** As on the command line, such as {@code rocketmq:5.1.0}. */
+  /** Returns its name on the command line, such as {@code rocketmq:5.1.0}. */
   String name();
 
   /** SHA-256 over all its jars, in hexadecimal. */

@@ -1,6 +1,8 @@
 /**
  * Clusters: which nodes there are, what each runs, how they find each other, and how they end.
  *
+ * <p>This package is the API for systems and runtimes of plug-ins. Its sub-packages are internal.
+ *
  * <p>Three ideas, kept apart so that each can be had in several kinds:
  *
  * <ul>

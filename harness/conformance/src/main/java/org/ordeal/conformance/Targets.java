@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
@@ -74,7 +75,7 @@ public final class Targets {
                 },
                 directory,
                 System.nanoTime(),
-                null,
+                Provisions.NONE,
                 progress));
   }
 

@@ -84,7 +84,6 @@ record MutantSystem(
         program.arguments(),
         program.environment(),
         program.files(),
-        program.javaHome(),
         cache.file());
   }
 }

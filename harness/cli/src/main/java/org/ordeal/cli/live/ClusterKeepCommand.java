@@ -13,6 +13,7 @@ import org.ordeal.cluster.ClientPrograms;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.StoreDisks;
@@ -96,9 +97,10 @@ final class ClusterKeepCommand implements Callable<Integer> {
                 ClientPrograms.ofTheUser(),
                 directory,
                 System.nanoTime(),
-                options.faultDisks() ? new StoreDisks(WriteBackPolicy.LINUX, true) : null,
-                NodeClock.available(),
-                null,
+                new Provisions(
+                    options.faultDisks() ? new StoreDisks(WriteBackPolicy.LINUX, true) : null,
+                    NodeClock.available(),
+                    null),
                 err::println));
   }
 

@@ -19,6 +19,7 @@ import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
@@ -127,7 +128,7 @@ public final class StartAndFailover {
                     },
                     directory,
                     launched,
-                    null,
+                    Provisions.NONE,
                     line -> {}))) {
       untilAcknowledged(cluster);
       double start = seconds(launched);

@@ -225,7 +225,7 @@ final class ContainerNode implements ServerNode {
     }
   }
 
-  /** By signals from outside: the container's own group belongs to the engine. */
+  /** Throttles by signals from outside: the container's control group belongs to the engine. */
   @Override
   public Throttle throttle(double share) throws FaultException {
     if (!signal(Signals.CONTINUE)) {

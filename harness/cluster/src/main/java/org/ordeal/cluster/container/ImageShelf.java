@@ -106,7 +106,7 @@ public final class ImageShelf {
         : Optional.of("No image of Toxiproxy was made: " + NodeImages.NO_SERVER);
   }
 
-  /** Only what the daemon needs: its module and Jackson. */
+  /** Returns only the jars that the daemon needs: its module and Jackson. */
   private static List<Path> diskClassPath() {
     return Stream.of(DiskMain.class, ObjectMapper.class, JsonFactory.class, JsonCreator.class)
         .map(type -> type.getProtectionDomain().getCodeSource().getLocation())

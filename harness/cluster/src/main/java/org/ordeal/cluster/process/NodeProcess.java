@@ -246,7 +246,10 @@ final class NodeProcess implements ServerNode {
     }
   }
 
-  /** Never waits for an action: a process that is stopped in turns must go on to end in order. */
+  /**
+   * Continues it without waiting for an action: a process that is stopped in turns must go on to
+   * end in order.
+   */
   private void goOnUnlessPaused() {
     synchronized (pausing) {
       if (!paused) {
@@ -361,10 +364,7 @@ final class NodeProcess implements ServerNode {
 
   private List<String> javaCommand() {
     List<String> command = new ArrayList<>();
-    Path javaHome =
-        program.otherJavaHome().orElseGet(() -> Path.of(System.getProperty("java.home")));
-    command.add(javaHome.resolve("bin").resolve("java").toString());
-
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     Path cache = program.aotCache();
     if (cache != null && Files.isReadable(cache)) {
       command.add("-XX:AOTCache=" + cache);

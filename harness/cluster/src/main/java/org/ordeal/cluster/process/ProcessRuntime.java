@@ -129,7 +129,7 @@ public final class ProcessRuntime implements ClusterRuntime {
     }
     NodeProgram program = launch.program(member, addresses);
     program.writeFiles(directory);
-    SystemUnderTest upgrade = launch.upgrade();
+    SystemUnderTest upgrade = launch.provisions().upgrade();
     return new NodeProcess(
         member,
         new NodeProcess.Software(launch.system().name(), program),

@@ -126,7 +126,7 @@ final class Slot implements AutoCloseable {
     }
   }
 
-  /** 1 to 200. */
+  /** Returns its number, 1 to 200. */
   int number() {
     return number;
   }

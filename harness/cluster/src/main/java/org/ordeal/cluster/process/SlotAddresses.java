@@ -7,7 +7,7 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Port;
 import org.ordeal.faults.PlannedNode;
 
-/** The addresses of a cluster in a slot, as {@link org.ordeal.runner.process} draws them. */
+/** The addresses of a cluster in a slot, as {@link org.ordeal.cluster.process} draws them. */
 final class SlotAddresses implements Addresses {
 
   private static final int UNIQUE_BASE = 11_000;

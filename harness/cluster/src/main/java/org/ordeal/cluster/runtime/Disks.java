@@ -111,7 +111,7 @@ public final class Disks {
    */
   public static @Nullable Disks mount(
       Launch launch, Function<PlannedNode, Path> stores, Teardown teardown) {
-    StoreDisks wanted = launch.disks();
+    StoreDisks wanted = launch.provisions().disks();
     if (wanted == null) {
       return null;
     }

@@ -54,7 +54,7 @@ public final class NodeClock implements WallClock {
    */
   public static @Nullable NodeClock of(
       ClusterRuntime.Launch launch, PlannedNode member, Path directory) {
-    if (!launch.clocks() || member.kind() == NodeKind.CLIENT) {
+    if (!launch.provisions().clocks() || member.kind() == NodeKind.CLIENT) {
       return null;
     }
     try (InputStream library = NodeClock.class.getResourceAsStream(resource())) {

@@ -53,7 +53,7 @@ final class Readiness {
     }
   }
 
-  /** All at once: a container takes a second to be created. */
+  /** Starts all nodes at once: a container takes a second to be created. */
   private void startAll() throws ClusterException, InterruptedException {
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> started = new ArrayList<>();

@@ -131,10 +131,10 @@ public final class ServingCluster implements RunningCluster {
     if (disks != null) {
       needs.addAll(disks.needs());
     }
-    if (launch.clocks()) {
+    if (launch.provisions().clocks()) {
       needs.add(FaultRequirement.CLOCK);
     }
-    if (launch.upgrade() != null) {
+    if (launch.provisions().upgrade() != null) {
       needs.add(FaultRequirement.UPGRADE);
     }
     if (commands().isPresent()) {

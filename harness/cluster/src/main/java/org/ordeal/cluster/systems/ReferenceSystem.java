@@ -103,7 +103,6 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
                 broker
                     ? properties.broker(spec, node, addresses)
                     : properties.nameServer(spec, node, addresses))),
-        null,
         aotCache);
   }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.ClientPrograms;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.NodeClock;
@@ -42,9 +43,7 @@ class ApacheInContainersIT {
             ClientPrograms.ofTheUser(),
             directory,
             System.nanoTime(),
-            null,
-            true,
-            null,
+            new Provisions(null, true, null),
             line -> {});
 
     try (RunningCluster cluster = new ContainerRuntime().launch(launch)) {

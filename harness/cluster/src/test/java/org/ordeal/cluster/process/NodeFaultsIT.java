@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultException;
@@ -55,9 +56,7 @@ class NodeFaultsIT {
                     (client, addresses) -> ToySystem.idle(addresses, client),
                     directory,
                     System.nanoTime(),
-                    null,
-                    true,
-                    new ToySystem("n2"),
+                    new Provisions(null, true, new ToySystem("n2")),
                     line -> {}));
   }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Fault;
@@ -68,7 +69,7 @@ class ProcessClusterIT {
                 (client, addresses) -> ToySystem.idle(addresses, client),
                 run,
                 System.nanoTime(),
-                null,
+                Provisions.NONE,
                 line -> {}));
   }
 

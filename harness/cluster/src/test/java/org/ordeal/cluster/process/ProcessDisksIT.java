@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.StoreDisks;
 import org.ordeal.faults.FaultRegistry;
@@ -47,7 +48,7 @@ class ProcessDisksIT {
                 (client, addresses) -> ToySystem.idle(addresses, client),
                 directory.resolve("run"),
                 System.nanoTime(),
-                disks ? NEVER_BY_AGE : null,
+                new Provisions(disks ? NEVER_BY_AGE : null, false, null),
                 line -> {}));
   }
 

@@ -67,7 +67,6 @@ public record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long origin
         List.of("-c", directory.resolve(FILE).toString()),
         Map.of(),
         Map.of(FILE, Documents.text(config)),
-        null,
         NodeProgram.ownAotCache().orElse(null));
   }
 

@@ -75,7 +75,7 @@ final class PooledCluster implements ClusterLease {
     return faults.equals(next)
         && launch.system().digest().equals(wanted.system().digest())
         && launch.spec().equals(wanted.spec())
-        && Objects.equals(launch.disks(), wanted.disks())
+        && Objects.equals(launch.provisions().disks(), wanted.provisions().disks())
         && cluster.nodes().stream()
             .allMatch(node -> isClient(node) || node.state() == NodeState.RUNNING);
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.FaultRequirement;
@@ -197,9 +198,10 @@ public final class Run {
         new ClientLaunch(context.system(), plan.spec(), clock.originNanos()),
         run.path(),
         clock.originNanos(),
-        plan.needs().disks(),
-        plan.needs().requirements().containsKey(FaultRequirement.CLOCK),
-        context.upgrade(),
+        new Provisions(
+            plan.needs().disks(),
+            plan.needs().requirements().containsKey(FaultRequirement.CLOCK),
+            context.upgrade()),
         progress::say);
   }
 

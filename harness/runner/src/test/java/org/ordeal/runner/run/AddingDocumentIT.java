@@ -22,6 +22,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.Fault;
@@ -136,7 +137,7 @@ class AddingDocumentIT {
                     },
                     directory,
                     System.nanoTime(),
-                    null,
+                    Provisions.NONE,
                     _ -> {}))) {
       Injection injection =
           only(Fault.class)

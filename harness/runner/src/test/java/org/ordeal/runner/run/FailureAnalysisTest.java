@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.Provisions;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.load.ClientLaunch;
@@ -56,7 +57,7 @@ class FailureAnalysisTest {
             new ClientLaunch(world.system(), spec, 0),
             directory,
             0,
-            null,
+            Provisions.NONE,
             line -> {});
     try (FakeCluster cluster = new FakeCluster(world, launch);
         NemesisJournal journal =

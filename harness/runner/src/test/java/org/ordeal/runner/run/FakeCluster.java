@@ -128,7 +128,7 @@ final class FakeCluster implements RunningCluster {
           }
           return List.of();
         };
-    return launch.disks() != null
+    return launch.provisions().disks() != null
         ? Optional.of(
             (DiskControl)
                 Proxy.newProxyInstance(
@@ -138,7 +138,7 @@ final class FakeCluster implements RunningCluster {
 
   @Override
   public List<DiskCanary> canaries() {
-    if (launch.disks() == null || world.flaw == FakeWorld.Flaw.NO_CANARY) {
+    if (launch.provisions().disks() == null || world.flaw == FakeWorld.Flaw.NO_CANARY) {
       return List.of();
     }
     boolean trusted = world.flaw != FakeWorld.Flaw.A_DISK_KEEPS_WHAT_WAS_NOT_FORCED;
