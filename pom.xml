@@ -445,6 +445,7 @@
                   <failIfNoTests>false</failIfNoTests>
                   <systemPropertyVariables>
                     <ordeal.exhaustive>true</ordeal.exhaustive>
+                    <jqwik.tries.default>2000</jqwik.tries.default>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
+@Tag("generated")
 class HistoryFuzzTest {
 
   /** A history with every kind of event in it. */
@@ -50,7 +52,7 @@ class HistoryFuzzTest {
     return out.toByteArray();
   }
 
-  @Property(tries = 400)
+  @Property
   void shouldReadDamagedHistoriesOrSayWhereTheyAreWrong(
       @ForAll long seed,
       @ForAll HistoryWriter.Format format,
@@ -76,7 +78,7 @@ class HistoryFuzzTest {
     }
   }
 
-  @Property(tries = 300)
+  @Property
   void shouldNeverFailOtherwiseOnRandomText(@ForAll String text) throws IOException {
     for (String prefix : List.of("", "{\"", "[{:", "{:type ")) {
       try (HistoryReader reader =

@@ -14,10 +14,11 @@ class JunitDocumentTest {
   void shouldShowTheExampleThatTheBuildRuns() throws IOException {
     Path home = ReferenceProvider.home();
     String example =
-        Files.readString(home.resolve("harness/example/src/test/java/com/example/OrdersIT.java"));
+        Files.readString(
+            home.resolve("harness/example/src/test/java/com/example/OrdersChaosIT.java"));
 
     assertThat(home.resolve("docs/junit.md"))
         .content()
-        .contains(example.substring(example.indexOf("class OrdersIT")));
+        .contains(example.substring(example.indexOf("class OrdersChaosIT")));
   }
 }

@@ -55,8 +55,9 @@ class LockRivalsTest {
 
   @AfterEach
   void stop() {
-    wire.close();
-    server.shutdown();
+    // Apache's client and server each wait 3 s for one of their threads.
+    Thread.startVirtualThread(wire::close);
+    Thread.startVirtualThread(server::shutdown);
     threads.shutdownNow();
   }
 

@@ -50,8 +50,9 @@ class OperationsTest {
 
   @AfterEach
   void stop() {
-    wire.close();
-    server.shutdown();
+    // Apache's client and server each wait 3 s for one of their threads.
+    Thread.startVirtualThread(wire::close);
+    Thread.startVirtualThread(server::shutdown);
     threads.shutdownNow();
   }
 

@@ -11,6 +11,7 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
@@ -26,9 +27,8 @@ import org.ordeal.history.Verdict;
  * Every engine against trying all orders: small histories that a real object made, some of them
  * spoilt afterwards, so that both verdicts come up often.
  */
+@Tag("generated")
 class EnginesAgreeTest {
-
-  private static final int TRIES = 2000;
 
   /** The gate judges a change, not the luck of the draw; clear it to go looking. */
   private static final String SEED = "20261124";
@@ -123,42 +123,42 @@ class EnginesAgreeTest {
     return text.toString();
   }
 
-  @Property(tries = TRIES, shrinking = ShrinkingMode.OFF, seed = SEED)
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnRegisters(@ForAll long seed) {
     agree("register", seed);
   }
 
-  @Property(tries = TRIES, shrinking = ShrinkingMode.OFF, seed = SEED)
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnCasRegisters(@ForAll long seed) {
     agree("cas-register", seed);
   }
 
-  @Property(tries = TRIES, shrinking = ShrinkingMode.OFF, seed = SEED)
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnStrictCasRegisters(@ForAll long seed) {
     agree("cas-register-strict", seed);
   }
 
-  @Property(tries = TRIES, shrinking = ShrinkingMode.OFF, seed = SEED)
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnLocks(@ForAll long seed) {
     agree("mutex", seed);
   }
 
-  @Property(tries = TRIES, shrinking = ShrinkingMode.OFF, seed = SEED)
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnTextsThatGrow(@ForAll long seed) {
     agree("kv-append", seed);
   }
 
-  @Property(tries = TRIES, shrinking = ShrinkingMode.OFF, seed = SEED)
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnFifoQueues(@ForAll long seed) {
     agree("fifo-queue", seed);
   }
 
-  @Property(tries = TRIES, shrinking = ShrinkingMode.OFF, seed = SEED)
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnUnorderedQueues(@ForAll long seed) {
     agree("unordered-queue", seed);
   }
 
-  @Property(tries = TRIES, shrinking = ShrinkingMode.OFF, seed = SEED)
+  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnLogs(@ForAll long seed) {
     agree("log", seed);
   }

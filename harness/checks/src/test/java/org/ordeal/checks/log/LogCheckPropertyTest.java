@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.linearizability.LinearizabilityCheck;
@@ -27,6 +28,7 @@ import org.ordeal.history.Verdict;
  * Histories made from real logs, with concurrent clients, failures and unknown outcomes: the check
  * must be quiet about them, and loud once one thing is changed.
  */
+@Tag("generated")
 class LogCheckPropertyTest {
 
   /** One client's operation under way. */
@@ -184,7 +186,7 @@ class LogCheckPropertyTest {
         .check(HistorySource.of("generated", operations), CheckBudget.standard());
   }
 
-  @Property(tries = 200)
+  @Property
   void shouldBeQuietAboutCorrectLogs(@ForAll long seed) throws IOException {
     Simulation simulation = new Simulation(seed);
     simulation.drain();
@@ -200,7 +202,7 @@ class LogCheckPropertyTest {
     assertThat(linearizable.verdict()).isEqualTo(Verdict.PASS);
   }
 
-  @Property(tries = 200)
+  @Property
   void shouldNoticeAnAcknowledgedMessageThatIsGone(@ForAll long seed) throws IOException {
     Simulation simulation = new Simulation(seed);
     List<Operation> acknowledged = simulation.acknowledged();
@@ -217,7 +219,7 @@ class LogCheckPropertyTest {
     assertThat(result.counts()).containsEntry("lost", 1L);
   }
 
-  @Property(tries = 200)
+  @Property
   void shouldNoticeTwoMessagesThatChangedPlaces(@ForAll long seed) throws IOException {
     Simulation simulation = new Simulation(seed);
     Set<Object> acknowledged = new HashSet<>();

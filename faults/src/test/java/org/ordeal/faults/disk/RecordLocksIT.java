@@ -23,7 +23,7 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
 
 /** POSIX locks of ranges ({@code fcntl}) between two processes that share a fault disk. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class RecordLocksTest {
+class RecordLocksIT {
   private static final String HELD = "held";
 
   @TempDir static Path directory;

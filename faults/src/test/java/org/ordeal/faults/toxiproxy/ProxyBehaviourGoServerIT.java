@@ -1,8 +1,8 @@
 package org.ordeal.faults.toxiproxy;
 
 /** ProxyBehaviourConformance against the Go server, where there is one. */
-final class ProxyBehaviourGoServerTest extends ProxyBehaviourConformance {
-  ProxyBehaviourGoServerTest() {
+final class ProxyBehaviourGoServerIT extends ProxyBehaviourConformance {
+  ProxyBehaviourGoServerIT() {
     super(TestServer.Kind.GO);
   }
 }

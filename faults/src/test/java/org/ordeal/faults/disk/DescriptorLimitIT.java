@@ -20,7 +20,7 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
 
 /** A daemon that may have 1,024 descriptors, under programs with more files than that. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class DescriptorLimitTest {
+class DescriptorLimitIT {
   private static final int FILES = 1_200;
 
   @TempDir private Path directory;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.junit.Cluster;
 import org.ordeal.junit.TestCluster;
 
-class OrdersIT {
+class OrdersChaosIT {
 
   private final List<String> acknowledged = new ArrayList<>();
   private int placed;

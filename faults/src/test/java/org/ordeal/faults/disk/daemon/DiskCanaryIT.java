@@ -33,7 +33,7 @@ import org.ordeal.faults.disk.WriteBackPolicy;
 
 /** The canary: quiet on sound disks, and not to be fooled by those that are not. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class DiskCanaryTest {
+class DiskCanaryIT {
   private static final AtomicInteger NUMBERS = new AtomicInteger();
 
   @TempDir static Path directory;

@@ -25,7 +25,7 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
 
 /** A fault disk under tools that know nothing of it, and under random use in the manner of fsx. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class OrdinaryToolsTest {
+class OrdinaryToolsIT {
   private static final int MAX = 300_000;
 
   @TempDir static Path directory;

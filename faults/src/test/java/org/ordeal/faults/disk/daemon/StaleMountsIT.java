@@ -34,7 +34,7 @@ import org.ordeal.faults.disk.libc.Libc;
  * ended, as the source of a mount looks like whose daemon lives among other process numbers.
  */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class StaleMountsTest {
+class StaleMountsIT {
   private static final int A_DIRECTORY = 0x41ed;
 
   @TempDir Path directory;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests that a real file system on a loop device leaves nothing behind. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class LoopDiskTest {
+class LoopDiskIT {
 
   /** Mounts one, says where, and waits to be killed. */
   static final class Holder {

@@ -44,7 +44,7 @@ import org.ordeal.history.FaultTarget;
  * that where it had nothing to hit it does not claim to have taken.
  */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class StorageFaultsOnDisksTest {
+class StorageFaultsOnDisksIT {
   private static final int PAGE = 4096;
   private static final int SECTOR = 512;
   private static final String LOG = "commitlog/00000000000000000000";

@@ -26,7 +26,7 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
 
 /** A disk whose data path is a TCP connection. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class DiskLinkTest {
+class DiskLinkIT {
   private static final int HEADER = 48;
 
   @TempDir private Path directory;

@@ -1,8 +1,8 @@
 package org.ordeal.faults.toxiproxy;
 
 /** BadRequestsConformance against the Go server, where there is one. */
-final class BadRequestsGoServerTest extends BadRequestsConformance {
-  BadRequestsGoServerTest() {
+final class BadRequestsGoServerIT extends BadRequestsConformance {
+  BadRequestsGoServerIT() {
     super(TestServer.Kind.GO);
   }
 }

@@ -31,7 +31,7 @@ import org.ordeal.workloads.control.Layout;
 
 /** Tests what the clients put on the wire, against a node that is NameServer and broker. */
 @Timeout(120)
-class SenderTest {
+class SenderIT {
   private static final long PATIENCE_MILLIS = 30_000;
 
   /** First byte of a TLS handshake. */

@@ -22,7 +22,7 @@ import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 
-class OrdealExtensionTest {
+class OrdealExtensionIT {
 
   private static final List<String> PROPERTIES = List.of("ordeal.home", "ordeal.store");
 

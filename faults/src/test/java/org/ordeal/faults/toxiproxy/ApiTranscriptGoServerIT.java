@@ -1,8 +1,8 @@
 package org.ordeal.faults.toxiproxy;
 
 /** ApiTranscriptConformance against the Go server, where there is one. */
-final class ApiTranscriptGoServerTest extends ApiTranscriptConformance {
-  ApiTranscriptGoServerTest() {
+final class ApiTranscriptGoServerIT extends ApiTranscriptConformance {
+  ApiTranscriptGoServerIT() {
     super(TestServer.Kind.GO);
   }
 }

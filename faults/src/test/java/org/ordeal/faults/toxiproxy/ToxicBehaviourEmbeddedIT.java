@@ -1,8 +1,8 @@
 package org.ordeal.faults.toxiproxy;
 
 /** ToxicBehaviourConformance against the embedded server. */
-final class ToxicBehaviourEmbeddedTest extends ToxicBehaviourConformance {
-  ToxicBehaviourEmbeddedTest() {
+final class ToxicBehaviourEmbeddedIT extends ToxicBehaviourConformance {
+  ToxicBehaviourEmbeddedIT() {
     super(TestServer.Kind.EMBEDDED);
   }
 }

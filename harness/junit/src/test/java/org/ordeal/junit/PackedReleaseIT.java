@@ -11,7 +11,7 @@ import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PackedReleaseTest {
+class PackedReleaseIT {
 
   @TempDir private Path directory;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.disk.DiskOptions;
 
 /** Tests that a disk that could not be mounted leaves nothing behind. */
-class MountedDiskTest {
+class MountedDiskIT {
   @TempDir private Path directory;
 
   @Test

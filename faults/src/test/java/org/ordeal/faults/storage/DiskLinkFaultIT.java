@@ -36,7 +36,7 @@ import org.ordeal.history.FaultTarget;
 
 /** Toxics of Toxiproxy between a disk and its storage. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class DiskLinkFaultTest {
+class DiskLinkFaultIT {
   @TempDir private Path directory;
   private DiskDaemon daemon;
   private DiskLinks links;

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RecorderKillTest {
+class RecorderKillIT {
 
   @TempDir Path directory;
 

@@ -25,7 +25,7 @@ import org.ordeal.faults.disk.FuseSupport;
 
 /** The daemon's process: when it ends, and that it leaves nothing behind. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class DiskMainTest {
+class DiskMainIT {
   @TempDir Path directory;
   private final List<Process> started = new ArrayList<>();
   private @Nullable DiskControl control;

@@ -1,8 +1,8 @@
 package org.ordeal.faults.toxiproxy;
 
 /** ToxicBehaviourConformance against the Go server, where there is one. */
-final class ToxicBehaviourGoServerTest extends ToxicBehaviourConformance {
-  ToxicBehaviourGoServerTest() {
+final class ToxicBehaviourGoServerIT extends ToxicBehaviourConformance {
+  ToxicBehaviourGoServerIT() {
     super(TestServer.Kind.GO);
   }
 }

@@ -37,7 +37,7 @@ import org.ordeal.faults.disk.daemon.StaleMounts;
 
 /** Fault disks on real mounts, served by a daemon of their own. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class FaultDiskTest {
+class FaultDiskIT {
   private static final int PAGE = 4096;
   private static final AtomicInteger NUMBERS = new AtomicInteger();
 

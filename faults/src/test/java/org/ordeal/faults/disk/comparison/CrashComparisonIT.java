@@ -24,7 +24,7 @@ import org.ordeal.faults.disk.FuseSupport;
  * -Dordeal.comparison.seed=N} begins with another one, whose number a failure names.
  */
 @Timeout(value = 3_600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class CrashComparisonTest {
+class CrashComparisonIT {
   private static final int SEQUENCES = Integer.getInteger("ordeal.comparison.sequences", 20);
   private static final long SEED = Long.getLong("ordeal.comparison.seed", 1);
 

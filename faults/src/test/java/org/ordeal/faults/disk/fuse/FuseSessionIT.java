@@ -22,7 +22,7 @@ import org.ordeal.faults.disk.libc.Errno;
 
 /** Tests the handshake of a session with the kernel, and its service. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class FuseSessionTest {
+class FuseSessionIT {
   private static final int FLAGS_AT = 12;
   private static final int BIG_WRITES = 1 << 5;
   private static final int ASYNC_DIO = 1 << 15;

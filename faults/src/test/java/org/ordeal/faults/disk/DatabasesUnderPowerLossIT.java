@@ -27,7 +27,7 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
  * <p>{@code -Dordeal.databases.cuts=20} cuts each so often.
  */
 @Timeout(value = 1_800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class DatabasesUnderPowerLossTest {
+class DatabasesUnderPowerLossIT {
   private static final int CUTS = Integer.getInteger("ordeal.databases.cuts", 3);
   private static final int COMMITS_BEFORE_A_CUT = 25;
   private static final Duration PATIENCE = Duration.ofSeconds(60);

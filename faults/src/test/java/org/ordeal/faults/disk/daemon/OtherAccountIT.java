@@ -20,7 +20,7 @@ import org.ordeal.faults.disk.control.HttpDiskControl;
 
 /** Tests what an ordinary account of the machine can do with a disk daemon that runs as root. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class OtherAccountTest {
+class OtherAccountIT {
   private static final String ACCOUNT = "nobody";
 
   /** Every request that the daemon knows, by path; bodies would be taken if they were read. */

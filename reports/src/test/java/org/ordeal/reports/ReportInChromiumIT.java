@@ -17,11 +17,11 @@ import org.ordeal.reports.html.PageData;
 
 /** Loads pages in a real browser: what its console says, what its script does, what one sees. */
 @Timeout(400)
-final class ReportInChromiumTest {
+final class ReportInChromiumIT {
   @TempDir Path scratch;
 
   @SuppressWarnings("NullAway.Init") // JUnit sets the directory
-  ReportInChromiumTest() {}
+  ReportInChromiumIT() {}
 
   @Test
   void shouldRunUnderItsOwnPolicyWithoutAComplaint() throws Exception {

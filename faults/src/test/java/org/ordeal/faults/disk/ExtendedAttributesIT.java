@@ -27,7 +27,7 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
 
 /** Extended attributes of files on a fault disk, and what a power loss leaves of them. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ExtendedAttributesTest {
+class ExtendedAttributesIT {
   private static final String DISK = "d";
 
   @TempDir static Path directory;

@@ -36,7 +36,7 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
  * holds zeros, as version 0.
  */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class CutUnderWritersTest {
+class CutUnderWritersIT {
   private static final int PAGE = 4096;
   private static final int PAGES = 64;
   private static final int RECORD = PAGES * PAGE;
