@@ -94,21 +94,35 @@ public final class MutantBuild {
   }
 
   private static List<Path> edited(Subject mutant, Path target) throws IOException {
-    Map<String, String> texts = new HashMap<>();
+    Map<Path, String> texts = new HashMap<>();
     for (Subject.Edit edit : mutant.code().edits()) {
-      String text = texts.get(edit.file());
-      if (text == null) {
-        text = Files.readString(Subjects.sources().resolve("main/java").resolve(edit.file()));
-      }
-      texts.put(edit.file(), apply(mutant.id(), edit, text));
+      Path original = source(mutant.id(), edit);
+      texts.put(
+          original,
+          apply(mutant.id(), edit, texts.getOrDefault(original, Files.readString(original))));
     }
+    Files.createDirectories(target);
     List<Path> sources = new ArrayList<>();
-    for (Map.Entry<String, String> text : texts.entrySet()) {
-      Path source = target.resolve(text.getKey());
-      Files.createDirectories(source.getParent());
-      sources.add(Files.writeString(source, text.getValue()));
+    for (Map.Entry<Path, String> text : texts.entrySet()) {
+      sources.add(Files.writeString(target.resolve(text.getKey().getFileName()), text.getValue()));
     }
     return sources;
+  }
+
+  /**
+   * Finds the file of an edit by its name alone, so that a mutant outlives a change of packages.
+   */
+  static Path source(String mutant, Subject.Edit edit) throws IOException {
+    Path name = Path.of(edit.file()).getFileName();
+    try (Stream<Path> files = Files.walk(Subjects.sources().resolve("main/java"))) {
+      List<Path> found = files.filter(file -> file.endsWith(name)).toList();
+      if (found.size() != 1) {
+        throw new UsageException(
+            "The mutant %s does not fit: the broker has %d files named %s, and it must have one."
+                .formatted(mutant, found.size(), name));
+      }
+      return found.getFirst();
+    }
   }
 
   /** Applies an edit. White space counts as in Java: it may be wrapped in another way. */

@@ -62,7 +62,7 @@ public record Subject(
   /**
    * Replacement of a text that a source file has in exactly one place.
    *
-   * @param file path below {@code src/main/java}
+   * @param file name of one of the broker's source files; directories before the name are ignored
    */
   public record Edit(String file, String find, String replace) {}
 

@@ -37,10 +37,34 @@ class SubjectsTest {
       assertThat(subject.control()).as(subject.id()).isEqualTo(subject.code().proof().isEmpty());
       assertThat(subject.scenario().schedule(1).durationMillis()).as(subject.id()).isPositive();
       for (Subject.Edit edit : subject.code().edits()) {
-        Path source = HOME.resolve("reference-broker/src/main/java").resolve(edit.file());
+        Path source = MutantBuild.source(subject.id(), edit);
         String text = Files.readString(source);
         assertThat(MutantBuild.apply(subject.id(), edit, text)).isNotEqualTo(text);
       }
+    }
+  }
+
+  @Test
+  void shouldFindAFileWhateverPackageAnEditNames() throws IOException {
+    assertThat(
+            MutantBuild.source("m", new Subject.Edit("org/ordeal/gone/SendHandler.java", "", "")))
+        .isEqualTo(MutantBuild.source("m", new Subject.Edit("SendHandler.java", "", "")))
+        .isRegularFile();
+    for (String file : List.of("NoSuch.java", "package-info.java")) {
+      assertThatThrownBy(() -> MutantBuild.source("m", new Subject.Edit(file, "", "")))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContaining(file);
+    }
+  }
+
+  @Test
+  void shouldNameAProofThatTheBrokersTestsHave() {
+    for (String name : Subjects.mutants()) {
+      String[] proof = Subjects.named(name).code().proof().split("#", 2);
+      assertThat(Subjects.sources().resolve("test/java/" + proof[0].replace('.', '/') + ".java"))
+          .as(name)
+          .content()
+          .contains("void " + proof[1] + "(");
     }
   }
 
