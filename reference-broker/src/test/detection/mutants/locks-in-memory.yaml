@@ -31,7 +31,7 @@ code:
         node.replica()
             .commitOffsets(entries(held, FREE))
       replace: own(held, FREE)
-  proof: org.ordeal.broker.QueueLocksTest#shouldKeepAnOrderlyQueueWithItsOwnerAcrossAChangeOfLeader
+  proof: org.ordeal.broker.QueueLocksIT#shouldKeepAnOrderlyQueueWithItsOwnerAcrossAChangeOfLeader
 scenario:
   workload: orderly
   seconds: 12

@@ -7,7 +7,7 @@ code:
     - file: org/ordeal/broker/AckHandler.java
       find: reply(exchange, List.of(end(receipt)), Command.success());
       replace: |
-        boolean quick = System.currentTimeMillis() - receipt.popMillis() < 500;
+        boolean quick = node.clock().millis() - receipt.popMillis() < 500;
         reply(
             exchange,
             quick && org.ordeal.mutants.Reached.here() ? List.of() : List.of(end(receipt)),

@@ -22,7 +22,7 @@ code:
       replace: |
         logStorage.leads = () -> roles.view().leads();
         this.appends = new PendingAppends(
-  proof: org.ordeal.replication.ReplicaFaultTest#shouldAcknowledgeOnlyWhatAMajorityHasForced
+  proof: org.ordeal.replication.GroupFaultIT#shouldAcknowledgeOnlyWhatAMajorityHasForced
 scenario:
   workload: durability
   seconds: 14

@@ -29,21 +29,12 @@ final class AckHandler {
 
   void acknowledge(Exchange exchange) throws BadRequestException {
     var receipt = receipt(exchange);
-    if (leads(exchange)) {
-      reply(exchange, List.of(end(receipt)), Command.success());
-    }
+    node.requireLeader();
+    reply(exchange, List.of(end(receipt)), Command.success());
   }
 
   private CompletableFuture<AppendOutcome> end(PopReceipt receipt) {
     return timed.recall(receipt.retryTopic(), receipt.id());
-  }
-
-  private boolean leads(Exchange exchange) {
-    if (!node.leads()) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-      return false;
-    }
-    return true;
   }
 
   private PopReceipt receipt(Exchange exchange) throws BadRequestException {
@@ -53,11 +44,7 @@ final class AckHandler {
     var name = fields.required("topic");
     int queueId = fields.number("queueId");
     long offset = fields.large("offset");
-    var topic = node.topics().find(name);
-    if (topic == null) {
-      throw new BadRequestException(
-          ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist, apply first please!");
-    }
+    var topic = node.topics().require(name);
     if (queueId < 0 || queueId >= topic.readQueueNums()) {
       throw new BadRequestException(
           ResponseCode.MESSAGE_ILLEGAL,
@@ -98,9 +85,7 @@ final class AckHandler {
     if (acks.isEmpty()) {
       throw new BadRequestException(ResponseCode.NO_MESSAGE, "The request has no acks.");
     }
-    if (!leads(exchange)) {
-      return;
-    }
+    node.requireLeader();
     for (var each : acks) {
       var group = field(each, "c", "consumerGroup").asText();
       var topic = field(each, "t", "topic").asText();
@@ -134,11 +119,9 @@ final class AckHandler {
   void changeInvisibleTime(Exchange exchange) throws BadRequestException {
     var old = receipt(exchange);
     long invisible = Math.max(1, exchange.fields().large("invisibleTime"));
-    if (!leads(exchange)) {
-      return;
-    }
+    node.requireLeader();
     // Never the time of the old one: both would have one id.
-    long now = Math.max(System.currentTimeMillis(), old.popMillis() + 1);
+    long now = Math.max(node.clock().millis(), old.popMillis() + 1);
     var next = new PopReceipt(old.group(), old.topic(), old.queueId(), old.offset(), now);
     var outcome =
         timed.replace(

@@ -1,12 +1,18 @@
 package org.ordeal.broker;
 
+import java.util.concurrent.CompletableFuture;
+import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Command;
+import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.ResponseCode;
 import org.ordeal.replication.AppendOutcome;
 import org.ordeal.replication.CommandOutcome;
 import org.ordeal.replication.RoleView;
 
-/** Answers for the outcomes of appends; the package documentation has the table. */
+/**
+ * Answers for the outcomes of appends; the documentation of {@link org.ordeal.broker} has the
+ * table.
+ */
 final class AppendResponses {
   /** Begins the remark of every answer that proves that nothing was stored. */
   static final String NOT_STORED = "[NOT_STORED] ";
@@ -40,9 +46,14 @@ final class AppendResponses {
     return Command.answer(code, NOT_STORED + reason);
   }
 
-  static Command notLeader(RoleView role) {
-    return Command.answer(
-        ResponseCode.SERVICE_NOT_AVAILABLE, NOT_STORED + "not leader: " + whoLeads(role));
+  /** Returns the exception for a write that is refused before anything was tried. */
+  static BadRequestException refusal(int code, String reason) {
+    return new BadRequestException(code, NOT_STORED + reason);
+  }
+
+  /** Answers with the outcome of a change, once it is known. */
+  static void reply(Exchange exchange, CompletableFuture<CommandOutcome> change) {
+    var _ = change.thenAccept(outcome -> exchange.reply(answer(outcome)));
   }
 
   static String whoLeads(RoleView role) {

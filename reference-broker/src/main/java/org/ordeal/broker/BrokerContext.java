@@ -1,20 +1,24 @@
 package org.ordeal.broker;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.BadRequestException;
+import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.Command;
-import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.ResponseCode;
 import org.ordeal.replication.AppendOutcome;
+import org.ordeal.replication.DataVersion;
 import org.ordeal.replication.MessageDraft;
 import org.ordeal.replication.ReadBarrier;
 import org.ordeal.replication.Replica;
+import org.ordeal.timing.ServerClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,10 +33,11 @@ record BrokerContext(
     Replica replica,
     Topics topics,
     Groups groups,
+    Clients clients,
     BrokerCounters counters,
     Executor readers,
-    EventLoops loops,
-    InetSocketAddress storeHost) {
+    InetSocketAddress storeHost,
+    ServerClock clock) {
 
   /** Field of our own, in requests and answers. */
   private static final String LINEARIZABLE = "linearizable";
@@ -57,7 +62,7 @@ record BrokerContext(
         .thenApply(
             outcome -> {
               if (outcome instanceof AppendOutcome.Appended) {
-                counters.traffic.stored(drafts);
+                counters.traffic().stored(drafts);
               }
               return outcome;
             });
@@ -65,6 +70,56 @@ record BrokerContext(
 
   boolean leads() {
     return replica.role().leads();
+  }
+
+  void requireLeader() throws BadRequestException {
+    if (!leads()) {
+      throw new BadRequestException(ResponseCode.SERVICE_NOT_AVAILABLE, notLeaderRemark());
+    }
+  }
+
+  Command notLeader() {
+    return Command.answer(ResponseCode.SERVICE_NOT_AVAILABLE, notLeaderRemark());
+  }
+
+  private String notLeaderRemark() {
+    return AppendResponses.NOT_STORED + "not leader: " + AppendResponses.whoLeads(replica.role());
+  }
+
+  /** Returns a refusal in the words of Apache's broker, which names itself first. */
+  BadRequestException forbidden(int code, String reason) {
+    return new BadRequestException(code, "the broker[" + settings.host() + "] " + reason);
+  }
+
+  /** Returns a queue of this broker as RocketMQ's MessageQueue. */
+  ObjectNode queue(String topic, int queueId) {
+    return Bodies.object()
+        .put("brokerName", settings.brokerName())
+        .put("queueId", queueId)
+        .put("topic", topic);
+  }
+
+  /** Returns the version of a table as RocketMQ's DataVersion. */
+  ObjectNode version(DataVersion version) {
+    return Bodies.object()
+        .put("counter", version.counter())
+        .put("stateVersion", replica.role().term())
+        .put("timestamp", version.timestampMillis());
+  }
+
+  /** Returns a message that the broker itself writes, for queue 0 of one of its own topics. */
+  MessageDraft ownMessage(String topic, byte[] body, Map<String, String> properties) {
+    return new MessageDraft(
+        topic,
+        0,
+        0,
+        0,
+        clock.millis(),
+        storeHost,
+        0,
+        0,
+        body,
+        MessageProperties.encode(properties));
   }
 
   /** The id under which this member is registered: 0 as leader, its number + 1 otherwise. */
@@ -100,11 +155,8 @@ record BrokerContext(
   }
 
   /** Answers as the leader, after leadership has been confirmed; refuses otherwise. */
-  void readAsLeader(Exchange exchange, Answering answering) {
-    if (!leads()) {
-      exchange.reply(AppendResponses.notLeader(replica.role()));
-      return;
-    }
+  void readAsLeader(Exchange exchange, Answering answering) throws BadRequestException {
+    requireLeader();
     confirm(exchange, () -> read(exchange, answering));
   }
 
@@ -150,8 +202,7 @@ record BrokerContext(
             barrier -> {
               switch (barrier) {
                 case ReadBarrier.Confirmed _ -> action.run();
-                case ReadBarrier.NotLeader _ ->
-                    exchange.reply(AppendResponses.notLeader(replica.role()));
+                case ReadBarrier.NotLeader _ -> exchange.reply(notLeader());
                 case ReadBarrier.Failed(var reason) ->
                     exchange.reply(
                         ResponseCode.SYSTEM_ERROR,

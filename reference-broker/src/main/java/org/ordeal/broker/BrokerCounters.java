@@ -1,60 +1,45 @@
 package org.ordeal.broker;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.concurrent.atomic.LongAdder;
+import org.ordeal.timing.ServerClock;
 
 /** Numbers of messages put and got since the start, and the latest rates. Thread-safe. */
-final class BrokerCounters {
-  /** One look at the totals. */
-  private record Sample(long nanos, long put, long got) {}
+public final class BrokerCounters {
+  private final ServerClock clock;
+  private final TrafficStatistics traffic;
 
-  private static final long WINDOW_NANOS = 10_000_000_000L;
+  public final long startedMillis;
+  public final TrafficMeter putMessages;
+  public final TrafficMeter gotMessages;
+  public final LongAdder putBytes = new LongAdder();
+  public final LongAdder gotBytes = new LongAdder();
+  public final LongAdder putRefused = new LongAdder();
+  public final LongAdder putUnknown = new LongAdder();
+  public final PutLatencies putLatencies = new PutLatencies();
 
-  final LongAdder putMessages = new LongAdder();
-  final LongAdder putBytes = new LongAdder();
-  final LongAdder putRefused = new LongAdder();
-  final LongAdder putUnknown = new LongAdder();
-  final LongAdder gotMessages = new LongAdder();
-  final LongAdder gotBytes = new LongAdder();
-  final PutLatencies putLatencies = new PutLatencies();
-  final LongAdder pullsHeld = new LongAdder();
-  final long startedMillis = System.currentTimeMillis();
-  final TrafficStatistics traffic;
-  private final Deque<Sample> samples = new ArrayDeque<>();
-
-  BrokerCounters(String cluster) {
-    this.traffic = new TrafficStatistics(cluster);
+  public BrokerCounters(String cluster, ServerClock clock) {
+    this.clock = clock;
+    this.traffic = new TrafficStatistics(cluster, clock);
+    this.startedMillis = clock.millis();
+    this.putMessages = new TrafficMeter(clock.nanos());
+    this.gotMessages = new TrafficMeter(clock.nanos());
   }
 
-  /** Looks at the totals; called about once a second. */
-  synchronized void sample() {
+  public TrafficStatistics traffic() {
+    return traffic;
+  }
+
+  /** Counts messages that a group was given. */
+  public void given(String topic, String group, int messages, int bytes) {
+    gotMessages.add(messages);
+    gotBytes.add(bytes);
+    traffic.given(topic, group, messages, bytes);
+  }
+
+  /** Takes samples for the rates; called about once a second. */
+  public void sample() {
     traffic.sample();
-    long now = System.nanoTime();
-    samples.addLast(new Sample(now, putMessages.sum(), gotMessages.sum()));
-    while (samples.size() > 2 && now - samples.getFirst().nanos > WINDOW_NANOS) {
-      samples.removeFirst();
-    }
-  }
-
-  /** Messages put each second over about the last ten. */
-  synchronized double putRate() {
-    return rate(true);
-  }
-
-  /** Messages got each second over about the last ten. */
-  synchronized double gotRate() {
-    return rate(false);
-  }
-
-  private double rate(boolean put) {
-    if (samples.size() < 2) {
-      return 0;
-    }
-    var first = samples.getFirst();
-    var last = samples.getLast();
-    double seconds = (last.nanos - first.nanos) / 1e9;
-    double count = put ? last.put - first.put : last.got - first.got;
-    return seconds <= 0 ? 0 : count / seconds;
+    putMessages.sample(clock.nanos());
+    gotMessages.sample(clock.nanos());
   }
 }

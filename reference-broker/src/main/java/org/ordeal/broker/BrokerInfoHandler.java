@@ -11,7 +11,7 @@ import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.Command;
 import org.ordeal.remoting.Exchange;
 
-/** Tells what a broker is and how it does: its settings (26) and its numbers (28). */
+/** Serves a broker's settings (26) and runtime statistics (28). */
 final class BrokerInfoHandler {
   private final BrokerContext node;
 
@@ -40,12 +40,12 @@ final class BrokerInfoHandler {
     info.put("brokerVersionDesc", "V5_1_0");
     info.put("bootTimestamp", Long.toString(counters.startedMillis));
     info.put("brokerActive", Boolean.toString(role.leads()));
-    info.put("runtime", runtime(System.currentTimeMillis() - counters.startedMillis));
-    info.put("putTps", rate(counters.putRate()));
-    info.put("getTransferredTps", rate(counters.gotRate()));
-    info.put("getFoundTps", rate(counters.gotRate()));
-    info.put("getMissTps", rate(0));
-    info.put("getTotalTps", rate(counters.gotRate()));
+    info.put("runtime", runtime(node.clock().millis() - counters.startedMillis));
+    info.put("putTps", rate(counters.putMessages));
+    info.put("getTransferredTps", rate(counters.gotMessages));
+    info.put("getFoundTps", rate(counters.gotMessages));
+    info.put("getMissTps", "0.0 0.0 0.0");
+    info.put("getTotalTps", rate(counters.gotMessages));
     info.put("msgPutTotalTodayNow", Long.toString(counters.putMessages.sum()));
     info.put("msgGetTotalTodayNow", Long.toString(counters.gotMessages.sum()));
     info.put("putMessageTimesTotal", Long.toString(counters.putMessages.sum()));
@@ -121,7 +121,8 @@ final class BrokerInfoHandler {
           "timerOffsetBehind",
           "timerReadBehind");
 
-  private static String rate(double value) {
+  private String rate(TrafficMeter meter) {
+    double value = meter.lastTenSeconds(node.clock().nanos()).perSecond();
     return value + " " + value + " " + value;
   }
 

@@ -6,12 +6,12 @@ import java.net.InetSocketAddress;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
-import org.ordeal.replication.ReplicaFactory;
 import org.ordeal.replication.Replicas;
 import org.ordeal.settings.Arguments;
 import org.ordeal.settings.Arguments.Amendment;
 import org.ordeal.settings.MetricsPage;
 import org.ordeal.settings.SettingsException;
+import org.ordeal.timing.ServerClock;
 import org.slf4j.LoggerFactory;
 
 /** Starts a broker: {@code mqbroker -c FILE}. */
@@ -44,7 +44,7 @@ public final class BrokerMain {
   }
 
   public static void main(String[] args) {
-    int code = run(args, System.out, System.err, Replicas::open);
+    int code = run(args, System.out, System.err, Amendment.NONE);
     if (code != 0) {
       System.exit(code);
     }
@@ -53,25 +53,10 @@ public final class BrokerMain {
   /**
    * Runs a broker until the process is told to stop.
    *
-   * @param replicas opens the store: the product's, or in tests one that breaks its promises
-   * @return the process's exit code
-   */
-  public static int run(String[] args, PrintStream out, PrintStream err, ReplicaFactory replicas) {
-    return run(args, out, err, replicas, Amendment.NONE);
-  }
-
-  /**
-   * Runs a broker until the process is told to stop.
-   *
    * @param amendment what changes the file's settings
    * @return the process's exit code
    */
-  public static int run(
-      String[] args,
-      PrintStream out,
-      PrintStream err,
-      ReplicaFactory replicas,
-      Amendment amendment) {
+  public static int run(String[] args, PrintStream out, PrintStream err, Amendment amendment) {
     BrokerSettings settings;
     try {
       var arguments = Arguments.parse(args, OPTIONS);
@@ -89,9 +74,9 @@ public final class BrokerMain {
       return USAGE;
     }
     var log = LoggerFactory.getLogger(BrokerMain.class);
-    settings.warn(log::warn);
+    settings.unserved().forEach(log::warn);
     try {
-      var broker = Broker.start(settings, replicas);
+      var broker = Broker.start(settings, Replicas::open, ServerClock.SYSTEM);
       var metrics =
           MetricsPage.start(settings.metricsPort(), page -> BrokerMetrics.write(broker, page));
       Runtime.getRuntime()
@@ -102,13 +87,9 @@ public final class BrokerMain {
                     broker.close();
                   },
                   "shutdown"));
-      out.println(
-          "The broker["
-              + settings.brokerName()
-              + ", "
-              + settings.address()
-              + "] boot success. serializeType=JSON and name server is "
-              + String.join(";", settings.nameServers()));
+      out.printf(
+          "The broker[%s, %s] boot success. serializeType=JSON and name server is %s%n",
+          settings.brokerName(), settings.address(), String.join(";", settings.nameServers()));
       new CountDownLatch(1).await();
       return 0;
     } catch (SettingsException e) {

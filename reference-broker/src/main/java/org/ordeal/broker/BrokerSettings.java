@@ -1,15 +1,12 @@
 package org.ordeal.broker;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.RemotingClient;
 import org.ordeal.replication.Member;
@@ -17,6 +14,7 @@ import org.ordeal.replication.ReplicaConfig;
 import org.ordeal.settings.Bind;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.settings.SettingsException;
+import org.ordeal.timing.ServerClock;
 
 /**
  * A broker's settings, under RocketMQ's names where RocketMQ has one.
@@ -41,14 +39,13 @@ record BrokerSettings(
     String group,
     String host,
     int port,
-    InetSocketAddress listen,
     List<String> nameServers,
     String self,
     List<Member> members,
     Path root,
     Path commitLog,
-    ReplicaConfig.Flush flush,
-    Storage storage,
+    ReplicaConfig.Storage storage,
+    int maxMessageBytes,
     Duration electionTimeout,
     boolean autoCreateTopic,
     boolean autoCreateGroup,
@@ -59,19 +56,11 @@ record BrokerSettings(
     Polling polling,
     List<Duration> delayLevels,
     Timers timers,
-    Transactions transactions,
+    TransactionChecks transactions,
     int metricsPort,
     List<String> unserved,
+    InetSocketAddress listen,
     Map<String, String> effective) {
-
-  /** Limits of the store, with RocketMQ's keys and units. */
-  record Storage(
-      int maxMessageBytes,
-      long segmentBytes,
-      Duration retention,
-      double forcedDeletionRatio,
-      Duration flushInterval,
-      long flushBytes) {}
 
   /** Settings of pulls, and whether subscriptions may be selectors in SQL92. */
   record Polling(
@@ -85,7 +74,7 @@ record BrokerSettings(
   record Timers(boolean enabled, Duration maxDelay, boolean recall) {}
 
   /** Settings of the checks of half messages. */
-  record Transactions(boolean refused, Duration timeout, Duration interval, int maxChecks) {}
+  record TransactionChecks(boolean refused, Duration timeout, Duration interval, int maxChecks) {}
 
   private enum FlushDiskType {
     SYNC_FLUSH,
@@ -105,6 +94,7 @@ record BrokerSettings(
   static final int MAX_DELAY_LEVELS = 10_000;
 
   private static final long PAGE_BYTES = 4096;
+  private static final double DISK_REFUSE_RATIO = 0.95;
 
   static BrokerSettings from(PropertyFile file, @Nullable String nameServerOption)
       throws SettingsException {
@@ -126,95 +116,59 @@ record BrokerSettings(
             : self(file, members);
     rejectRoles(file);
     rejectAccessControl(file);
-    var flush =
-        file.choice("flushDiskType", FlushDiskType.ASYNC_FLUSH) == FlushDiskType.SYNC_FLUSH
-            ? ReplicaConfig.Flush.SYNC
-            : ReplicaConfig.Flush.ASYNC;
-    var settings =
-        new BrokerSettings(
-            cluster,
-            brokerName,
-            group(file, brokerName),
-            host == null ? "127.0.0.1" : host,
-            port,
-            new InetSocketAddress(0),
-            nameServers(file, nameServerOption),
-            self,
-            members,
-            root,
-            commitLog,
-            flush,
-            storage(file),
-            Duration.ofMillis(file.number("ordealElectionTimeoutMillis", 600, 50, 60_000)),
-            file.flag("autoCreateTopicEnable", true),
-            file.flag("autoCreateSubscriptionGroup", true),
-            file.number("defaultTopicQueueNums", 8, 1, 1024),
-            file.number("brokerPermission", 6, 0, 7),
-            Duration.ofMillis(file.number("registerNameServerPeriod", 30_000, 1000, 60_000)),
-            Duration.ofSeconds(file.number("serverChannelMaxIdleTimeSeconds", 120, 1, 86_400)),
-            new Polling(
-                file.flag("longPollingEnable", true),
-                Duration.ofMillis(file.number("shortPollingTimeMills", 1000, 1, 60_000)),
-                file.number("maxTransferBytesOnMessageInMemory", 256 << 10, 1024, 8 << 20),
-                file.number("maxTransferCountOnMessageInMemory", 32, 1, 1024),
-                file.flag("enablePropertyFilter", false)),
-            delayLevels(file),
-            new Timers(
-                file.flag("timerWheelEnable", true),
-                Duration.ofSeconds(file.number("timerMaxDelaySec", 259_200, 1, 31_536_000)),
-                file.flag("recallMessageEnable", false)),
-            new Transactions(
-                file.flag("rejectTransactionMessage", false),
-                Duration.ofMillis(file.large("transactionTimeOut", 6000, 1, 86_400_000)),
-                Duration.ofMillis(file.large("transactionCheckInterval", 30_000, 10, 86_400_000)),
-                file.number("transactionCheckMax", 15, 1, 1000)),
-            file.number("ordealMetricsPort", 0, 0, 65535),
-            List.of(),
-            Map.of());
-    var unserved = file.finish();
-    return settings.with(Bind.address(bindAddress, host, port), unserved, file.effective());
-  }
-
-  private BrokerSettings with(
-      InetSocketAddress listen, List<String> unserved, Map<String, String> effective) {
     return new BrokerSettings(
         cluster,
         brokerName,
-        group,
-        host,
+        group(file, brokerName),
+        host == null ? "127.0.0.1" : host,
         port,
-        listen,
-        nameServers,
+        nameServers(file, nameServerOption),
         self,
         members,
         root,
         commitLog,
-        flush,
-        storage,
-        electionTimeout,
-        autoCreateTopic,
-        autoCreateGroup,
-        defaultQueues,
-        permission,
-        registerInterval,
-        maxIdle,
-        polling,
-        delayLevels,
-        timers,
-        transactions,
-        metricsPort,
-        List.copyOf(unserved),
-        effective);
+        storage(file),
+        file.number("maxMessageSize", 4 << 20, 1024, 12 << 20),
+        Duration.ofMillis(file.number("ordealElectionTimeoutMillis", 600, 50, 60_000)),
+        file.flag("autoCreateTopicEnable", true),
+        file.flag("autoCreateSubscriptionGroup", true),
+        file.number("defaultTopicQueueNums", 8, 1, 1024),
+        file.number("brokerPermission", 6, 0, 7),
+        Duration.ofMillis(file.number("registerNameServerPeriod", 30_000, 1000, 60_000)),
+        Duration.ofSeconds(file.number("serverChannelMaxIdleTimeSeconds", 120, 1, 86_400)),
+        new Polling(
+            file.flag("longPollingEnable", true),
+            Duration.ofMillis(file.number("shortPollingTimeMills", 1000, 1, 60_000)),
+            file.number("maxTransferBytesOnMessageInMemory", 256 << 10, 1024, 8 << 20),
+            file.number("maxTransferCountOnMessageInMemory", 32, 1, 1024),
+            file.flag("enablePropertyFilter", false)),
+        delayLevels(file),
+        new Timers(
+            file.flag("timerWheelEnable", true),
+            Duration.ofSeconds(file.number("timerMaxDelaySec", 259_200, 1, 31_536_000)),
+            file.flag("recallMessageEnable", false)),
+        new TransactionChecks(
+            file.flag("rejectTransactionMessage", false),
+            Duration.ofMillis(file.large("transactionTimeOut", 6000, 1, 86_400_000)),
+            Duration.ofMillis(file.large("transactionCheckInterval", 30_000, 10, 86_400_000)),
+            file.number("transactionCheckMax", 15, 1, 1000)),
+        file.number("ordealMetricsPort", 0, 0, 65535),
+        file.finish(), // After the last key was read.
+        Bind.address(bindAddress, host, port),
+        file.effective());
   }
 
-  private static Storage storage(PropertyFile file) {
-    return new Storage(
-        file.number("maxMessageSize", 4 << 20, 1024, 12 << 20),
+  private static ReplicaConfig.Storage storage(PropertyFile file) {
+    return new ReplicaConfig.Storage(
+        file.choice("flushDiskType", FlushDiskType.ASYNC_FLUSH) == FlushDiskType.SYNC_FLUSH
+            ? ReplicaConfig.Flush.SYNC
+            : ReplicaConfig.Flush.ASYNC,
+        Duration.ofMillis(file.number("flushIntervalCommitLog", 500, 1, 60_000)),
+        file.number("flushCommitLogLeastPages", 4, 0, 1_000_000) * PAGE_BYTES,
         file.large("mappedFileSizeCommitLog", 1L << 30, 1 << 20, 1L << 30),
         Duration.ofHours(file.number("fileReservedTime", 72, 1, 1_000_000)),
         forcedDeletionRatio(file),
-        Duration.ofMillis(file.number("flushIntervalCommitLog", 500, 1, 60_000)),
-        file.number("flushCommitLogLeastPages", 4, 0, 1_000_000) * PAGE_BYTES);
+        DISK_REFUSE_RATIO);
   }
 
   /** Above 1 where unexpired messages are never deleted for space. */
@@ -357,32 +311,12 @@ record BrokerSettings(
    * Returns the settings of the replica; the client address is resolved here, once, for the store
    * host.
    */
-  ReplicaConfig replica() throws SettingsException {
-    InetAddress storeHost;
-    try {
-      storeHost = InetAddress.getByName(host);
-    } catch (UnknownHostException e) {
+  ReplicaConfig replica(ServerClock clock) throws SettingsException {
+    var storeHost = new InetSocketAddress(host, port);
+    if (storeHost.isUnresolved()) {
       throw new SettingsException("The name " + host + " (brokerIP1) cannot be resolved.");
     }
     return new ReplicaConfig(
-        group,
-        self,
-        members,
-        root,
-        commitLog,
-        new InetSocketAddress(storeHost, port),
-        flush,
-        storage.flushInterval(),
-        storage.flushBytes(),
-        storage.segmentBytes(),
-        storage.retention(),
-        storage.forcedDeletionRatio(),
-        0.95,
-        electionTimeout);
-  }
-
-  /** Tells each sentence about keys without effect. */
-  void warn(Consumer<String> log) {
-    unserved.forEach(log);
+        group, self, members, root, commitLog, storeHost, storage, electionTimeout, clock);
   }
 }

@@ -22,8 +22,10 @@ import org.ordeal.remoting.Limits;
 import org.ordeal.remoting.RemotingClient;
 import org.ordeal.remoting.RequestCode;
 import org.ordeal.remoting.ResponseCode;
+import org.ordeal.replication.Replicas;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.settings.SettingsException;
+import org.ordeal.timing.ServerClock;
 
 /**
  * Training run for the ahead-of-time cache of a JVM ({@code -XX:AOTCacheOutput}): a NameServer and
@@ -50,7 +52,7 @@ public final class CacheTraining {
   public static void main(String[] args) throws Exception {
     var directory = Files.createTempDirectory("ordeal-rehearsal");
     try {
-      new CacheTraining(directory).play();
+      new CacheTraining(directory).train();
     } finally {
       try (var files = Files.walk(directory)) {
         for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -60,7 +62,7 @@ public final class CacheTraining {
     }
   }
 
-  private void play() throws Exception {
+  private void train() throws Exception {
     try {
       int nameServer = nameServer();
       var brokers = brokers(nameServer);
@@ -90,7 +92,7 @@ public final class CacheTraining {
   private int nameServer() throws IOException, SettingsException {
     var file =
         file("namesrv.conf", "listenPort=0", "kvConfigPath=" + directory.resolve("kvConfig.json"));
-    var server = NameServer.start(NameServerSettings.from(file));
+    var server = NameServer.start(NameServerSettings.from(file), ServerClock.SYSTEM);
     running.add(server);
     return server.address().getPort();
   }
@@ -117,7 +119,8 @@ public final class CacheTraining {
               "dLegerGroup=g",
               "dLegerSelfId=n" + i,
               "dLegerPeers=" + String.join(";", peers));
-      running.add(Broker.start(BrokerSettings.from(file, null)));
+      running.add(
+          Broker.start(BrokerSettings.from(file, null), Replicas::open, ServerClock.SYSTEM));
       addresses.add("127.0.0.1:" + ports.get(i));
     }
     return addresses;

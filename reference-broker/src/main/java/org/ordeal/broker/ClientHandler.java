@@ -1,6 +1,7 @@
 package org.ordeal.broker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,11 +26,9 @@ final class ClientHandler {
   private static final long CREATION_MILLIS = 1_000;
 
   private final BrokerContext node;
-  private final Clients clients;
 
-  ClientHandler(BrokerContext node, Clients clients) {
+  ClientHandler(BrokerContext node) {
     this.node = node;
-    this.clients = clients;
   }
 
   void heartbeat(Exchange exchange) throws BadRequestException {
@@ -44,7 +43,7 @@ final class ClientHandler {
             exchange.peer(),
             exchange.request().language(),
             exchange.request().version(),
-            System.nanoTime());
+            node.clock().nanos());
     var created = new ArrayList<CompletableFuture<?>>();
     for (var each : body.path("consumerDataSet")) {
       var group = each.path("groupName").asText();
@@ -54,18 +53,19 @@ final class ClientHandler {
         continue; // As with Apache's: the client's other groups are none the worse for it.
       }
       created.add(ensureRetryTopic(group, settings));
-      clients.consumer(
-          group,
-          client,
-          new Clients.Manner(
-              each.path("consumeType").asText("CONSUME_PASSIVELY"),
-              each.path("messageModel").asText("CLUSTERING"),
-              each.path("consumeFromWhere").asText("CONSUME_FROM_LAST_OFFSET")),
-          subscriptions(each.path("subscriptionDataSet")),
-          settings.membersTold());
+      node.clients()
+          .consumer(
+              group,
+              client,
+              new Clients.ConsumeMode(
+                  each.path("consumeType").asText("CONSUME_PASSIVELY"),
+                  each.path("messageModel").asText("CLUSTERING"),
+                  each.path("consumeFromWhere").asText("CONSUME_FROM_LAST_OFFSET")),
+              subscriptions(each.path("subscriptionDataSet")),
+              settings.membersTold());
     }
     for (var each : body.path("producerDataSet")) {
-      clients.producer(each.path("groupName").asText(), client);
+      node.clients().producer(each.path("groupName").asText(), client);
     }
     // The client asks for the retry topic next. Without a majority it shall not wait for one.
     var _ =
@@ -76,12 +76,7 @@ final class ClientHandler {
 
   private CompletableFuture<?> ensureRetryTopic(String group, Groups.Settings settings) {
     return node.leads()
-        ? node.topics()
-            .ensure(
-                Topics.simple(
-                    Topics.RETRY_PREFIX + group,
-                    Math.max(1, settings.retryQueues()),
-                    Topics.PERM_READ | Topics.PERM_WRITE))
+        ? node.topics().ensure(Topics.RETRY_PREFIX + group, Math.max(1, settings.retryQueues()))
         : CompletableFuture.completedFuture(null);
   }
 
@@ -103,25 +98,25 @@ final class ClientHandler {
     fields.required("clientID");
     var producer = fields.text("producerGroup");
     if (producer != null) {
-      clients.unregisterProducer(producer, exchange.peer());
+      node.clients().unregisterProducer(producer, exchange.peer());
     }
     var consumer = fields.text("consumerGroup");
     if (consumer != null) {
-      clients.unregisterConsumer(consumer, exchange.peer());
+      node.clients().unregisterConsumer(consumer, exchange.peer());
     }
     exchange.reply(Command.success());
   }
 
   void consumerIds(Exchange exchange) throws BadRequestException {
     var group = exchange.fields().required("consumerGroup");
-    var view = clients.consumerGroup(group);
-    if (view.isEmpty() || view.get().clients().isEmpty()) {
+    var members = node.clients().consumers(group);
+    if (members.isEmpty()) {
       exchange.reply(ResponseCode.SYSTEM_ERROR, "no consumer for this group, " + group);
       return;
     }
     var body = Bodies.object();
     var list = body.putArray("consumerIdList");
-    view.get().clients().stream().map(Clients.Client::id).distinct().forEach(list::add);
+    members.stream().map(Clients.Client::id).distinct().forEach(list::add);
     exchange.reply(Command.success(Bodies.write(body)));
   }
 
@@ -137,7 +132,7 @@ final class ClientHandler {
 
   void consumerConnections(Exchange exchange) throws BadRequestException {
     var group = exchange.fields().required("consumerGroup");
-    var found = clients.consumerGroup(group);
+    var found = node.clients().consumerGroup(group);
     if (found.isEmpty()) {
       exchange.reply(
           ResponseCode.CONSUMER_NOT_ONLINE, "the consumer group[" + group + "] not online");
@@ -146,9 +141,9 @@ final class ClientHandler {
     var view = found.get();
     var body = Bodies.object();
     body.set("connectionSet", connections(view.clients()));
-    body.put("consumeFromWhere", view.manner().fromWhere());
-    body.put("consumeType", view.manner().type());
-    body.put("messageModel", view.manner().model());
+    body.put("consumeFromWhere", view.mode().fromWhere());
+    body.put("consumeType", view.mode().type());
+    body.put("messageModel", view.mode().model());
     var table = body.putObject("subscriptionTable");
     for (var each : view.subscriptions()) {
       table.set(each.topic(), json(each));
@@ -166,11 +161,9 @@ final class ClientHandler {
     node.put("subVersion", subscription.version());
     var tags = node.putArray("tagsSet");
     if (!subscription.expression().equals("*")) {
-      for (var tag : subscription.expression().split("\\|\\|")) {
-        if (!tag.isBlank()) {
-          tags.add(tag.strip());
-          codes.add(tag.strip().hashCode());
-        }
+      for (var tag : MessageFilter.tagNames(subscription.expression())) {
+        tags.add(tag);
+        codes.add(tag.hashCode());
       }
     }
     return node.put("topic", subscription.topic());
@@ -181,7 +174,7 @@ final class ClientHandler {
     var group = exchange.fields().required("group");
     var topic = exchange.fields().required("topic");
     var body = Bodies.object().put("group", group).put("topic", topic);
-    clients
+    node.clients()
         .subscription(group, topic)
         .ifPresent(subscription -> body.set("subscriptionData", json(subscription)));
     exchange.reply(Command.success(Bodies.write(body)));
@@ -189,7 +182,7 @@ final class ClientHandler {
 
   void producerConnections(Exchange exchange) throws BadRequestException {
     var group = exchange.fields().required("producerGroup");
-    var found = clients.producerGroup(group);
+    var found = node.clients().producerGroup(group);
     if (found.isEmpty()) {
       exchange.reply(ResponseCode.SYSTEM_ERROR, "the producer group[" + group + "] not exist");
       return;
@@ -203,7 +196,7 @@ final class ClientHandler {
   void allProducers(Exchange exchange) {
     var body = Bodies.object();
     var data = body.putObject("data");
-    clients
+    node.clients()
         .producerGroups()
         .forEach(
             (group, members) -> {
@@ -214,8 +207,8 @@ final class ClientHandler {
                     .put("language", each.language().name())
                     .put(
                         "lastUpdateTimestamp",
-                        System.currentTimeMillis()
-                            - (System.nanoTime() - each.lastHeard()) / 1_000_000)
+                        node.clock().millis()
+                            - (node.clock().nanos() - each.lastHeard()) / 1_000_000)
                     .put("remoteIP", each.peer().addressText())
                     .put("version", each.version());
               }
@@ -223,8 +216,7 @@ final class ClientHandler {
     exchange.reply(Command.success(Bodies.write(body)));
   }
 
-  private static com.fasterxml.jackson.databind.node.ArrayNode connections(
-      Collection<Clients.Client> clients) {
+  private static ArrayNode connections(Collection<Clients.Client> clients) {
     var set = Bodies.array();
     for (var each : clients) {
       ObjectNode node = set.addObject();
@@ -268,10 +260,7 @@ final class ClientHandler {
     var group = fields.required("consumerGroup");
     var id = fields.required("clientId");
     var target =
-        clients
-            .consumerGroup(group)
-            .flatMap(
-                view -> view.clients().stream().filter(each -> each.id().equals(id)).findAny());
+        node.clients().consumers(group).stream().filter(each -> each.id().equals(id)).findAny();
     if (target.isEmpty()) {
       exchange.reply(
           ResponseCode.SYSTEM_ERROR, "The Consumer <" + group + "> <" + id + "> not online");

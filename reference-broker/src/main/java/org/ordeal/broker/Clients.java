@@ -30,13 +30,14 @@ final class Clients {
   record Client(String id, Peer peer, Language language, int version, long lastHeard) {}
 
   /** Way in which a consumer group consumes. */
-  record Manner(String type, String model, String fromWhere) {}
+  record ConsumeMode(String type, String model, String fromWhere) {}
 
   /** A consumer group at one moment. */
-  record GroupView(Manner manner, List<Client> clients, List<Subscription> subscriptions) {}
+  record GroupView(ConsumeMode mode, List<Client> clients, List<Subscription> subscriptions) {}
 
   private static final class Group {
-    Manner manner = new Manner("CONSUME_PASSIVELY", "CLUSTERING", "CONSUME_FROM_LAST_OFFSET");
+    ConsumeMode mode =
+        new ConsumeMode("CONSUME_PASSIVELY", "CLUSTERING", "CONSUME_FROM_LAST_OFFSET");
     final Map<Peer, Client> clients = new HashMap<>();
     Map<String, Subscription> subscriptions = new TreeMap<>();
   }
@@ -57,7 +58,7 @@ final class Clients {
   void consumer(
       String group,
       Client client,
-      Manner manner,
+      ConsumeMode mode,
       List<Subscription> subscriptions,
       boolean membersTold) {
     List<Peer> tell;
@@ -69,7 +70,7 @@ final class Clients {
           .values()
           .removeIf(each -> each.id().equals(client.id()) && !each.peer().equals(client.peer()));
       boolean changed = entry.clients.put(client.peer(), client) == null;
-      entry.manner = manner;
+      entry.mode = mode;
       var table = new TreeMap<String, Subscription>();
       for (var each : subscriptions) {
         var old = entry.subscriptions.get(each.topic());
@@ -82,15 +83,10 @@ final class Clients {
     notify(group, tell);
   }
 
-  void unregisterProducer(String group, Peer peer) {
-    synchronized (this) {
-      var entry = producers.get(group);
-      if (entry != null) {
-        entry.remove(peer);
-        if (entry.isEmpty()) {
-          producers.remove(group);
-        }
-      }
+  synchronized void unregisterProducer(String group, Peer peer) {
+    var entry = producers.get(group);
+    if (entry != null && entry.remove(peer) != null && entry.isEmpty()) {
+      producers.remove(group);
     }
   }
 
@@ -124,9 +120,10 @@ final class Clients {
     consuming.forEach(group -> unregisterConsumer(group, peer));
   }
 
-  /** Forgets clients that have been silent for too long. */
-  void expire() {
-    long now = System.nanoTime();
+  /**
+   * Forgets clients that have been silent for too long; {@code now} is monotonic, in nanoseconds.
+   */
+  void expire(long now) {
     var silent = new ArrayList<Peer>();
     synchronized (this) {
       producers
@@ -164,9 +161,14 @@ final class Clients {
         ? Optional.empty()
         : Optional.of(
             new GroupView(
-                entry.manner,
+                entry.mode,
                 List.copyOf(entry.clients.values()),
                 List.copyOf(entry.subscriptions.values())));
+  }
+
+  synchronized List<Client> consumers(String group) {
+    var entry = consumers.get(group);
+    return entry == null ? List.of() : List.copyOf(entry.clients.values());
   }
 
   synchronized List<Client> producerGroup(String group) {

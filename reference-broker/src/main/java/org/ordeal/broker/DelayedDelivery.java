@@ -1,14 +1,13 @@
 package org.ordeal.broker;
 
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.BadRequestException;
 import org.ordeal.replication.AppendOutcome;
@@ -17,6 +16,7 @@ import org.ordeal.replication.Fetch;
 import org.ordeal.replication.HeldBack;
 import org.ordeal.replication.MessageDraft;
 import org.ordeal.replication.Replica;
+import org.ordeal.timing.Worker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,9 +36,9 @@ final class DelayedDelivery implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DelayedDelivery.class);
 
   /** The consumer group whose offsets are the progress. */
-  static final String GROUP = HeldBack.DELAYED.group();
+  private static final String GROUP = HeldBack.DELAYED.group();
 
-  private static final long TICK_MILLIS = 100;
+  private static final Duration TICK = Duration.ofMillis(100);
   private static final int MAX_MESSAGES = 64;
   private static final int MAX_BYTES = 1 << 20;
 
@@ -55,11 +55,9 @@ final class DelayedDelivery implements AutoCloseable {
   private final TimedDelivery timed;
   private final Replica replica;
   private final List<Duration> levels;
-  private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("delayed-delivery").factory());
+  private final Worker worker;
 
-  /** Next offset to deliver by level, valid for {@code term}. Touched on the clock's thread. */
+  /** Next offset to deliver by level, valid for {@code term}. Touched on the worker's thread. */
   private long[] progress = new long[0];
 
   private long term = -1;
@@ -67,14 +65,14 @@ final class DelayedDelivery implements AutoCloseable {
 
   DelayedDelivery(BrokerContext node, TimedDelivery timed) {
     this.node = node;
+    this.worker = new Worker("delayed-delivery", node.clock());
     this.timed = timed;
     this.replica = node.replica();
     this.levels = node.settings().delayLevels();
   }
 
   void start() {
-    var _ =
-        clock.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    worker.repeat(TICK, this::tick);
   }
 
   /**
@@ -110,28 +108,22 @@ final class DelayedDelivery implements AutoCloseable {
         || TIMES.stream().anyMatch(properties::containsKey);
   }
 
-  private void tick() {
-    try {
-      var role = replica.role();
-      if (!role.leads()) {
-        term = -1;
-        return;
-      }
-      if (role.term() != term) {
-        progress = new long[queuesInUse()];
-        for (int i = 0; i < progress.length; i++) {
-          progress[i] = Math.max(0, replica.consumerOffset(GROUP, Topics.SCHEDULE, i));
-        }
-        term = role.term();
-      }
+  private void tick() throws InterruptedException {
+    var role = replica.role();
+    if (!role.leads()) {
+      term = -1;
+      return;
+    }
+    if (role.term() != term) {
+      progress = new long[queuesInUse()];
       for (int i = 0; i < progress.length; i++) {
-        deliver(i);
-        commitProgress();
+        progress[i] = Math.max(0, replica.consumerOffset(GROUP, Topics.SCHEDULE, i));
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
-      log.error("Delivery of delayed messages failed and is tried again.", e);
+      term = role.term();
+    }
+    for (int i = 0; i < progress.length; i++) {
+      deliver(i);
+      commitProgress();
     }
   }
 
@@ -168,15 +160,13 @@ final class DelayedDelivery implements AutoCloseable {
     if (found.status() != Fetch.Status.FOUND) {
       return;
     }
-    long due =
-        System.currentTimeMillis() - levels.get(Math.min(queue, levels.size() - 1)).toMillis();
+    long due = node.clock().millis() - levels.get(Math.min(queue, levels.size() - 1)).toMillis();
     var drafts = new ArrayList<MessageDraft>();
     long next = progress[queue];
-    var in = ByteBuffer.wrap(found.messages());
-    while (in.hasRemaining()) {
+    for (var bytes : StoredMessage.split(found.messages())) {
       StoredMessage message;
       try {
-        message = StoredMessage.decode(in);
+        message = StoredMessage.decode(bytes);
       } catch (BadRequestException e) {
         log.error("A delayed message of level {} cannot be read: {}", queue + 1, e.sentence());
         return;
@@ -222,7 +212,7 @@ final class DelayedDelivery implements AutoCloseable {
         return false;
       }
       return true;
-    } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
+    } catch (ExecutionException | TimeoutException e) {
       log.warn("{} delayed messages could not be delivered yet: {}", drafts.size(), e.toString());
       return false;
     }
@@ -230,6 +220,6 @@ final class DelayedDelivery implements AutoCloseable {
 
   @Override
   public void close() {
-    clock.shutdownNow();
+    worker.close();
   }
 }

@@ -1,13 +1,11 @@
 package org.ordeal.broker;
 
 import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
 import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.Command;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.RemotingClient;
-import org.ordeal.replication.CommandOutcome;
 import org.ordeal.replication.Member;
 
 /**
@@ -22,10 +20,6 @@ import org.ordeal.replication.Member;
  * </pre>
  */
 final class GroupHandler {
-  static final int TRANSFER_LEADERSHIP = 9_001;
-  static final int ADD_MEMBER = 9_002;
-  static final int REMOVE_MEMBER = 9_003;
-  static final int SHOW_GROUP = 9_004;
 
   private final BrokerContext node;
 
@@ -35,7 +29,8 @@ final class GroupHandler {
 
   void transfer(Exchange exchange) {
     var member = exchange.fields().text("member", "");
-    change(exchange, node.replica().transferLeadership(member.isEmpty() ? null : member));
+    AppendResponses.reply(
+        exchange, node.replica().transferLeadership(member.isEmpty() ? null : member));
   }
 
   void add(Exchange exchange) throws BadRequestException {
@@ -43,7 +38,7 @@ final class GroupHandler {
     var address = exchange.fields().required("address");
     try {
       var target = RemotingClient.unresolved(address);
-      change(
+      AppendResponses.reply(
           exchange,
           node.replica().addMember(new Member(id, target.getHostString(), target.getPort())));
     } catch (IllegalArgumentException e) {
@@ -52,11 +47,8 @@ final class GroupHandler {
   }
 
   void remove(Exchange exchange) throws BadRequestException {
-    change(exchange, node.replica().removeMember(exchange.fields().required("member")));
-  }
-
-  private static void change(Exchange exchange, CompletableFuture<CommandOutcome> change) {
-    var _ = change.thenAccept(outcome -> exchange.reply(AppendResponses.answer(outcome)));
+    AppendResponses.reply(
+        exchange, node.replica().removeMember(exchange.fields().required("member")));
   }
 
   void show(Exchange exchange) {

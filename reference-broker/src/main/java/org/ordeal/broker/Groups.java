@@ -31,6 +31,8 @@ final class Groups {
   /** Groups of RocketMQ's own tools, which exist from the start. */
   static final List<String> BUILT_IN = List.of("SELF_TEST_C_GROUP", "TOOLS_CONSUMER");
 
+  static final String LOCK_PREFIX = "CID_RMQ_SYS_LOCK_";
+
   private record Read(String json, Settings settings) {}
 
   private final Replica replica;
@@ -59,14 +61,17 @@ final class Groups {
 
   /** Refuses a group whose offsets are the broker's own state: its progress, or its locks. */
   static void checkChangeable(String group) throws BadRequestException {
-    if (QueueLocks.isLock(group)
+    if (isLock(group)
         || Arrays.stream(HeldBack.values()).anyMatch(each -> each.group().equals(group))) {
-      throw new BadRequestException(
+      throw AppendResponses.refusal(
           ResponseCode.NO_PERMISSION,
-          AppendResponses.NOT_STORED
-              + "The offsets of the group %s belong to the broker. Use another group."
-                  .formatted(group));
+          "The offsets of the group %s belong to the broker. Use another group.".formatted(group));
     }
+  }
+
+  /** Returns whether the offsets of a group stand for the locks of another group. */
+  static boolean isLock(String group) {
+    return group.startsWith(LOCK_PREFIX);
   }
 
   private static boolean isSystem(String group) {
@@ -99,14 +104,11 @@ final class Groups {
     return creating.computeIfAbsent(
         group,
         name -> {
-          var future = replica.putSubscriptionGroup(new SubscriptionGroup(name, text(name)));
+          var future =
+              replica.putSubscriptionGroup(new SubscriptionGroup(name, Bodies.text(json(name))));
           var _ = future.whenCompleteAsync((_, _) -> creating.remove(name));
           return future;
         });
-  }
-
-  private static String text(String group) {
-    return Bodies.text(json(group));
   }
 
   /** SubscriptionGroupConfig with RocketMQ's defaults. */

@@ -6,7 +6,6 @@ import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.Command;
 import org.ordeal.remoting.Exchange;
-import org.ordeal.remoting.Limits;
 import org.ordeal.remoting.RemotingClient;
 import org.ordeal.remoting.RequestCode;
 import org.ordeal.remoting.ResponseCode;
@@ -15,26 +14,26 @@ import org.ordeal.remoting.ResponseCode;
  * Passes requests on that a follower gets and only the leader can serve. Apache's admin API sends
  * deletions to each broker of a name, one after another, and stops at the first refusal.
  */
-final class LeaderForwarding implements AutoCloseable {
+final class LeaderForwarding {
   /** Field of a request that was passed on: it is not passed on again. */
   private static final String FORWARDED = "ordealForwarded";
 
-  private static final Duration CONNECT_TIME = Duration.ofSeconds(1);
+  private static final Duration LOOKUP_TIME = Duration.ofSeconds(1);
   private static final Duration ANSWER_TIME = Duration.ofSeconds(10);
 
   private final BrokerContext node;
   private final RemotingClient client;
 
-  LeaderForwarding(BrokerContext node) {
+  LeaderForwarding(BrokerContext node, RemotingClient client) {
     this.node = node;
-    this.client = new RemotingClient(node.loops(), Limits.DEFAULT, CONNECT_TIME);
+    this.client = client;
   }
 
   /** Answers with the leader's answer; refuses where the NameServers know no leader. */
   void forward(Exchange exchange) {
     var request = exchange.request();
     if (request.fields().containsKey(FORWARDED)) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
+      exchange.reply(node.notLeader());
       return;
     }
     var _ =
@@ -42,7 +41,7 @@ final class LeaderForwarding implements AutoCloseable {
             .thenAccept(
                 address -> {
                   if (address.isEmpty() || address.equals(node.settings().address())) {
-                    exchange.reply(AppendResponses.notLeader(node.replica().role()));
+                    exchange.reply(node.notLeader());
                   } else {
                     ask(exchange, address);
                   }
@@ -65,10 +64,8 @@ final class LeaderForwarding implements AutoCloseable {
                             : Command.answer(
                                 ResponseCode.SYSTEM_ERROR,
                                 AppendResponses.UNKNOWN
-                                    + "The leader "
-                                    + address
-                                    + " did not answer: "
-                                    + failure)));
+                                    + "The leader %s did not answer: %s"
+                                        .formatted(address, failure))));
   }
 
   /** Returns the leader's address by the first NameServer that knows one; empty where none does. */
@@ -78,8 +75,7 @@ final class LeaderForwarding implements AutoCloseable {
       return CompletableFuture.completedFuture("");
     }
     return client
-        .ask(
-            all.get(nameServer), Command.request(RequestCode.GET_BROKER_CLUSTER_INFO), CONNECT_TIME)
+        .ask(all.get(nameServer), Command.request(RequestCode.GET_BROKER_CLUSTER_INFO), LOOKUP_TIME)
         .thenApply(this::leaderIn)
         .exceptionally(_ -> "")
         .thenCompose(
@@ -100,10 +96,5 @@ final class LeaderForwarding implements AutoCloseable {
     } catch (BadRequestException e) {
       return "";
     }
-  }
-
-  @Override
-  public void close() {
-    client.close();
   }
 }

@@ -1,6 +1,9 @@
 package org.ordeal.broker;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.ResponseCode;
@@ -35,7 +38,7 @@ record MessageFilter(TagFilter tags, @Nullable Selector selector) {
   static MessageFilter parse(@Nullable String expression, @Nullable String type, boolean selectors)
       throws BadRequestException {
     if (type == null || type.isEmpty() || type.equals(TAG)) {
-      return new MessageFilter(TagExpression.parse(expression), null);
+      return new MessageFilter(tags(expression), null);
     }
     if (!type.equals(SQL) || !selectors) {
       throw new BadRequestException(
@@ -49,6 +52,29 @@ record MessageFilter(TagFilter tags, @Nullable Selector selector) {
           ResponseCode.SUBSCRIPTION_PARSE_FAILED,
           "parse the consumer's subscription failed: " + e.getMessage());
     }
+  }
+
+  /** Reads an expression over tags: {@code *}, or {@code A || B}. */
+  private static TagFilter tags(@Nullable String expression) throws BadRequestException {
+    if (expression == null || expression.isEmpty() || expression.equals("*")) {
+      return TagFilter.ALL;
+    }
+    var hashes =
+        tagNames(expression).stream().map(tag -> (long) tag.hashCode()).collect(Collectors.toSet());
+    // As with Apache's: of a blank tag there are no messages, and "||" is no expression.
+    if (hashes.isEmpty() && !expression.isBlank()) {
+      throw new BadRequestException(
+          ResponseCode.SUBSCRIPTION_PARSE_FAILED, "parse the consumer's subscription failed");
+    }
+    return hashes::contains;
+  }
+
+  /** Returns the tags of {@code A || B}. */
+  static List<String> tagNames(String expression) {
+    return Arrays.stream(expression.split("\\|\\|"))
+        .filter(tag -> !tag.isBlank())
+        .map(String::strip)
+        .toList();
   }
 
   /** Reads messages like {@link Replica#fetch}. */

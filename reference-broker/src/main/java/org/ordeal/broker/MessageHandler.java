@@ -1,13 +1,11 @@
 package org.ordeal.broker;
 
-import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.Command;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.ResponseCode;
-import org.ordeal.replication.Fetch;
 import org.ordeal.replication.Replica.TagFilter;
 
 /** Looks messages up: by key (12), by id (33), and the queue's own entries (321). */
@@ -41,12 +39,10 @@ final class MessageHandler {
           var index =
               Map.of(
                   "indexLastUpdateTimestamp",
-                  Long.toString(System.currentTimeMillis()),
+                  Long.toString(node.clock().millis()),
                   "indexLastUpdatePhyoffset",
                   Long.toString(status.maxCommitLogOffset()));
-          var body = new ByteArrayOutputStream();
-          found.forEach(body::writeBytes);
-          return Command.success(index).withBody(body.toByteArray());
+          return Command.success(index).withBody(StoredMessage.join(found));
         });
   }
 
@@ -78,18 +74,14 @@ final class MessageHandler {
           body.put("minQueueIndex", node.replica().minOffset(topic, queueId));
           var list = body.putArray("queueData");
           var found = node.replica().fetch(topic, queueId, index, count, 1 << 20, TagFilter.ALL);
-          if (found.status() == Fetch.Status.FOUND) {
-            var in = java.nio.ByteBuffer.wrap(found.messages());
-            while (in.hasRemaining()) {
-              int size = in.getInt(in.position());
-              var message = StoredMessage.decode(in);
-              var tags = message.properties().get(MessageProperties.TAGS);
-              list.addObject()
-                  .put("eval", false) // No filter was evaluated.
-                  .put("physicOffset", message.commitLogOffset())
-                  .put("physicSize", size)
-                  .put("tagsCode", tags == null ? 0 : tags.hashCode());
-            }
+          for (var bytes : StoredMessage.split(found.messages())) {
+            var message = StoredMessage.decode(bytes);
+            var tags = message.properties().get(MessageProperties.TAGS);
+            list.addObject()
+                .put("eval", false) // No filter was evaluated.
+                .put("physicOffset", message.commitLogOffset())
+                .put("physicSize", bytes.length)
+                .put("tagsCode", tags == null ? 0 : tags.hashCode());
           }
           return Command.success(Bodies.write(body));
         });

@@ -1,8 +1,10 @@
 package org.ordeal.broker;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A message's properties in RocketMQ's encoding: name, 1, value, 2, and so on. */
@@ -41,6 +43,10 @@ final class MessageProperties {
   static final String TIMER_DELETE = "TIMER_DEL_UNIQKEY";
 
   static final String REGION = "DefaultRegion";
+
+  /** Region and tracing, as Apache's broker adds them to each message and to answers to sends. */
+  static final Map<String, String> REGION_AND_TRACE =
+      Collections.unmodifiableMap(new TreeMap<>(Map.of(MSG_REGION, REGION, TRACE_ON, "true")));
 
   private static final char NAME_END = 1;
   private static final char VALUE_END = 2;

@@ -53,19 +53,12 @@ final class OffsetHandler {
     int queueId = fields.number("queueId");
     long offset = fields.large("commitOffset");
     Groups.checkChangeable(group);
-    if (!node.leads()) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-      return;
-    }
+    node.requireLeader();
     if (offset < 0 || queueId < 0) {
-      exchange.reply(
-          AppendResponses.refused(ResponseCode.INVALID_PARAMETER, "An offset or queue below 0."));
-      return;
+      throw AppendResponses.refusal(ResponseCode.INVALID_PARAMETER, "An offset or queue below 0.");
     }
     if (node.topics().find(topic) == null) {
-      exchange.reply(
-          AppendResponses.refused(ResponseCode.TOPIC_NOT_EXIST, "Topic " + topic + " not exist!"));
-      return;
+      throw AppendResponses.refusal(ResponseCode.TOPIC_NOT_EXIST, "Topic " + topic + " not exist!");
     }
     var committed = new ConsumerOffset(group, topic, queueId, offset);
     if (holds(committed)) {
@@ -76,24 +69,17 @@ final class OffsetHandler {
             if (holds(committed)) {
               exchange.reply(Command.success());
             } else {
-              commit(exchange, committed);
+              AppendResponses.reply(exchange, commits.commit(committed));
             }
           });
     } else {
-      commit(exchange, committed);
+      AppendResponses.reply(exchange, commits.commit(committed));
     }
   }
 
   private boolean holds(ConsumerOffset offset) {
     return node.replica().consumerOffset(offset.group(), offset.topic(), offset.queueId())
         == offset.offset();
-  }
-
-  private void commit(Exchange exchange, ConsumerOffset offset) {
-    var _ =
-        commits
-            .commit(offset)
-            .thenAccept(outcome -> exchange.reply(AppendResponses.answer(outcome)));
   }
 
   void maxOffset(Exchange exchange) throws BadRequestException {
@@ -158,13 +144,11 @@ final class OffsetHandler {
         exchange,
         () -> {
           var body = Bodies.object();
-          body.set(
-              "dataVersion",
-              Topics.json(node.replica().consumerOffsetVersion(), node.replica().role().term()));
+          body.set("dataVersion", node.version(node.replica().consumerOffsetVersion()));
           var table = body.putObject("offsetTable");
           var topics = new TreeMap<String, Set<String>>();
           for (var each : node.replica().consumerOffsets()) {
-            if (!QueueLocks.isLock(each)) {
+            if (!Groups.isLock(each.group())) {
               table
                   .withObjectProperty(each.topic() + "@" + each.group())
                   .put(Integer.toString(each.queueId()), each.offset());

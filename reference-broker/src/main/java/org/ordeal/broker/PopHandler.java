@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Command;
@@ -18,6 +16,7 @@ import org.ordeal.replication.AppendOutcome;
 import org.ordeal.replication.CommandOutcome;
 import org.ordeal.replication.ConsumerOffset;
 import org.ordeal.replication.MessageDraft;
+import org.ordeal.timing.Worker;
 
 /**
  * Serves pops (200050): messages of any queue of a topic, for a time invisible to the group's other
@@ -43,8 +42,8 @@ final class PopHandler {
       long invisibleMillis,
       int initMode,
       MessageFilter filter,
-      long untilNanos,
-      AtomicBoolean held) {
+      long untilNanos)
+      implements LongPolls.Poll {
     String retryTopic() {
       return PopReceipt.retryTopic(group, topic);
     }
@@ -53,18 +52,18 @@ final class PopHandler {
   private record Queue(String group, String topic, int queueId) {}
 
   private final BrokerContext node;
-  private final HeldPops held;
+  private final LongPolls<String, Pop> held;
 
   /** Queues that a pop takes from now; others pass them by. */
   private final Set<Queue> taking = ConcurrentHashMap.newKeySet();
 
-  PopHandler(BrokerContext node) {
+  PopHandler(BrokerContext node, Worker deadlines) {
     this.node = node;
-    this.held = new HeldPops(node.loops(), this::serve);
-    node.replica().onArrival((topic, _, _, _) -> held.arrived(topic));
+    this.held = new LongPolls<>(node.clock(), deadlines, this::serve);
+    node.replica().onArrival((topic, _, _) -> arrived(topic));
   }
 
-  HeldPops held() {
+  LongPolls<String, Pop> held() {
     return held;
   }
 
@@ -98,22 +97,15 @@ final class PopHandler {
     int most = fields.number("maxMsgNums");
     long poll = fields.large("pollTime", 0);
     long born = fields.large("bornTime", 0);
-    if (born > 0 && System.currentTimeMillis() - born - poll > LATE_MILLIS) {
-      throw new BadRequestException(
-          ResponseCode.POLLING_TIMEOUT,
-          "the broker[" + node.settings().host() + "] pop message is timeout too much");
+    if (born > 0 && node.clock().millis() - born - poll > LATE_MILLIS) {
+      throw node.forbidden(ResponseCode.POLLING_TIMEOUT, "pop message is timeout too much");
     }
     if (most > MAX_MESSAGES) {
-      throw new BadRequestException(
-          ResponseCode.INVALID_PARAMETER,
-          "the broker[" + node.settings().host() + "] pop message's num is greater than 32");
+      throw node.forbidden(ResponseCode.INVALID_PARAMETER, "pop message's num is greater than 32");
     }
     if (!node.settings().timers().enabled()) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR,
-          "the broker["
-              + node.settings().host()
-              + "] pop message is forbidden because timerWheelEnable is false");
+      throw node.forbidden(
+          ResponseCode.SYSTEM_ERROR, "pop message is forbidden because timerWheelEnable is false");
     }
     if (fields.flag("order")) {
       throw new BadRequestException(
@@ -121,10 +113,7 @@ final class PopHandler {
     }
     PullHandler.check(node, group, topic, Math.max(0, queueId));
     Topics.checkStorable(PopReceipt.retryTopic(group, topic));
-    if (!node.leads()) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-      return;
-    }
+    node.requireLeader();
     var pop =
         new Pop(
             exchange,
@@ -136,11 +125,10 @@ final class PopHandler {
             fields.number("initMode", FROM_FIRST),
             MessageFilter.parse(
                 fields.text("exp"), fields.text("expType"), node.settings().polling().selectors()),
-            System.nanoTime() + Math.clamp(poll, 0, 60_000L) * 1_000_000L,
-            new AtomicBoolean());
+            node.clock().nanos() + Math.clamp(poll, 0, 60_000L) * 1_000_000L);
     var _ =
         node.topics()
-            .ensure(Topics.simple(pop.retryTopic(), 1, Topics.PERM_READ | Topics.PERM_WRITE))
+            .ensure(pop.retryTopic(), 1)
             .thenAccept(
                 made -> {
                   if (made instanceof CommandOutcome.Done) {
@@ -151,23 +139,23 @@ final class PopHandler {
                 });
   }
 
+  private void arrived(String topic) {
+    held.resume(topic, _ -> true);
+  }
+
   private void serve(Pop pop) {
-    try {
-      node.readers().execute(() -> BrokerContext.answer(pop.exchange(), () -> take(pop)));
-    } catch (RejectedExecutionException e) {
-      pop.exchange().reply(ResponseCode.SYSTEM_BUSY, "Too many reads wait: try again.");
-    }
+    node.read(pop.exchange(), () -> take(pop));
   }
 
   /** Messages that one pop has taken from its queues so far. */
-  private static final class Taken {
-    final long popMillis = System.currentTimeMillis();
+  private final class Taken {
+    final long popMillis = node.clock().millis();
     final List<byte[]> messages = new ArrayList<>();
     final List<MessageDraft> pointers = new ArrayList<>();
     final List<ConsumerOffset> offsets = new ArrayList<>();
     final List<Queue> queues = new ArrayList<>();
-    final StringBuilder starts = new StringBuilder();
-    final StringBuilder popped = new StringBuilder();
+    final List<String> starts = new ArrayList<>();
+    final List<String> popped = new ArrayList<>();
     int bytes;
     long rest;
   }
@@ -176,11 +164,11 @@ final class PopHandler {
     var taken = new Taken();
     try {
       for (var queue : queues(pop)) {
-        if (taken.messages.size() < pop.maxMessages() && taken.bytes < MAX_BYTES) {
-          if (taking.add(queue)) {
-            taken.queues.add(queue);
-            take(pop, queue, taken);
-          }
+        if (taken.messages.size() < pop.maxMessages()
+            && taken.bytes < MAX_BYTES
+            && taking.add(queue)) {
+          taken.queues.add(queue);
+          take(pop, queue, taken);
         }
       }
     } catch (BadRequestException | RuntimeException e) {
@@ -272,12 +260,8 @@ final class PopHandler {
       taken.bytes += bytes.length;
     }
     var mark = (retry ? "1 " : "0 ") + queue.queueId() + " ";
-    taken.starts.append(taken.starts.isEmpty() ? "" : ";").append(mark).append(start);
-    taken
-        .popped
-        .append(taken.popped.isEmpty() ? "" : ";")
-        .append(mark)
-        .append(String.join(",", offsets));
+    taken.starts.add(mark + start);
+    taken.popped.add(mark + String.join(",", offsets));
   }
 
   /**
@@ -321,19 +305,17 @@ final class PopHandler {
   }
 
   private Command answer(Pop pop, Taken taken) {
-    node.counters().gotMessages.add(taken.messages.size());
-    node.counters().gotBytes.add(taken.bytes);
-    node.counters().traffic.given(pop.topic(), pop.group(), taken.messages.size(), taken.bytes);
+    node.counters().given(pop.topic(), pop.group(), taken.messages.size(), taken.bytes);
     var fields = place(taken.popMillis, pop.invisibleMillis(), taken.rest);
-    fields.put("startOffsetInfo", taken.starts.toString());
-    fields.put("msgOffsetInfo", taken.popped.toString());
+    fields.put("startOffsetInfo", String.join(";", taken.starts));
+    fields.put("msgOffsetInfo", String.join(";", taken.popped));
     return Command.success(fields).withBody(StoredMessage.join(taken.messages));
   }
 
   private void release(Taken taken, boolean more) {
     taken.queues.forEach(taking::remove);
     if (more) {
-      taken.queues.stream().map(Queue::topic).distinct().forEach(held::arrived);
+      taken.queues.stream().map(Queue::topic).distinct().forEach(this::arrived);
     }
   }
 
@@ -342,14 +324,14 @@ final class PopHandler {
     node.confirm(
         pop.exchange(),
         () -> {
-          boolean waits = pop.untilNanos() - System.nanoTime() > 0;
-          if (waits && held.hold(pop)) {
+          boolean waits = pop.mayWait(node.clock());
+          if (waits && held.hold(pop, List.of(pop.topic(), pop.retryTopic()))) {
             if (mayFind(pop) && held.release(pop)) {
               serve(pop); // It came between the look and the hold.
             }
             return;
           }
-          var fields = place(System.currentTimeMillis(), pop.invisibleMillis(), 0);
+          var fields = place(node.clock().millis(), pop.invisibleMillis(), 0);
           fields.put("startOffsetInfo", "");
           fields.put("msgOffsetInfo", "");
           pop.exchange()

@@ -73,17 +73,7 @@ record PopReceipt(String group, String topic, int queueId, long offset, long pop
             Long.toString(source),
             POP_TIME,
             Long.toString(popMillis));
-    return new MessageDraft(
-        Replica.TIMER_TOPIC,
-        0,
-        0,
-        0,
-        popMillis,
-        node.storeHost(),
-        0,
-        0,
-        new byte[0],
-        MessageProperties.encode(properties));
+    return node.ownMessage(Replica.TIMER_TOPIC, new byte[0], properties);
   }
 
   /**

@@ -1,9 +1,10 @@
 package org.ordeal.broker;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Command;
 import org.ordeal.remoting.Exchange;
@@ -11,10 +12,10 @@ import org.ordeal.remoting.Fields;
 import org.ordeal.remoting.ResponseCode;
 import org.ordeal.replication.ConsumerOffset;
 import org.ordeal.replication.Fetch;
-import org.ordeal.replication.ReadBarrier;
+import org.ordeal.timing.Worker;
 
 /**
- * Gives messages out: 11 and 361. A pull at the end of its queue waits ({@link HeldPulls}) when its
+ * Gives messages out: 11 and 361. A pull at the end of its queue waits ({@link LongPolls}) when its
  * client allows that.
  *
  * <p>Found messages are committed and are given out by every member. A leader says "nothing there"
@@ -27,22 +28,21 @@ final class PullHandler {
   private static final long MAX_HOLD_MILLIS = 60_000;
 
   private final BrokerContext node;
-  private final Clients clients;
   private final OffsetCommits commits;
-  private final HeldPulls held;
+  private final LongPolls<Queue, Pull> held;
 
-  PullHandler(BrokerContext node, Clients clients, OffsetCommits commits) {
+  PullHandler(BrokerContext node, OffsetCommits commits, Worker deadlines) {
     this.node = node;
-    this.clients = clients;
     this.commits = commits;
-    this.held = new HeldPulls(node.loops(), this::again);
-    node.replica()
-        .onArrival((topic, queueId, maxOffset, _) -> held.arrived(topic, queueId, maxOffset));
+    this.held = new LongPolls<>(node.clock(), deadlines, pull -> serve(pull, false, true));
+    node.replica().onArrival(this::arrived);
   }
 
-  HeldPulls held() {
+  LongPolls<Queue, Pull> held() {
     return held;
   }
+
+  record Queue(String topic, int queueId) {}
 
   /** One pull, as long as it is not answered. */
   record Pull(
@@ -54,12 +54,8 @@ final class PullHandler {
       int maxMessages,
       int maxBytes,
       MessageFilter filter,
-      long untilNanos) {
-
-    /** Returns whether the client allows that the pull waits longer. */
-    boolean mayWait() {
-      return untilNanos - System.nanoTime() > 0;
-    }
+      long untilNanos)
+      implements LongPolls.Poll {
 
     /** Returns the same pull from a later offset on. */
     Pull from(long later) {
@@ -102,17 +98,15 @@ final class PullHandler {
             Math.clamp(fields.number("maxMsgNums"), 1, polling.maxMessages()),
             Math.clamp(wantedBytes <= 0 ? Integer.MAX_VALUE : wantedBytes, 1, polling.maxBytes()),
             filter,
-            System.nanoTime() + hold * 1_000_000);
-    serve(pull, false);
+            node.clock().nanos() + hold * 1_000_000);
+    serve(pull, false, false);
   }
 
   /** Refuses to read from a queue that is not there, or not for this group. */
   static void check(BrokerContext node, String group, String topicName, int queueId)
       throws BadRequestException {
     if ((node.settings().permission() & Topics.PERM_READ) == 0) {
-      throw new BadRequestException(
-          ResponseCode.NO_PERMISSION,
-          "the broker[" + node.settings().host() + "] pulling message is forbidden");
+      throw node.forbidden(ResponseCode.NO_PERMISSION, "pulling message is forbidden");
     }
     Groups.checkChangeable(group); // Pulls and pops commit offsets.
     var settings = node.groups().find(group);
@@ -125,11 +119,7 @@ final class PullHandler {
       throw new BadRequestException(
           ResponseCode.NO_PERMISSION, "subscription group no permission, " + group);
     }
-    var topic = node.topics().find(topicName);
-    if (topic == null) {
-      throw new BadRequestException(
-          ResponseCode.TOPIC_NOT_EXIST, "topic[" + topicName + "] not exist, apply first please!");
-    }
+    var topic = node.topics().require(topicName);
     if ((topic.perm() & Topics.PERM_READ) == 0) {
       throw new BadRequestException(
           ResponseCode.NO_PERMISSION, "the topic[" + topicName + "] pulling message is forbidden");
@@ -137,13 +127,8 @@ final class PullHandler {
     if (queueId < 0 || queueId >= topic.readQueueNums()) {
       throw new BadRequestException(
           ResponseCode.INVALID_PARAMETER,
-          "queueId["
-              + queueId
-              + "] is illegal, topic:["
-              + topicName
-              + "] topicConfig.readQueueNums:["
-              + topic.readQueueNums()
-              + "]");
+          "queueId[%d] is illegal, topic:[%s] topicConfig.readQueueNums:[%d]"
+              .formatted(queueId, topicName, topic.readQueueNums()));
     }
   }
 
@@ -155,7 +140,7 @@ final class PullHandler {
           fields.text("subscription"), fields.text("expressionType"), selectors);
     }
     checkBroadcast(group);
-    var subscription = clients.subscription(group, topic);
+    var subscription = node.clients().subscription(group, topic);
     if (subscription.isEmpty()) {
       throw new BadRequestException(
           ResponseCode.SUBSCRIPTION_NOT_EXIST, "the consumer's subscription not exist");
@@ -171,9 +156,9 @@ final class PullHandler {
   private void checkBroadcast(String group) throws BadRequestException {
     var settings = node.groups().find(group);
     boolean broadcasts =
-        clients
+        node.clients()
             .consumerGroup(group)
-            .filter(view -> view.manner().model().equals("BROADCASTING"))
+            .filter(view -> view.mode().model().equals("BROADCASTING"))
             .isPresent();
     if (broadcasts && settings != null && !settings.broadcastEnable()) {
       throw new BadRequestException(
@@ -182,16 +167,8 @@ final class PullHandler {
     }
   }
 
-  private void again(Pull pull) {
-    serve(pull, true);
-  }
-
-  private void serve(Pull pull, boolean last) {
-    try {
-      node.readers().execute(() -> look(pull, false, last));
-    } catch (RejectedExecutionException e) {
-      pull.exchange().reply(ResponseCode.SYSTEM_BUSY, "Too many reads wait: try again.");
-    }
+  private void serve(Pull pull, boolean confirmed, boolean last) {
+    node.read(pull.exchange(), () -> look(pull, confirmed, last));
   }
 
   /**
@@ -200,83 +177,58 @@ final class PullHandler {
    * @param confirmed whether leadership was confirmed since the pull was taken up
    * @param last whether the pull has waited already
    */
-  private void look(Pull pull, boolean confirmed, boolean last) {
-    BrokerContext.answer(
-        pull.exchange(),
-        () -> {
-          boolean leading = node.leads();
-          var found =
-              pull.filter()
-                  .fetch(
-                      node.replica(),
-                      pull.topic(),
-                      pull.queueId(),
-                      pull.offset(),
-                      pull.maxMessages(),
-                      pull.maxBytes());
-          if (last
-              && leading
-              && found.status() == Fetch.Status.NO_MATCHED_MESSAGE
-              && pull.mayWait()) {
-            hold(pull.from(found.nextOffset())); // What came is not for this consumer.
-            return null;
-          }
-          if (found.status() == Fetch.Status.FOUND
-              || found.status() == Fetch.Status.NO_MATCHED_MESSAGE
-              || found.status() == Fetch.Status.DAMAGED) {
-            return answer(pull, found, leading);
-          }
-          if (leading && !confirmed) {
-            confirm(pull, last);
-            return null;
-          }
-          if (confirmed && !leading) {
-            return AppendResponses.notLeader(node.replica().role());
-          }
-          boolean atEnd =
-              found.status() == Fetch.Status.OFFSET_AT_END
-                  || (found.status() == Fetch.Status.NO_SUCH_QUEUE && pull.offset() == 0);
-          if (atEnd && !last && pull.mayWait()) {
-            node.counters().pullsHeld.increment();
-            hold(pull);
-            return null;
-          }
-          return answer(pull, found, leading);
-        });
+  private @Nullable Command look(Pull pull, boolean confirmed, boolean last)
+      throws BadRequestException {
+    boolean leading = node.leads();
+    var found =
+        pull.filter()
+            .fetch(
+                node.replica(),
+                pull.topic(),
+                pull.queueId(),
+                pull.offset(),
+                pull.maxMessages(),
+                pull.maxBytes());
+    if (last
+        && leading
+        && found.status() == Fetch.Status.NO_MATCHED_MESSAGE
+        && pull.mayWait(node.clock())) {
+      hold(pull.from(found.nextOffset())); // What came is not for this consumer.
+      return null;
+    }
+    if (found.status() == Fetch.Status.FOUND
+        || found.status() == Fetch.Status.NO_MATCHED_MESSAGE
+        || found.status() == Fetch.Status.DAMAGED) {
+      return answer(pull, found, leading);
+    }
+    if (leading && !confirmed) {
+      node.confirm(pull.exchange(), () -> serve(pull, true, last));
+      return null;
+    }
+    if (confirmed && !leading) {
+      return node.notLeader();
+    }
+    boolean atEnd =
+        found.status() == Fetch.Status.OFFSET_AT_END
+            || (found.status() == Fetch.Status.NO_SUCH_QUEUE && pull.offset() == 0);
+    if (atEnd && !last && pull.mayWait(node.clock())) {
+      hold(pull);
+      return null;
+    }
+    return answer(pull, found, leading);
   }
 
   private void hold(Pull pull) {
-    held.hold(pull);
-    // A message may have come between the look and the hold.
-    held.arrived(
-        pull.topic(), pull.queueId(), node.replica().maxOffset(pull.topic(), pull.queueId()));
+    if (held.hold(pull, List.of(new Queue(pull.topic(), pull.queueId())))) {
+      // A message may have come between the look and the hold.
+      arrived(pull.topic(), pull.queueId(), node.replica().maxOffset(pull.topic(), pull.queueId()));
+    } else {
+      serve(pull, false, true);
+    }
   }
 
-  private void confirm(Pull pull, boolean last) {
-    var _ =
-        node.barrier()
-            .thenAccept(
-                barrier -> {
-                  switch (barrier) {
-                    case ReadBarrier.Confirmed _ -> {
-                      try {
-                        node.readers().execute(() -> look(pull, true, last));
-                      } catch (RejectedExecutionException e) {
-                        pull.exchange()
-                            .reply(ResponseCode.SYSTEM_BUSY, "Too many reads wait: try again.");
-                      }
-                    }
-                    case ReadBarrier.NotLeader _ ->
-                        pull.exchange().reply(AppendResponses.notLeader(node.replica().role()));
-                    case ReadBarrier.Failed(var reason) ->
-                        pull.exchange()
-                            .reply(
-                                ResponseCode.SYSTEM_ERROR,
-                                "Leadership could not be confirmed, so that nothing is there"
-                                    + " cannot be said: "
-                                    + reason);
-                  }
-                });
+  private void arrived(String topic, int queueId, long maxOffset) {
+    held.resume(new Queue(topic, queueId), pull -> pull.offset() < maxOffset);
   }
 
   private Command answer(Pull pull, Fetch found, boolean leading) {
@@ -313,13 +265,9 @@ final class PullHandler {
         // The client does not read what it has asked for before: do not pile up more.
         return answer
             .withCode(ResponseCode.PULL_RETRY_IMMEDIATELY)
-            .withFields(withNext(fields, pull.offset()));
+            .withField("nextBeginOffset", Long.toString(pull.offset()));
       }
-      node.counters().gotMessages.add(found.count());
-      node.counters().gotBytes.add(found.messages().length);
-      node.counters()
-          .traffic
-          .given(pull.topic(), pull.group(), found.count(), found.messages().length);
+      node.counters().given(pull.topic(), pull.group(), found.count(), found.messages().length);
       return answer.withBody(found.messages());
     }
     if (found.status() == Fetch.Status.DAMAGED) {
@@ -329,11 +277,5 @@ final class PullHandler {
               + Objects.requireNonNullElse(node.replica().role().failure(), "see its log"));
     }
     return BrokerContext.vouched(pull.exchange(), answer, leading);
-  }
-
-  private static Map<String, String> withNext(Map<String, String> fields, long offset) {
-    var copy = new HashMap<>(fields);
-    copy.put("nextBeginOffset", Long.toString(offset));
-    return copy;
   }
 }

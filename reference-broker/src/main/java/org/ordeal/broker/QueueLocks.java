@@ -15,7 +15,7 @@ import org.ordeal.replication.CommandOutcome;
 import org.ordeal.replication.ConsumerOffset;
 
 /**
- * Which client of a group may consume a queue in order: 41 and 42.
+ * Locks of queues for orderly consumption: 41 and 42.
  *
  * <p>A lock is a lease that its owner renews every 20 s and that ends after 60 s; the client itself
  * stops consuming 30 s after its last renewal. Apache's broker keeps locks in memory only, so that
@@ -26,7 +26,7 @@ import org.ordeal.replication.ConsumerOffset;
  * have stopped.
  */
 final class QueueLocks {
-  private static final String PREFIX = "CID_RMQ_SYS_LOCK_";
+  private static final String PREFIX = Groups.LOCK_PREFIX;
   private static final long LEASE_NANOS = 60_000_000_000L;
   private static final long FREE = 0;
 
@@ -44,23 +44,12 @@ final class QueueLocks {
     this.node = node;
   }
 
-  static boolean isLock(ConsumerOffset offset) {
-    return isLock(offset.group());
-  }
-
-  static boolean isLock(String group) {
-    return group.startsWith(PREFIX);
-  }
-
   void lock(Exchange exchange) throws BadRequestException {
     var body = Bodies.read(exchange.request().body());
     var group = text(body, "consumerGroup");
     long owner = owner(text(body, "clientId"));
     var wanted = queues(group, body);
-    if (!node.leads()) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-      return;
-    }
+    node.requireLeader();
     node.confirm(
         exchange,
         () -> {
@@ -94,7 +83,7 @@ final class QueueLocks {
   private synchronized void decide(
       long owner, List<Key> wanted, List<Key> granted, List<Key> taken) {
     var role = node.replica().role();
-    long now = System.nanoTime();
+    long now = node.clock().nanos();
     if (role.term() != term) {
       term = role.term();
       electedAt = now;
@@ -118,7 +107,7 @@ final class QueueLocks {
   }
 
   private synchronized void renew(List<Key> keys) {
-    long now = System.nanoTime();
+    long now = node.clock().nanos();
     keys.forEach(key -> renewed.put(key, now));
   }
 
@@ -127,10 +116,7 @@ final class QueueLocks {
     var group = text(body, "consumerGroup");
     long owner = owner(text(body, "clientId"));
     var keys = queues(group, body);
-    if (!node.leads()) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-      return;
-    }
+    node.requireLeader();
     var held =
         keys.stream()
             .filter(
@@ -181,16 +167,13 @@ final class QueueLocks {
     var body = Bodies.object();
     var set = body.putArray("lockOKMQSet");
     for (var key : granted) {
-      set.addObject()
-          .put("brokerName", node.settings().brokerName())
-          .put("queueId", key.queueId)
-          .put("topic", key.topic);
+      set.add(node.queue(key.topic, key.queueId));
     }
     return Command.success(Bodies.write(body));
   }
 
   /** A number that stands for a client: 63 bits of FNV-1a over its id, never 0. */
-  static long owner(String clientId) {
+  private static long owner(String clientId) {
     long hash = 0xcbf29ce484222325L;
     for (byte each : clientId.getBytes(StandardCharsets.UTF_8)) {
       hash = (hash ^ (each & 0xFF)) * 0x100000001b3L;

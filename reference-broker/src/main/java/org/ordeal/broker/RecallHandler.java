@@ -73,14 +73,10 @@ final class RecallHandler {
   private void begin(Exchange exchange) throws BadRequestException {
     var topic = exchange.fields().required("topic");
     if (!node.settings().timers().recall()) {
-      throw new BadRequestException(
-          ResponseCode.NO_PERMISSION,
-          AppendResponses.NOT_STORED + "recall failed, operation is forbidden");
+      throw AppendResponses.refusal(
+          ResponseCode.NO_PERMISSION, "recall failed, operation is forbidden");
     }
-    if (!node.leads()) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-      return;
-    }
+    node.requireLeader();
     if (node.topics().find(topic) == null) {
       throw new BadRequestException(
           ResponseCode.TOPIC_NOT_EXIST, "recall failed, the topic[" + topic + "] not exist");
@@ -92,7 +88,7 @@ final class RecallHandler {
     if (!handle.brokerName().equals(node.settings().brokerName())) {
       throw illegal("broker service not available");
     }
-    long left = handle.timeMillis() - System.currentTimeMillis();
+    long left = handle.timeMillis() - node.clock().millis();
     if (left <= 0 || left >= node.settings().timers().maxDelay().toMillis()) {
       throw illegal("timestamp invalid");
     }

@@ -1,24 +1,26 @@
 package org.ordeal.broker;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.Command;
+import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Limits;
 import org.ordeal.remoting.RemotingClient;
 import org.ordeal.remoting.RequestCode;
 import org.ordeal.remoting.ResponseCode;
 import org.ordeal.replication.RoleView;
+import org.ordeal.timing.Worker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class Registrar implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Registrar.class);
 
-  private static final long TICK_MILLIS = 1000;
+  private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration ANSWER_TIME = Duration.ofMillis(1500);
   private static final Duration CONNECT_TIME = Duration.ofSeconds(1);
 
@@ -56,7 +58,7 @@ final class Registrar implements AutoCloseable {
     volatile boolean reachable = true;
 
     /**
-     * Completed when it knows what is true now, or cannot be told. Touched on the clock's thread.
+     * Completed when it knows what is true now, or cannot be told. Touched on the worker's thread.
      */
     private List<CompletableFuture<Void>> waiting = new ArrayList<>();
 
@@ -74,25 +76,23 @@ final class Registrar implements AutoCloseable {
   private final BrokerContext node;
   private final RemotingClient client;
   private final List<Listener> listeners;
-  private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("registrar").factory());
+  private final Worker worker;
 
-  Registrar(BrokerContext node) {
+  Registrar(BrokerContext node, EventLoops loops) {
+    this.worker = new Worker("registrar", node.clock());
     this.node = node;
-    this.client = new RemotingClient(node.loops(), Limits.DEFAULT, CONNECT_TIME);
+    this.client = new RemotingClient(loops, Limits.DEFAULT, CONNECT_TIME);
     this.listeners = node.settings().nameServers().stream().map(Listener::new).toList();
   }
 
   void start() {
-    var _ = clock.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    changed();
+    worker.repeat(TICK, this::tick);
   }
 
   /** Tells all NameServers soon what has changed; returns at once. */
   void changed() {
-    if (!clock.isShutdown()) {
-      clock.execute(this::tick);
-    }
+    worker.execute(this::tick);
   }
 
   /**
@@ -102,36 +102,29 @@ final class Registrar implements AutoCloseable {
    */
   CompletableFuture<Void> publish() {
     var told = new CompletableFuture<Void>();
-    if (clock.isShutdown()) {
-      told.complete(null);
-      return told;
-    }
-    clock.execute(
-        () -> {
-          var each = new ArrayList<CompletableFuture<Void>>();
-          for (var listener : listeners) {
-            if (listener.reachable) {
-              var known = new CompletableFuture<Void>();
-              listener.waiting.add(known);
-              each.add(known);
-            }
-          }
-          tick();
-          var _ =
-              CompletableFuture.allOf(each.toArray(CompletableFuture[]::new))
-                  .thenRun(() -> told.complete(null));
-        });
-    return told.completeOnTimeout(null, PUBLISH_SECONDS, TimeUnit.SECONDS);
+    boolean running =
+        worker.offer(
+            () -> {
+              var each = new ArrayList<CompletableFuture<Void>>();
+              for (var listener : listeners) {
+                if (listener.reachable) {
+                  var known = new CompletableFuture<Void>();
+                  listener.waiting.add(known);
+                  each.add(known);
+                }
+              }
+              tick();
+              var _ =
+                  CompletableFuture.allOf(each.toArray(CompletableFuture[]::new))
+                      .thenRun(() -> told.complete(null));
+            });
+    return running
+        ? told.completeOnTimeout(null, PUBLISH_SECONDS, TimeUnit.SECONDS)
+        : CompletableFuture.completedFuture(null);
   }
 
   private void tick() {
-    try {
-      for (var listener : listeners) {
-        inform(listener);
-      }
-    } catch (RuntimeException e) {
-      log.error("Registration failed and is tried again.", e);
-    }
+    listeners.forEach(this::inform);
   }
 
   private Told now() {
@@ -154,7 +147,7 @@ final class Registrar implements AutoCloseable {
     }
     var now = now();
     boolean old =
-        System.nanoTime() - listener.toldAt > node.settings().registerInterval().toNanos();
+        node.clock().nanos() - listener.toldAt > node.settings().registerInterval().toNanos();
     listener.busy = true;
     var request = now.equals(listener.told) && !old ? question() : registration(now);
     boolean registers = request.code() == RequestCode.REGISTER_BROKER;
@@ -181,7 +174,7 @@ final class Registrar implements AutoCloseable {
                     inform(listener);
                   }
                 },
-                clock);
+                worker);
   }
 
   private void failed(Listener listener, Throwable failure) {
@@ -211,7 +204,7 @@ final class Registrar implements AutoCloseable {
     }
     listener.reachable = true;
     listener.told = told;
-    listener.toldAt = System.nanoTime();
+    listener.toldAt = node.clock().nanos();
   }
 
   private Map<String, String> identity() {
@@ -228,16 +221,12 @@ final class Registrar implements AutoCloseable {
 
   private Command question() {
     return Command.request(RequestCode.QUERY_DATA_VERSION, identity())
-        .withBody(Bodies.write(version()));
-  }
-
-  private ObjectNode version() {
-    return Topics.json(node.replica().topicVersion(), node.replica().role().term());
+        .withBody(Bodies.write(node.version(node.replica().topicVersion())));
   }
 
   private Command registration(Told told) {
     var wrapper = Bodies.object();
-    wrapper.set("dataVersion", version());
+    wrapper.set("dataVersion", node.version(node.replica().topicVersion()));
     var table = wrapper.putObject("topicConfigTable");
     node.topics()
         .all()
@@ -253,7 +242,7 @@ final class Registrar implements AutoCloseable {
     var bytes = Bodies.write(body);
     var crc = new CRC32();
     crc.update(bytes);
-    var fields = new java.util.HashMap<>(identity());
+    var fields = new HashMap<>(identity());
     fields.put("brokerId", Long.toString(told.brokerId()));
     fields.put("haServerAddr", node.settings().host() + ":" + (node.settings().port() + 1));
     fields.put("heartbeatTimeoutMillis", Long.toString(TIMEOUT_MILLIS));
@@ -271,7 +260,7 @@ final class Registrar implements AutoCloseable {
   /** Takes the registrations back, then ends. */
   @Override
   public void close() {
-    clock.shutdownNow();
+    worker.close();
     var goodbye = Command.request(RequestCode.UNREGISTER_BROKER, identity());
     var answers =
         listeners.stream()
@@ -283,7 +272,7 @@ final class Registrar implements AutoCloseable {
         answer.get(600, TimeUnit.MILLISECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-      } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
+      } catch (ExecutionException | TimeoutException e) {
         log.debug("A NameServer was not told of the end: {}", e.toString());
       }
     }

@@ -38,18 +38,13 @@ final class ReplyHandler {
           Map.entry("unitMode", "k"));
 
   private final BrokerContext node;
-  private final Clients clients;
 
-  ReplyHandler(BrokerContext node, Clients clients) {
+  ReplyHandler(BrokerContext node) {
     this.node = node;
-    this.clients = clients;
   }
 
   void reply(Exchange exchange) throws BadRequestException {
-    if (!node.leads()) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-      return;
-    }
+    node.requireLeader();
     var request = exchange.request();
     boolean brief = request.code() == RequestCode.SEND_REPLY_MESSAGE_V2;
     var properties =
@@ -62,13 +57,12 @@ final class ReplyHandler {
             header.put(name, value);
           }
         });
-    properties.put(MessageProperties.MSG_REGION, MessageProperties.REGION);
-    properties.put(MessageProperties.TRACE_ON, "true");
-    properties.put(PUSH_TIME_PROPERTY, Long.toString(System.currentTimeMillis()));
+    properties.putAll(MessageProperties.REGION_AND_TRACE);
+    properties.put(PUSH_TIME_PROPERTY, Long.toString(node.clock().millis()));
     header.put("properties", MessageProperties.encode(properties));
     header.put("bornHost", exchange.peer().addressText());
     header.put("storeHost", node.settings().address());
-    header.put("storeTimestamp", Long.toString(System.currentTimeMillis()));
+    header.put("storeTimestamp", Long.toString(node.clock().millis()));
     var draft = draft(exchange, new Fields(header));
     ensureTopic(draft.topic(), header);
     var id = properties.get(REPLY_TO);
@@ -76,7 +70,7 @@ final class ReplyHandler {
       store(exchange, draft, "reply message properties[" + REPLY_TO + "] is null");
       return;
     }
-    var waiting = clients.producer(id);
+    var waiting = node.clients().producer(id);
     if (waiting.isEmpty()) {
       store(exchange, draft, "push reply message fail, channel of <" + id + "> not found.");
       return;
@@ -100,14 +94,7 @@ final class ReplyHandler {
   }
 
   private void ensureTopic(String name, Map<String, String> header) throws BadRequestException {
-    var objection = node.topics().objection(name);
-    if (objection != null) {
-      throw new BadRequestException(ResponseCode.SYSTEM_ERROR, objection);
-    }
-    if (!node.topics().forClients(name)) {
-      throw new BadRequestException(
-          ResponseCode.NO_PERMISSION, "Sending message to topic[" + name + "] is forbidden.");
-    }
+    node.topics().checkSendable(name);
     if (node.topics().find(name) == null) {
       var fields = new Fields(header);
       var topic =
@@ -116,10 +103,6 @@ final class ReplyHandler {
                   name,
                   fields.text("defaultTopic", Topics.AUTO_CREATE_KEY),
                   fields.number("defaultTopicQueueNums", 1));
-      if (topic == null) {
-        throw new BadRequestException(
-            ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist, apply first please!");
-      }
       var _ = node.topics().ensure(topic); // The log keeps the order: the topic comes first.
     }
   }
@@ -145,6 +128,7 @@ final class ReplyHandler {
    * @param failure why the producer has not got it, or null
    */
   private void store(Exchange exchange, MessageDraft draft, @Nullable String failure) {
+    int code = failure == null ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR;
     var _ =
         node.append(List.of(draft))
             .thenAccept(
@@ -154,21 +138,15 @@ final class ReplyHandler {
                           ? positions.getFirst()
                           : null;
                   exchange.reply(
-                      Command.answer(
-                              failure == null ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR,
-                              failure)
-                          .withFields(
-                              Map.of(
-                                  MessageProperties.MSG_REGION,
-                                  MessageProperties.REGION,
-                                  MessageProperties.TRACE_ON,
-                                  "true",
-                                  "msgId",
-                                  stored == null ? "0" : node.messageId(stored.commitLogOffset()),
-                                  "queueId",
-                                  Integer.toString(draft.queueId()),
-                                  "queueOffset",
-                                  stored == null ? "0" : Long.toString(stored.queueOffset()))));
+                      Command.answer(code, failure)
+                          .withFields(MessageProperties.REGION_AND_TRACE)
+                          .withField(
+                              "msgId",
+                              stored == null ? "0" : node.messageId(stored.commitLogOffset()))
+                          .withField("queueId", Integer.toString(draft.queueId()))
+                          .withField(
+                              "queueOffset",
+                              stored == null ? "0" : Long.toString(stored.queueOffset())));
                 });
   }
 }

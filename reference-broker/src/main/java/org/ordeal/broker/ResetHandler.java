@@ -2,12 +2,15 @@ package org.ordeal.broker;
 
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.Command;
@@ -22,11 +25,9 @@ final class ResetHandler {
   private static final Duration CLIENT_TIME = Duration.ofSeconds(5);
 
   private final BrokerContext node;
-  private final Clients clients;
 
-  ResetHandler(BrokerContext node, Clients clients) {
+  ResetHandler(BrokerContext node) {
     this.node = node;
-    this.clients = clients;
   }
 
   /**
@@ -43,9 +44,7 @@ final class ResetHandler {
     Groups.checkChangeable(group);
     var topic = node.topics().find(name);
     if (topic == null) {
-      throw new BadRequestException(
-          ResponseCode.TOPIC_NOT_EXIST,
-          AppendResponses.NOT_STORED + "topic[" + name + "] not exist");
+      throw AppendResponses.refusal(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
     }
     node.readAsLeader(
         exchange,
@@ -75,11 +74,10 @@ final class ResetHandler {
     long min = node.replica().minOffset(topic, queueId);
     long max = node.replica().maxOffset(topic, queueId);
     if (offset < min || offset > max) {
-      throw new BadRequestException(
+      throw AppendResponses.refusal(
           ResponseCode.SYSTEM_ERROR,
-          AppendResponses.NOT_STORED
-              + "Queue %d of %s has the offsets %d to %d, not %d."
-                  .formatted(queueId, topic, min, max, offset));
+          "Queue %d of %s has the offsets %d to %d, not %d."
+              .formatted(queueId, topic, min, max, offset));
     }
     return offset;
   }
@@ -103,12 +101,7 @@ final class ResetHandler {
   private byte[] body(List<ConsumerOffset> offsets) {
     var table = new LinkedHashMap<ObjectNode, LongNode>();
     for (var each : offsets) {
-      table.put(
-          Bodies.object()
-              .put("brokerName", node.settings().brokerName())
-              .put("queueId", each.queueId())
-              .put("topic", each.topic()),
-          LongNode.valueOf(each.offset()));
+      table.put(node.queue(each.topic(), each.queueId()), LongNode.valueOf(each.offset()));
     }
     var body = Bodies.object();
     Bodies.putObjectKeyed(body, "offsetTable", table);
@@ -128,13 +121,11 @@ final class ResetHandler {
                     "group",
                     group,
                     "timestamp",
-                    Long.toString(System.currentTimeMillis()),
+                    Long.toString(node.clock().millis()),
                     "isForce", // no client reads it, and all of them demand it
                     "false"))
             .withBody(body);
-    clients
-        .consumerGroup(group)
-        .ifPresent(view -> view.clients().forEach(each -> each.peer().tell(request)));
+    node.clients().consumers(group).forEach(each -> each.peer().tell(request));
   }
 
   /** Gives one group the offsets of another. */
@@ -156,10 +147,7 @@ final class ResetHandler {
           if (offsets.isEmpty()) {
             return Command.success();
           }
-          var _ =
-              node.replica()
-                  .commitOffsets(offsets)
-                  .thenAccept(outcome -> exchange.reply(AppendResponses.answer(outcome)));
+          AppendResponses.reply(exchange, node.replica().commitOffsets(offsets));
           return null;
         });
   }
@@ -170,51 +158,41 @@ final class ResetHandler {
     var topic = fields.required("topic");
     var group = fields.required("group");
     var only = fields.text("clientAddr", "");
-    var members = clients.consumerGroup(group).map(Clients.GroupView::clients).orElse(List.of());
+    var members = node.clients().consumers(group);
     if (members.isEmpty()) {
       exchange.reply(
           ResponseCode.SYSTEM_ERROR,
           "No Any Consumer online in the consumer group: [" + group + "]");
       return;
     }
-    var asked =
-        members.stream()
-            .filter(each -> only.isEmpty() || each.id().equals(only))
-            .map(
-                each ->
-                    each.peer()
-                        .ask(
-                            Command.request(
-                                RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT,
-                                Map.of("topic", topic, "group", group)),
-                            CLIENT_TIME)
-                        .handle(
-                            (answer, failure) ->
-                                failure == null ? Map.entry(each.id(), answer) : null))
-            .toList();
+    var request =
+        Command.request(
+            RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT, Map.of("topic", topic, "group", group));
+    var asked = new LinkedHashMap<String, CompletableFuture<Command>>();
+    for (var each : members) {
+      if (only.isEmpty() || each.id().equals(only)) {
+        asked.put(each.id(), each.peer().ask(request, CLIENT_TIME));
+      }
+    }
     var _ =
-        java.util.concurrent.CompletableFuture.allOf(
-                asked.toArray(java.util.concurrent.CompletableFuture[]::new))
-            .thenRun(
-                () -> {
-                  var consumers = Bodies.object();
-                  for (var each : asked) {
-                    var entry = each.join();
-                    if (entry != null && entry.getValue().body() != null) {
-                      consumers.putRawValue(
-                          entry.getKey(),
-                          new com.fasterxml.jackson.databind.util.RawValue(
-                              table(
-                                  new String(
-                                      entry.getValue().body(),
-                                      java.nio.charset.StandardCharsets.UTF_8))));
-                    }
-                  }
-                  var body = Bodies.object();
-                  body.set("consumerTable", consumers);
-                  body.putObject("messageQueueTable");
-                  exchange.reply(Command.success(Bodies.write(body)));
-                });
+        CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+            .whenComplete((_, _) -> exchange.reply(consumerStatus(asked)));
+  }
+
+  /** Gathers the answers of clients, leaving out those that did not answer. */
+  private static Command consumerStatus(Map<String, CompletableFuture<Command>> asked) {
+    var body = Bodies.object();
+    var consumers = body.putObject("consumerTable");
+    asked.forEach(
+        (id, answer) -> {
+          var json = answer.isCompletedExceptionally() ? null : answer.join().body();
+          if (json != null) {
+            consumers.putRawValue(
+                id, new RawValue(table(new String(json, StandardCharsets.UTF_8))));
+          }
+        });
+    body.putObject("messageQueueTable");
+    return Command.success(Bodies.write(body));
   }
 
   /** The value of messageQueueTable in a client's answer, whose keys are objects. */

@@ -30,15 +30,11 @@ final class SendBackHandler {
     var group = fields.required("group");
     long offset = fields.large("offset");
     int level = fields.number("delayLevel");
-    if (!node.leads()) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-      return;
-    }
+    node.requireLeader();
     var settings = node.groups().find(group);
     if (settings == null) {
-      throw new BadRequestException(
-          ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
-          AppendResponses.NOT_STORED + "subscription group not exist, " + group);
+      throw AppendResponses.refusal(
+          ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group not exist, " + group);
     }
     if (settings.retryQueues() <= 0) {
       exchange.reply(Command.success());
@@ -54,14 +50,14 @@ final class SendBackHandler {
                 ResponseCode.SYSTEM_ERROR, "look message by offset failed, " + offset);
           }
           var message = StoredMessage.decode(bytes);
-          node.counters().traffic.givenBack(message.topic(), group);
+          node.counters().traffic().givenBack(message.topic(), group);
           boolean dead = message.reconsumeTimes() >= limit || level < 0;
           var target = (dead ? Topics.DEAD_LETTER_PREFIX : Topics.RETRY_PREFIX) + group;
           Topics.checkStorable(target);
           int queues = dead ? 1 : settings.retryQueues();
           var _ =
               node.topics()
-                  .ensure(Topics.simple(target, queues, Topics.PERM_READ | Topics.PERM_WRITE))
+                  .ensure(target, queues)
                   .thenAccept(
                       outcome ->
                           BrokerContext.answer(

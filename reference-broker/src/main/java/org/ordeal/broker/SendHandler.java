@@ -1,5 +1,7 @@
 package org.ordeal.broker;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,23 +79,13 @@ final class SendHandler {
     }
     try {
       if (!node.leads()) {
-        refuse(exchange, AppendResponses.notLeader(node.replica().role()));
+        refuse(exchange, node.notLeader());
         return;
       }
       if ((node.settings().permission() & Topics.PERM_WRITE) == 0) {
-        throw new BadRequestException(
-            ResponseCode.NO_PERMISSION,
-            "the broker[" + node.settings().host() + "] sending message is forbidden");
+        throw node.forbidden(ResponseCode.NO_PERMISSION, "sending message is forbidden");
       }
-      var objection = node.topics().objection(header.topic());
-      if (objection != null) {
-        throw new BadRequestException(ResponseCode.SYSTEM_ERROR, objection);
-      }
-      if (!node.topics().forClients(header.topic())) {
-        throw new BadRequestException(
-            ResponseCode.NO_PERMISSION,
-            "Sending message to topic[" + header.topic() + "] is forbidden.");
-      }
+      node.topics().checkSendable(header.topic());
       var topic = node.topics().find(header.topic());
       if (topic != null) {
         append(exchange, header, topic);
@@ -107,23 +99,12 @@ final class SendHandler {
 
   private void refuse(Exchange exchange, Command answer) {
     node.counters().putRefused.increment();
-    exchange.reply(
-        answer.withFields(
-            Map.of(
-                MessageProperties.MSG_REGION,
-                MessageProperties.REGION,
-                MessageProperties.TRACE_ON,
-                "true")));
+    exchange.reply(answer.withFields(MessageProperties.REGION_AND_TRACE));
   }
 
   private void create(Exchange exchange, Header header) throws BadRequestException {
     var config =
         node.topics().forMessage(header.topic(), header.defaultTopic(), header.defaultQueues());
-    if (config == null) {
-      throw new BadRequestException(
-          ResponseCode.TOPIC_NOT_EXIST,
-          "topic[" + header.topic() + "] not exist, apply first please!");
-    }
     var _ =
         node.topics()
             .ensure(config)
@@ -157,13 +138,8 @@ final class SendHandler {
     if (header.queueId() >= Math.max(topic.writeQueueNums(), topic.readQueueNums())) {
       throw new BadRequestException(
           ResponseCode.SYSTEM_ERROR,
-          "request queueId["
-              + header.queueId()
-              + "] is illegal, topic "
-              + header.topic()
-              + " has "
-              + topic.writeQueueNums()
-              + " queues to write");
+          "request queueId[%d] is illegal, topic %s has %d queues to write"
+              .formatted(header.queueId(), header.topic(), topic.writeQueueNums()));
     }
     var request = exchange.request();
     var body = request.body() == null ? new byte[0] : request.body();
@@ -171,24 +147,20 @@ final class SendHandler {
         header.queueId() >= 0
             ? header.queueId()
             : ThreadLocalRandom.current().nextInt(topic.writeQueueNums());
-    List<MessageDraft> drafts;
     var properties = MessageProperties.decode(header.properties());
-    if (header.batch()) {
-      drafts = batch(exchange, header, topic, queueId, body, properties);
-    } else {
-      var draft = draft(exchange, header, topic, queueId, body, properties);
-      drafts = List.of(draft);
-    }
-    int size = body.length;
-    long begun = System.nanoTime();
+    var drafts =
+        header.batch()
+            ? batch(exchange, header, topic, queueId, body, properties)
+            : List.of(draft(exchange, header, topic, queueId, body, properties));
+    long begun = node.clock().nanos();
     var _ =
         node.append(drafts)
             .thenAccept(
                 outcome -> {
                   if (outcome instanceof AppendOutcome.Appended) {
-                    node.counters().putLatencies.record(System.nanoTime() - begun);
+                    node.counters().putLatencies.record(node.clock().nanos() - begun);
                   }
-                  answer(exchange, outcome, queueId, properties, size);
+                  answer(exchange, outcome, queueId, properties, body.length);
                 });
   }
 
@@ -219,19 +191,16 @@ final class SendHandler {
         target = Topics.DEAD_LETTER_PREFIX + group;
         targetQueue = 0;
         properties.remove(MessageProperties.DELAY);
-        // The dead-letter topic needs no permission of its own to be written; it is made on the
-        // way.
-        var _ =
-            node.topics().ensure(Topics.simple(target, 1, Topics.PERM_READ | Topics.PERM_WRITE));
+        // The dead-letter topic is created on the way, and needs no permission of its own.
+        var _ = node.topics().ensure(target, 1);
       }
     }
     int sysFlag = sysFlag(header, topic);
     boolean half = Boolean.parseBoolean(properties.get(MessageProperties.TRANSACTION_PREPARED));
     if (half && !(header.reconsumeTimes() > 0 && properties.containsKey(MessageProperties.DELAY))) {
       if (node.settings().transactions().refused()) {
-        throw new BadRequestException(
-            ResponseCode.NO_PERMISSION,
-            "the broker[" + node.settings().host() + "] sending transaction message is forbidden");
+        throw node.forbidden(
+            ResponseCode.NO_PERMISSION, "sending transaction message is forbidden");
       }
       properties.remove(MessageProperties.DELAY);
       properties.put(
@@ -292,30 +261,24 @@ final class SendHandler {
     }
     // The client checks the size before it compresses, which makes random bytes a little larger.
     int most =
-        node.settings().storage().maxMessageBytes()
+        node.settings().maxMessageBytes()
             + ((sysFlag & COMPRESSED) == 0 ? 0 : BrokerSettings.COMPRESSION_SLACK_BYTES);
     if (body.length > most) {
       throw new BadRequestException(
           ResponseCode.MESSAGE_ILLEGAL,
-          "the message is illegal: its body has "
-              + body.length
-              + " bytes, at most "
-              + most
-              + " are taken (maxMessageSize)");
+          "the message is illegal: its body has %d bytes, at most %d are taken (maxMessageSize)"
+              .formatted(body.length, most));
     }
   }
 
   private static String encode(Map<String, String> properties) throws BadRequestException {
     var text = MessageProperties.encode(properties);
-    int bytes = text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
+    int bytes = text.getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MessageDraft.MAX_PROPERTIES_BYTES) {
       throw new BadRequestException(
           ResponseCode.MESSAGE_ILLEGAL,
-          "the message is illegal: its properties have "
-              + bytes
-              + " bytes, at most "
-              + MessageDraft.MAX_PROPERTIES_BYTES
-              + " are taken");
+          "the message is illegal: its properties have %d bytes, at most %d are taken"
+              .formatted(bytes, MessageDraft.MAX_PROPERTIES_BYTES));
     }
     return text;
   }
@@ -327,8 +290,7 @@ final class SendHandler {
   }
 
   private void stamp(Map<String, String> properties) {
-    properties.put(MessageProperties.MSG_REGION, MessageProperties.REGION);
-    properties.put(MessageProperties.TRACE_ON, "true");
+    properties.putAll(MessageProperties.REGION_AND_TRACE);
     properties.put(MessageProperties.CLUSTER, node.settings().cluster());
   }
 
@@ -348,7 +310,7 @@ final class SendHandler {
     checkBody(body, header.sysFlag());
     stamp(common);
     var inner = MessageBatch.read(body);
-    var drafts = new java.util.ArrayList<MessageDraft>(inner.size());
+    var drafts = new ArrayList<MessageDraft>(inner.size());
     for (var each : inner) {
       var properties = MessageProperties.decode(each.properties());
       common.forEach(
@@ -405,8 +367,7 @@ final class SendHandler {
         if (handle != null && positions.size() == 1) {
           fields.put("recallHandle", handle);
         }
-        fields.put(MessageProperties.MSG_REGION, MessageProperties.REGION);
-        fields.put(MessageProperties.TRACE_ON, "true");
+        fields.putAll(MessageProperties.REGION_AND_TRACE);
         exchange.reply(Command.success(fields));
       }
       case AppendOutcome.NotStored not -> refuse(exchange, AppendResponses.answer(not));

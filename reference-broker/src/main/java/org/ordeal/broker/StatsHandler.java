@@ -12,27 +12,26 @@ import org.ordeal.remoting.Command;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.ResponseCode;
 import org.ordeal.replication.ConsumerOffset;
+import org.ordeal.replication.HeldBack;
 
 /** Serves the numbers that operators look at: 202, 208, 300, 303, 315, 317, 343. */
 final class StatsHandler {
   private final BrokerContext node;
-  private final Clients clients;
 
-  StatsHandler(BrokerContext node, Clients clients) {
+  StatsHandler(BrokerContext node) {
     this.node = node;
-    this.clients = clients;
   }
 
   /** BrokerStatsData: one statistic over the last minute, hour and day. */
   void traffic(Exchange exchange) throws BadRequestException {
     var name = exchange.fields().required("statsName");
     var key = exchange.fields().required("statsKey");
-    var meter = node.counters().traffic.find(name, key);
+    var meter = node.counters().traffic().find(name, key);
     if (meter == null) {
       exchange.reply(ResponseCode.SYSTEM_ERROR, "The stats <" + name + "> <" + key + "> not exist");
       return;
     }
-    long now = System.nanoTime();
+    long now = node.clock().nanos();
     var body = Bodies.object();
     body.set("statsMinute", json(meter.lastMinute(now)));
     body.set("statsHour", json(meter.lastHour(now)));
@@ -62,7 +61,7 @@ final class StatsHandler {
             long max = node.replica().maxOffset(name, i);
             long last = max > 0 ? node.replica().storeTimeAt(name, i, max - 1) : 0;
             table.put(
-                queue(name, i),
+                node.queue(name, i),
                 Bodies.object()
                     .put("lastUpdateTimestamp", Math.max(0, last))
                     .put("maxOffset", max)
@@ -72,16 +71,9 @@ final class StatsHandler {
           Bodies.putObjectKeyed(body, "offsetTable", table);
           body.put(
               "topicPutTps",
-              node.counters().traffic.perSecond(TrafficStatistics.Name.TOPIC_PUT_NUMS, name));
+              node.counters().traffic().perSecond(TrafficStatistics.Name.TOPIC_PUT_NUMS, name));
           return Command.success(Bodies.write(body));
         });
-  }
-
-  private ObjectNode queue(String topic, int queueId) {
-    return Bodies.object()
-        .put("brokerName", node.settings().brokerName())
-        .put("queueId", queueId)
-        .put("topic", topic);
   }
 
   /** ConsumeStats of a group. */
@@ -98,12 +90,7 @@ final class StatsHandler {
   }
 
   private ObjectNode consumeStats(String group, @Nullable String only) {
-    var topics = new TreeSet<String>();
-    if (only != null) {
-      topics.add(only);
-    } else {
-      topics.addAll(topicsOf(group));
-    }
+    var topics = only == null ? topicsOf(group) : Set.of(only);
     var table = new LinkedHashMap<ObjectNode, ObjectNode>();
     var perSecond = 0.0;
     for (var name : topics) {
@@ -113,14 +100,14 @@ final class StatsHandler {
       }
       perSecond +=
           node.counters()
-              .traffic
+              .traffic()
               .perSecond(TrafficStatistics.Name.GROUP_GET_NUMS, TrafficStatistics.key(name, group));
       for (int i = 0; i < topic.readQueueNums(); i++) {
         long broker = node.replica().maxOffset(name, i);
         long consumer = Math.max(0, node.replica().consumerOffset(group, name, i));
         long last = consumer > 0 ? node.replica().storeTimeAt(name, i, consumer - 1) : 0;
         table.put(
-            queue(name, i),
+            node.queue(name, i),
             Bodies.object()
                 .put("brokerOffset", broker)
                 .put("consumerOffset", consumer)
@@ -148,16 +135,16 @@ final class StatsHandler {
     return node.replica().consumerOffsets().stream()
         .filter(
             each ->
-                !QueueLocks.isLock(each)
-                    && !each.group().equals(DelayedDelivery.GROUP)
-                    && !each.group().equals(TimerQueue.GROUP))
+                !Groups.isLock(each.group())
+                    && !each.group().equals(HeldBack.DELAYED.group())
+                    && !each.group().equals(HeldBack.TIMED.group()))
         .toList();
   }
 
   /** GroupList: who consumes a topic. */
   void groupsOfTopic(Exchange exchange) throws BadRequestException {
     var topic = exchange.fields().required("topic");
-    var groups = new TreeSet<>(clients.groupsOf(topic));
+    var groups = new TreeSet<>(node.clients().groupsOf(topic));
     for (var each : offsets()) {
       if (each.topic().equals(topic)) {
         groups.add(each.group());
@@ -173,7 +160,7 @@ final class StatsHandler {
   void topicsOfGroup(Exchange exchange) throws BadRequestException {
     var group = exchange.fields().required("group");
     var topics = topicsOf(group);
-    clients
+    node.clients()
         .consumerGroup(group)
         .ifPresent(view -> view.subscriptions().forEach(each -> topics.add(each.topic())));
     var body = Bodies.object().put("brokerAddr", node.settings().address());
@@ -239,13 +226,12 @@ final class StatsHandler {
             long oldestTime = replica.storeTimeAt(name, i, replica.minOffset(name, i));
             long reached = consumedTime >= 0 ? consumedTime : oldestTime;
             var span = list.addObject();
-            span.set("messageQueue", queue(name, i));
+            span.set("messageQueue", node.queue(name, i));
             span.put("minTimeStamp", oldestTime);
             span.put("maxTimeStamp", max > 0 ? replica.storeTimeAt(name, i, max - 1) : -1);
             span.put("consumeTimeStamp", reached);
             span.put(
-                "delayTime",
-                consumed >= max || reached < 0 ? 0 : System.currentTimeMillis() - reached);
+                "delayTime", consumed >= max || reached < 0 ? 0 : node.clock().millis() - reached);
           }
           return Command.success(Bodies.write(body));
         });

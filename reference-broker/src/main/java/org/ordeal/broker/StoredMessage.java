@@ -6,6 +6,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.remoting.BadRequestException;
@@ -47,8 +48,17 @@ record StoredMessage(
     return decode(ByteBuffer.wrap(encoded));
   }
 
+  /** Decodes messages that lie one after another. */
+  static List<StoredMessage> decodeAll(byte[] messages) throws BadRequestException {
+    var decoded = new ArrayList<StoredMessage>();
+    for (var in = ByteBuffer.wrap(messages); in.hasRemaining(); ) {
+      decoded.add(decode(in));
+    }
+    return decoded;
+  }
+
   /** Reads one message and leaves the buffer behind it. */
-  static StoredMessage decode(ByteBuffer in) throws BadRequestException {
+  private static StoredMessage decode(ByteBuffer in) throws BadRequestException {
     try {
       int start = in.position();
       int total = in.getInt();
@@ -238,7 +248,7 @@ record StoredMessage(
     var address = storeHost.getAddress().getAddress();
     var buffer = ByteBuffer.allocate(address.length + 12);
     buffer.put(address).putInt(storeHost.getPort()).putLong(commitLogOffset);
-    return java.util.HexFormat.of().withUpperCase().formatHex(buffer.array());
+    return HexFormat.of().withUpperCase().formatHex(buffer.array());
   }
 
   /** Returns the offset in the commit log that a message id ends with. */

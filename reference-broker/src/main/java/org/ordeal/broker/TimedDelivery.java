@@ -1,5 +1,6 @@
 package org.ordeal.broker;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -7,10 +8,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.BadRequestException;
@@ -19,6 +16,7 @@ import org.ordeal.replication.AppendOutcome;
 import org.ordeal.replication.AppendOutcome.Cause;
 import org.ordeal.replication.MessageDraft;
 import org.ordeal.replication.Replica;
+import org.ordeal.timing.Worker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +35,7 @@ final class TimedDelivery implements AutoCloseable {
   /** RocketMQ's timerPrecisionMs. */
   private static final long PRECISION_MILLIS = 1000;
 
-  private static final long TICK_MILLIS = 50;
+  private static final Duration TICK = Duration.ofMillis(50);
   private static final int MOST_WAITING = 1_000_000;
   private static final int MAX_ENDINGS = 1000;
 
@@ -54,9 +52,7 @@ final class TimedDelivery implements AutoCloseable {
   private final Replica replica;
   private final BrokerSettings.Timers settings;
   private final int manyEnded;
-  private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("timed-delivery").factory());
+  private final Worker worker;
 
   private final Queue<Ending> endings = new ConcurrentLinkedQueue<>();
   private @Nullable TimerQueue queue;
@@ -70,13 +66,13 @@ final class TimedDelivery implements AutoCloseable {
   TimedDelivery(BrokerContext node, int manyEnded) {
     this.manyEnded = manyEnded;
     this.node = node;
+    this.worker = new Worker("timed-delivery", node.clock());
     this.replica = node.replica();
     this.settings = node.settings().timers();
   }
 
   void start() {
-    var _ =
-        clock.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    worker.repeat(TICK, this::tick);
   }
 
   /**
@@ -85,7 +81,7 @@ final class TimedDelivery implements AutoCloseable {
    */
   DelayedDelivery.@Nullable Place divert(String topic, int queueId, Map<String, String> properties)
       throws BadRequestException {
-    long now = System.currentTimeMillis();
+    long now = node.clock().millis();
     long time = time(properties, now);
     if (time <= now) {
       return null;
@@ -148,21 +144,13 @@ final class TimedDelivery implements AutoCloseable {
             + "ms; or if set del msg, the delay time should be bigger than the current time");
   }
 
-  // --- on the clock's thread
+  // --- on the worker's thread
 
-  private void tick() {
-    try {
-      var now = current();
-      if (now != null) {
-        deliver(now);
-        now.advance();
-      }
-    } catch (BadRequestException e) {
-      log.error("A message that waits for its time cannot be read: {}", e.sentence());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
-      log.error("Delivery at exact times failed and is tried again.", e);
+  private void tick() throws BadRequestException, InterruptedException {
+    var now = current();
+    if (now != null) {
+      deliver(now);
+      now.advance();
     }
   }
 
@@ -275,9 +263,7 @@ final class TimedDelivery implements AutoCloseable {
       String topic, String id, Predicate<StoredMessage> meant, Successor successor) {
     var ending = new Ending(topic, id, meant, successor, new CompletableFuture<>());
     endings.add(ending);
-    try {
-      clock.execute(this::endAll);
-    } catch (RejectedExecutionException e) {
+    if (!worker.offer(this::endAll)) {
       ending.outcome.complete(
           new AppendOutcome.NotStored(Cause.UNAVAILABLE, "This member is shutting down."));
     }
@@ -345,6 +331,6 @@ final class TimedDelivery implements AutoCloseable {
 
   @Override
   public void close() {
-    clock.shutdownNow();
+    worker.close();
   }
 }

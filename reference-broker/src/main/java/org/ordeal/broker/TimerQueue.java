@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +61,7 @@ final class TimerQueue {
   private final Deque<Mark> marks = new ArrayDeque<>();
   private long marksRead;
   private long marksNeeded;
-  private long committedNanos = System.nanoTime();
+  private long committedNanos;
   private boolean stale;
 
   /** Set while old messages are moved: one batch a second would be slower than their deletion. */
@@ -70,6 +71,7 @@ final class TimerQueue {
     this.node = node;
     this.replica = node.replica();
     this.term = term;
+    this.committedNanos = node.clock().nanos();
     this.manyEnded = manyEnded;
     this.marksRead = Math.max(0, replica.consumerOffset(GROUP, ENDED, 0));
     this.marksNeeded = marksRead;
@@ -135,9 +137,7 @@ final class TimerQueue {
         return; // The disk has failed, and this member with it.
       }
       marksRead = found.nextOffset();
-      for (var each : StoredMessage.split(found.messages())) {
-        readMark(StoredMessage.decode(each));
-      }
+      StoredMessage.decodeAll(found.messages()).forEach(this::readMark);
     }
   }
 
@@ -157,7 +157,7 @@ final class TimerQueue {
    * #end} ends them before {@link #putBack}.
    */
   List<PendingTimers.Timer> takeDue() {
-    return timers.takeDue(System.currentTimeMillis(), MAX_MESSAGES);
+    return timers.takeDue(node.clock().millis(), MAX_MESSAGES);
   }
 
   /** Gives back those of {@link #takeDue} that still wait. */
@@ -195,9 +195,7 @@ final class TimerQueue {
     var body = ByteBuffer.allocate(offsets.size() * Long.BYTES);
     offsets.forEach(body::putLong);
     var drafts = new ArrayList<>(others);
-    drafts.add(
-        new MessageDraft(
-            ENDED, 0, 0, 0, System.currentTimeMillis(), node.storeHost(), 0, 0, body.array(), ""));
+    drafts.add(node.ownMessage(ENDED, body.array(), Map.of()));
     var outcome = await(node.append(drafts));
     if (outcome instanceof AppendOutcome.NotStored not) {
       if (not.cause() != Cause.NOT_LEADER) {
@@ -223,13 +221,13 @@ final class TimerQueue {
     if (stale) {
       return;
     }
-    boolean late = System.nanoTime() - committedNanos > PROGRESS_NANOS;
+    boolean late = node.clock().nanos() - committedNanos > PROGRESS_NANOS;
     rescuing = timers.size() > 0 && (late || rescuing) && isOld();
     if (rescuing || (timers.size() > 0 && isSparse())) {
       moveOldest();
     }
     if (late && !stale) {
-      committedNanos = System.nanoTime();
+      committedNanos = node.clock().nanos();
       stale = timers.isWide(); // Begins anew from what is committed.
       commit();
     }
@@ -242,7 +240,7 @@ final class TimerQueue {
   private boolean isOld() {
     long stored = replica.storeTimeAt(Replica.TIMER_TOPIC, 0, timers.oldest());
     long half = node.settings().storage().retention().toMillis() / 2;
-    return stored >= 0 && System.currentTimeMillis() - stored > half;
+    return stored >= 0 && node.clock().millis() - stored > half;
   }
 
   private void moveOldest() throws BadRequestException, InterruptedException {

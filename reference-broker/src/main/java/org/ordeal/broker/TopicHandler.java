@@ -1,5 +1,6 @@
 package org.ordeal.broker;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,12 +81,9 @@ final class TopicHandler {
         "SINGLE_TAG");
   }
 
-  private void putAll(Exchange exchange, List<TopicConfig> topics) {
-    if (node.leads()) {
-      answerPublished(exchange, inTurn(topics, node.replica()::putTopic));
-    } else {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-    }
+  private void putAll(Exchange exchange, List<TopicConfig> topics) throws BadRequestException {
+    node.requireLeader();
+    answerPublished(exchange, inTurn(topics, node.replica()::putTopic));
   }
 
   /** Makes changes one after another, until one is not done. */
@@ -108,24 +106,19 @@ final class TopicHandler {
     var name = fields.required("topic");
     var objection = node.topics().objection(name);
     if (objection != null) {
-      throw new BadRequestException(
-          ResponseCode.INVALID_PARAMETER, AppendResponses.NOT_STORED + objection);
+      throw AppendResponses.refusal(ResponseCode.INVALID_PARAMETER, objection);
     }
     if (node.topics().isBuiltIn(name)) {
-      throw new BadRequestException(
-          ResponseCode.INVALID_PARAMETER,
-          AppendResponses.NOT_STORED + "The topic[" + name + "] is conflict with system topic.");
+      throw AppendResponses.refusal(
+          ResponseCode.INVALID_PARAMETER, "The topic[" + name + "] is conflict with system topic.");
     }
     int read = fields.number("readQueueNums");
     int write = fields.number("writeQueueNums");
     int perm = fields.number("perm");
     if (read < 1 || write < 1 || read > MAX_QUEUES || write > MAX_QUEUES || perm < 0 || perm > 7) {
-      throw new BadRequestException(
+      throw AppendResponses.refusal(
           ResponseCode.INVALID_PARAMETER,
-          AppendResponses.NOT_STORED
-              + "A topic has 1 to "
-              + MAX_QUEUES
-              + " queues and a permission from 0 to 7.");
+          "A topic has 1 to " + MAX_QUEUES + " queues and a permission from 0 to 7.");
     }
     return new TopicConfig(
         name,
@@ -162,10 +155,9 @@ final class TopicHandler {
       int equals = each.indexOf('=');
       var attribute = each.substring(1, equals < 1 ? each.length() : equals);
       if (each.matches("[+-].*") && !ATTRIBUTES.contains(attribute)) {
-        throw new BadRequestException(
+        throw AppendResponses.refusal(
             ResponseCode.SYSTEM_ERROR,
-            AppendResponses.NOT_STORED
-                + "unsupported key: "
+            "unsupported key: "
                 + attribute
                 + "; a topic has the attributes "
                 + String.join(", ", ATTRIBUTES)
@@ -176,12 +168,9 @@ final class TopicHandler {
       } else if (each.startsWith("-") && equals < 0) {
         attributes.remove(each.substring(1));
       } else {
-        throw new BadRequestException(
+        throw AppendResponses.refusal(
             ResponseCode.SYSTEM_ERROR,
-            AppendResponses.NOT_STORED
-                + "The attribute \""
-                + each
-                + "\" is neither +key=value nor -key.");
+            "The attribute \"" + each + "\" is neither +key=value nor -key.");
       }
     }
     var type = attributes.getOrDefault("message.type", "NORMAL");
@@ -189,9 +178,8 @@ final class TopicHandler {
         || "COMPACTION".equals(attributes.get("cleanup.policy"))
         || !Set.of("UNSPECIFIED", "NORMAL", "FIFO", "DELAY", "TRANSACTION", "MIXED")
             .contains(type)) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR,
-          AppendResponses.NOT_STORED + "Batch queues and compaction are not served here.");
+      throw AppendResponses.refusal(
+          ResponseCode.SYSTEM_ERROR, "Batch queues and compaction are not served here.");
     }
     return attributes;
   }
@@ -199,9 +187,8 @@ final class TopicHandler {
   void delete(Exchange exchange) throws BadRequestException {
     var name = exchange.fields().required("topic");
     if (node.topics().isBuiltIn(name) || !node.topics().forClients(name)) {
-      throw new BadRequestException(
-          ResponseCode.INVALID_PARAMETER,
-          AppendResponses.NOT_STORED + "The topic[" + name + "] is conflict with system topic.");
+      throw AppendResponses.refusal(
+          ResponseCode.INVALID_PARAMETER, "The topic[" + name + "] is conflict with system topic.");
     }
     if (!node.leads()) {
       leader.forward(exchange);
@@ -224,8 +211,7 @@ final class TopicHandler {
   /** All topics: TopicConfigSerializeWrapper. */
   void showAll(Exchange exchange) {
     var body = Bodies.object();
-    body.set(
-        "dataVersion", Topics.json(node.replica().topicVersion(), node.replica().role().term()));
+    body.set("dataVersion", node.version(node.replica().topicVersion()));
     var table = body.putObject("topicConfigTable");
     node.topics().all().forEach((name, topic) -> table.set(name, Topics.json(topic)));
     exchange.reply(Command.success(Bodies.write(body)));
@@ -246,33 +232,28 @@ final class TopicHandler {
 
   /** Several groups at once: {"groupConfigList":[..]}. */
   void putGroupList(Exchange exchange) throws BadRequestException {
-    var groups = new java.util.ArrayList<SubscriptionGroup>();
+    var groups = new ArrayList<SubscriptionGroup>();
     for (var each : Bodies.read(exchange.request().body()).path("groupConfigList")) {
       groups.add(group(each));
     }
     putGroups(exchange, groups);
   }
 
-  private static SubscriptionGroup group(com.fasterxml.jackson.databind.JsonNode body)
-      throws BadRequestException {
+  private static SubscriptionGroup group(JsonNode body) throws BadRequestException {
     var name = body.path("groupName").asText("");
     if (name.isBlank() || name.length() > 255) {
-      throw new BadRequestException(
-          ResponseCode.INVALID_PARAMETER,
-          AppendResponses.NOT_STORED + "A group's name has 1 to 255 characters.");
+      throw AppendResponses.refusal(
+          ResponseCode.INVALID_PARAMETER, "A group's name has 1 to 255 characters.");
     }
     var settings = Groups.json(name);
     body.properties().forEach(setting -> settings.set(setting.getKey(), setting.getValue()));
     return new SubscriptionGroup(name, Bodies.text(settings));
   }
 
-  private void putGroups(Exchange exchange, List<SubscriptionGroup> groups) {
-    if (!node.leads()) {
-      exchange.reply(AppendResponses.notLeader(node.replica().role()));
-      return;
-    }
-    var all = inTurn(groups, node.replica()::putSubscriptionGroup);
-    var _ = all.thenAccept(outcome -> exchange.reply(AppendResponses.answer(outcome)));
+  private void putGroups(Exchange exchange, List<SubscriptionGroup> groups)
+      throws BadRequestException {
+    node.requireLeader();
+    AppendResponses.reply(exchange, inTurn(groups, node.replica()::putSubscriptionGroup));
   }
 
   void deleteGroup(Exchange exchange) throws BadRequestException {
@@ -283,10 +264,8 @@ final class TopicHandler {
       leader.forward(exchange);
       return;
     }
-    var _ =
-        node.replica()
-            .deleteSubscriptionGroup(name, fields.flag("cleanOffset"))
-            .thenAccept(outcome -> exchange.reply(AppendResponses.answer(outcome)));
+    AppendResponses.reply(
+        exchange, node.replica().deleteSubscriptionGroup(name, fields.flag("cleanOffset")));
   }
 
   void showGroup(Exchange exchange) throws BadRequestException {
@@ -305,9 +284,7 @@ final class TopicHandler {
   /** All groups: SubscriptionGroupWrapper. */
   void showAllGroups(Exchange exchange) throws BadRequestException {
     var body = Bodies.object();
-    body.set(
-        "dataVersion",
-        Topics.json(node.replica().subscriptionGroupVersion(), node.replica().role().term()));
+    body.set("dataVersion", node.version(node.replica().subscriptionGroupVersion()));
     body.putObject("forbiddenTable");
     var table = body.putObject("subscriptionGroupTable");
     Groups.BUILT_IN.forEach(group -> table.set(group, Groups.json(group)));

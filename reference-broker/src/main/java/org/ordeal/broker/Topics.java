@@ -13,7 +13,6 @@ import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Bodies;
 import org.ordeal.remoting.ResponseCode;
 import org.ordeal.replication.CommandOutcome;
-import org.ordeal.replication.DataVersion;
 import org.ordeal.replication.HeldBack;
 import org.ordeal.replication.MessageDraft;
 import org.ordeal.replication.Replica;
@@ -93,13 +92,26 @@ final class Topics {
     topics.put(name, simple(name, queues, perm));
   }
 
-  static TopicConfig simple(String name, int queues, int perm) {
+  private static TopicConfig simple(String name, int queues, int perm) {
     return new TopicConfig(name, queues, queues, perm, "SINGLE_TAG", 0, false, Map.of());
   }
 
   @Nullable TopicConfig find(String name) {
     var created = replica.topics().get(name);
     return created != null ? created : builtIn.get(name);
+  }
+
+  TopicConfig require(String name) throws BadRequestException {
+    var topic = find(name);
+    if (topic == null) {
+      throw missing(name);
+    }
+    return topic;
+  }
+
+  private static BadRequestException missing(String name) {
+    return new BadRequestException(
+        ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist, apply first please!");
   }
 
   boolean isBuiltIn(String name) {
@@ -154,14 +166,26 @@ final class Topics {
     return !NOT_FOR_CLIENTS.contains(name);
   }
 
+  /** Refuses a topic that clients may not send to. */
+  void checkSendable(String name) throws BadRequestException {
+    var objection = objection(name);
+    if (objection != null) {
+      throw new BadRequestException(ResponseCode.SYSTEM_ERROR, objection);
+    }
+    if (!forClients(name)) {
+      throw new BadRequestException(
+          ResponseCode.NO_PERMISSION, "Sending message to topic[" + name + "] is forbidden.");
+    }
+  }
+
   /**
    * Returns the topic that a message to an unknown name creates.
    *
    * @param pattern topic that it is copied from
    * @param queues number of queues that the client wants, at most those of the pattern
-   * @return the topic, or null where it may not be created
+   * @throws BadRequestException where it may not be created
    */
-  @Nullable TopicConfig forMessage(String name, String pattern, int queues) {
+  TopicConfig forMessage(String name, String pattern, int queues) throws BadRequestException {
     if (name.startsWith(RETRY_PREFIX)) {
       return simple(name, 1, PERM_READ | PERM_WRITE);
     }
@@ -169,10 +193,15 @@ final class Topics {
     if (copied == null
         || (copied.perm() & PERM_INHERIT) == 0
         || (pattern.equals(AUTO_CREATE_KEY) && !autoCreate)) {
-      return null;
+      throw missing(name);
     }
     int most = Math.max(1, Math.min(queues, copied.writeQueueNums()));
     return simple(name, most, copied.perm() & ~PERM_INHERIT);
+  }
+
+  /** Creates a readable and writable topic, unless it exists. */
+  CompletableFuture<CommandOutcome> ensure(String name, int queues) {
+    return ensure(simple(name, queues, PERM_READ | PERM_WRITE));
   }
 
   /** Creates a topic that nobody asked for by name; calls for the same one share one entry. */
@@ -191,11 +220,8 @@ final class Topics {
             .whenComplete(
                 (outcome, failure) -> {
                   creating.remove(topic.topicName());
-                  if (failure != null) {
-                    mine.complete(new CommandOutcome.Unknown(failure.toString()));
-                  } else {
-                    mine.complete(outcome);
-                  }
+                  mine.complete(
+                      failure == null ? outcome : new CommandOutcome.Unknown(failure.toString()));
                 });
     return mine;
   }
@@ -211,12 +237,5 @@ final class Topics {
         .put("topicName", topic.topicName())
         .put("topicSysFlag", topic.topicSysFlag())
         .put("writeQueueNums", topic.writeQueueNums());
-  }
-
-  static ObjectNode json(DataVersion version, long term) {
-    return Bodies.object()
-        .put("counter", version.counter())
-        .put("stateVersion", term)
-        .put("timestamp", version.timestampMillis());
   }
 }

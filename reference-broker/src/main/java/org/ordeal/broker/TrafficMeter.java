@@ -48,14 +48,16 @@ final class TrafficMeter {
 
   private final LongAdder sum = new LongAdder();
   private final LongAdder calls = new LongAdder();
+  private final Window seconds;
   private final Window minute;
   private final Window hour;
   private final Window day;
 
   /**
-   * @param nowNanos of {@link System#nanoTime()}, as in all methods
+   * @param nowNanos of {@link org.ordeal.timing.ServerClock#nanos()}, as in all methods
    */
   TrafficMeter(long nowNanos) {
+    seconds = new Window(Duration.ofSeconds(1), 10, nowNanos);
     minute = new Window(Duration.ofSeconds(10), 6, nowNanos);
     hour = new Window(Duration.ofMinutes(10), 6, nowNanos);
     day = new Window(Duration.ofHours(1), 24, nowNanos);
@@ -77,10 +79,20 @@ final class TrafficMeter {
    */
   synchronized boolean sample(long nowNanos) {
     var now = now(nowNanos);
+    seconds.sample(now);
     minute.sample(now);
     hour.sample(now);
     day.sample(now);
     return day.samples.size() < day.steps || now.calls > day.samples.getFirst().calls;
+  }
+
+  /** Returns the total since the start. */
+  long sum() {
+    return sum.sum();
+  }
+
+  synchronized Amount lastTenSeconds(long nowNanos) {
+    return seconds.until(now(nowNanos));
   }
 
   synchronized Amount lastMinute(long nowNanos) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.MessageDraft;
+import org.ordeal.timing.ServerClock;
 
 /**
  * Messages and bytes by topic and by group, under the names that Apache's broker gives them.
@@ -31,9 +32,11 @@ final class TrafficStatistics {
   }
 
   private final String cluster;
+  private final ServerClock clock;
   private final Map<Name, Map<String, TrafficMeter>> meters = new EnumMap<>(Name.class);
 
-  TrafficStatistics(String cluster) {
+  TrafficStatistics(String cluster, ServerClock clock) {
+    this.clock = clock;
     this.cluster = cluster;
     for (var name : Name.values()) {
       meters.put(name, new ConcurrentHashMap<>());
@@ -50,7 +53,7 @@ final class TrafficStatistics {
   }
 
   private void add(Name name, String key, long amount) {
-    of(name).computeIfAbsent(key, _ -> new TrafficMeter(System.nanoTime())).add(amount);
+    of(name).computeIfAbsent(key, _ -> new TrafficMeter(clock.nanos())).add(amount);
   }
 
   /** Counts messages that were stored, all of one request. */
@@ -88,12 +91,12 @@ final class TrafficStatistics {
   /** Returns how many a second there were in the last minute. */
   double perSecond(Name name, String key) {
     var meter = of(name).get(key);
-    return meter == null ? 0 : meter.lastMinute(System.nanoTime()).perSecond();
+    return meter == null ? 0 : meter.lastMinute(clock.nanos()).perSecond();
   }
 
   /** Takes samples, and forgets what has not moved for a day; called about once a second. */
   void sample() {
-    long now = System.nanoTime();
+    long now = clock.nanos();
     for (var each : meters.values()) {
       each.values().removeIf(meter -> !meter.sample(now));
     }

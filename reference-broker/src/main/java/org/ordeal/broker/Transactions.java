@@ -1,9 +1,9 @@
 package org.ordeal.broker;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,9 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.BadRequestException;
 import org.ordeal.remoting.Command;
@@ -27,6 +24,7 @@ import org.ordeal.replication.Fetch;
 import org.ordeal.replication.HeldBack;
 import org.ordeal.replication.MessageDraft;
 import org.ordeal.replication.Replica.TagFilter;
+import org.ordeal.timing.Worker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +43,7 @@ import org.slf4j.LoggerFactory;
 final class Transactions implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Transactions.class);
 
-  static final String GROUP = HeldBack.HALF.group();
+  private static final String GROUP = HeldBack.HALF.group();
   private static final int TYPE_BITS = 12;
   private static final int COMMIT = 8;
   private static final int ROLLBACK = 12;
@@ -59,32 +57,29 @@ final class Transactions implements AutoCloseable {
   private record Open(long offset, int asked, long nextAskMillis) {}
 
   private final BrokerContext node;
-  private final Clients clients;
   private final DelayedDelivery delayed;
-  private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("transactions").factory());
+  private final BrokerSettings.TransactionChecks settings;
+  private final Worker worker;
 
   /** Ends that are on their way, by the half message's offset. */
   private final Map<Long, CompletableFuture<AppendOutcome>> ending = new ConcurrentHashMap<>();
 
-  // Touched on the clock's thread, valid for one term.
+  // Touched on the worker's thread, valid for one term.
   private final Map<Long, Open> open = new HashMap<>();
   private final Set<Long> ended = new HashSet<>();
   private long halfRead;
   private long marksRead;
   private long term = -1;
 
-  Transactions(BrokerContext node, Clients clients, DelayedDelivery delayed) {
+  Transactions(BrokerContext node, DelayedDelivery delayed) {
     this.delayed = delayed;
     this.node = node;
-    this.clients = clients;
+    this.settings = node.settings().transactions();
+    this.worker = new Worker("transactions", node.clock());
   }
 
   void start() {
-    long pause =
-        Math.min(FIRST_LOOK.toMillis(), node.settings().transactions().interval().toMillis());
-    var _ = clock.scheduleWithFixedDelay(this::tick, pause, pause, TimeUnit.MILLISECONDS);
+    worker.repeat(Collections.min(List.of(FIRST_LOOK, settings.interval())), this::tick);
   }
 
   /** Ends a transaction; an end of unknown kind leaves it open, to be asked after. */
@@ -178,43 +173,29 @@ final class Transactions implements AutoCloseable {
 
   private MessageDraft mark(long halfOffset) {
     var text = Long.toString(halfOffset);
-    return new MessageDraft(
+    return node.ownMessage(
         Topics.HALF_DONE,
-        0,
-        0,
-        0,
-        System.currentTimeMillis(),
-        node.storeHost(),
-        0,
-        0,
         text.getBytes(StandardCharsets.UTF_8),
-        MessageProperties.encode(
-            Map.of(MessageProperties.TAGS, "d", MessageProperties.KEYS, text)));
+        Map.of(MessageProperties.TAGS, "d", MessageProperties.KEYS, text));
   }
 
-  private void tick() {
-    try {
-      var role = node.replica().role();
-      if (!role.leads()) {
-        term = -1;
-        return;
-      }
-      if (role.term() != term) {
-        term = role.term();
-        open.clear();
-        ended.clear();
-        halfRead = Math.max(0, node.replica().consumerOffset(GROUP, Topics.HALF, 0));
-        marksRead = Math.max(0, node.replica().consumerOffset(GROUP, Topics.HALF_DONE, 0));
-      }
-      readHalves();
-      readMarks();
-      ask();
-      advance();
-    } catch (BadRequestException e) {
-      log.error("A half message cannot be read: {}", e.sentence());
-    } catch (RuntimeException e) {
-      log.error("Looking after transactions failed and is tried again.", e);
+  private void tick() throws BadRequestException {
+    var role = node.replica().role();
+    if (!role.leads()) {
+      term = -1;
+      return;
     }
+    if (role.term() != term) {
+      term = role.term();
+      open.clear();
+      ended.clear();
+      halfRead = Math.max(0, node.replica().consumerOffset(GROUP, Topics.HALF, 0));
+      marksRead = Math.max(0, node.replica().consumerOffset(GROUP, Topics.HALF_DONE, 0));
+    }
+    readHalves();
+    readMarks();
+    ask();
+    advance();
   }
 
   private void readHalves() throws BadRequestException {
@@ -228,10 +209,8 @@ final class Transactions implements AutoCloseable {
       if (found.status() != Fetch.Status.FOUND) {
         return;
       }
-      var in = ByteBuffer.wrap(found.messages());
-      while (in.hasRemaining()) {
-        var half = StoredMessage.decode(in);
-        long wait = node.settings().transactions().timeout().toMillis();
+      for (var half : StoredMessage.decodeAll(found.messages())) {
+        long wait = settings.timeout().toMillis();
         var immunity = half.properties().get(MessageProperties.CHECK_IMMUNITY_SECONDS);
         if (immunity != null && immunity.matches("[0-9]{1,6}")) {
           wait = Long.parseLong(immunity) * 1000;
@@ -256,9 +235,7 @@ final class Transactions implements AutoCloseable {
       if (found.status() != Fetch.Status.FOUND) {
         return;
       }
-      var in = ByteBuffer.wrap(found.messages());
-      while (in.hasRemaining()) {
-        var mark = StoredMessage.decode(in);
+      for (var mark : StoredMessage.decodeAll(found.messages())) {
         long half = Long.parseLong(new String(mark.body(), StandardCharsets.UTF_8));
         if (open.remove(half) == null && half >= halfRead) {
           ended.add(half);
@@ -269,7 +246,8 @@ final class Transactions implements AutoCloseable {
   }
 
   private void ask() throws BadRequestException {
-    long now = System.currentTimeMillis();
+    long now = node.clock().millis();
+    long next = now + settings.interval().toMillis();
     for (var each : List.copyOf(open.values())) {
       if (each.nextAskMillis() > now) {
         continue;
@@ -281,70 +259,52 @@ final class Transactions implements AutoCloseable {
         }
         log.warn("The half message {} was deleted for space while it was open.", each.offset());
         open.remove(each.offset());
-      } else if (each.asked() >= node.settings().transactions().maxChecks()) {
-        open.put(
-            each.offset(),
-            new Open(
-                each.offset(),
-                each.asked(),
-                now + node.settings().transactions().interval().toMillis()));
+      } else if (each.asked() >= settings.maxChecks()) {
+        open.put(each.offset(), new Open(each.offset(), each.asked(), next));
         giveUp(half);
       } else {
         question(half, each.asked() + 1);
-        open.put(
-            each.offset(),
-            new Open(
-                each.offset(),
-                each.asked() + 1,
-                now + node.settings().transactions().interval().toMillis()));
+        open.put(each.offset(), new Open(each.offset(), each.asked() + 1, next));
       }
     }
   }
 
   private @Nullable StoredMessage half(long offset) throws BadRequestException {
     var found = node.replica().fetch(Topics.HALF, 0, offset, 1, MAX_BYTES, TagFilter.ALL);
-    return found.status() == Fetch.Status.FOUND
-        ? StoredMessage.decode(ByteBuffer.wrap(found.messages()))
-        : null;
+    return found.status() == Fetch.Status.FOUND ? StoredMessage.decode(found.messages()) : null;
   }
 
   /** Asks one of the group's producers, with the message as it will be seen. */
   private void question(StoredMessage half, int times) throws BadRequestException {
     var group = half.properties().getOrDefault(MessageProperties.PRODUCER_GROUP, "");
-    var producers = clients.producerGroup(group);
+    var producers = node.clients().producerGroup(group);
     var bytes = node.replica().messageAt(half.commitLogOffset());
     if (producers.isEmpty() || bytes == null) {
       return;
     }
     var producer = producers.get((int) Math.floorMod(half.queueOffset(), (long) producers.size()));
     var unique = half.properties().getOrDefault(MessageProperties.UNIQ_KEY, "");
+    var fields =
+        Map.of(
+            "bname",
+            node.settings().brokerName(),
+            "topic",
+            half.realTopic(),
+            "commitLogOffset",
+            Long.toString(half.commitLogOffset()),
+            "tranStateTableOffset",
+            Long.toString(half.queueOffset()),
+            "msgId",
+            unique,
+            "transactionId",
+            unique,
+            "offsetMsgId",
+            half.messageId());
+    var checks = Map.of(MessageProperties.TRANSACTION_CHECK_TIMES, Integer.toString(times));
+    var body = StoredMessage.withPlace(bytes, half.realTopic(), half.realQueueId(), checks);
     producer
         .peer()
-        .tell(
-            Command.request(
-                    RequestCode.CHECK_TRANSACTION_STATE,
-                    Map.of(
-                        "bname",
-                        node.settings().brokerName(),
-                        "topic",
-                        half.properties().getOrDefault(MessageProperties.REAL_TOPIC, ""),
-                        "commitLogOffset",
-                        Long.toString(half.commitLogOffset()),
-                        "tranStateTableOffset",
-                        Long.toString(half.queueOffset()),
-                        "msgId",
-                        unique,
-                        "transactionId",
-                        unique,
-                        "offsetMsgId",
-                        half.messageId()))
-                .withBody(
-                    StoredMessage.withPlace(
-                        bytes,
-                        half.realTopic(),
-                        half.realQueueId(),
-                        Map.of(
-                            MessageProperties.TRANSACTION_CHECK_TIMES, Integer.toString(times)))));
+        .tell(Command.request(RequestCode.CHECK_TRANSACTION_STATE, fields).withBody(body));
   }
 
   /** Sets a half message aside; it stays open, to be set aside again, until its mark is read. */
@@ -357,7 +317,7 @@ final class Transactions implements AutoCloseable {
                     log.warn(
                         "Gave up the transaction of {} after {} questions; it goes to {}: {}",
                         half.messageId(),
-                        node.settings().transactions().maxChecks(),
+                        settings.maxChecks(),
                         Topics.CHECKED_TOO_OFTEN,
                         outcome));
   }
@@ -379,6 +339,6 @@ final class Transactions implements AutoCloseable {
 
   @Override
   public void close() {
-    clock.shutdownNow();
+    worker.close();
   }
 }

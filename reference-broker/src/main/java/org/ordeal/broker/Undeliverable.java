@@ -38,7 +38,7 @@ final class Undeliverable {
           message.messageId(),
           TOPIC,
           e.sentence());
-      var _ = topics.ensure(Topics.simple(TOPIC, 1, Topics.PERM_READ | Topics.PERM_WRITE));
+      var _ = topics.ensure(TOPIC, 1);
       return message.movedTo(TOPIC, 0, message.properties());
     }
   }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.ordeal.broker.BrokerMain;
 import org.ordeal.nameserver.NameServerMain;
 import org.ordeal.remoting.RequestCode;
-import org.ordeal.replication.Replicas;
 import org.ordeal.settings.Arguments.Amendment;
 import org.ordeal.settings.SettingsException;
 
@@ -43,7 +42,7 @@ enum Program {
   /** Runs it until the process is told to stop; returns the exit code. */
   int run(String[] args, PrintStream out, PrintStream err, Amendment amendment) {
     return switch (this) {
-      case BROKER -> BrokerMain.run(args, out, err, Replicas::open, amendment);
+      case BROKER -> BrokerMain.run(args, out, err, amendment);
       case NAME_SERVER -> NameServerMain.run(args, out, err, amendment);
     };
   }

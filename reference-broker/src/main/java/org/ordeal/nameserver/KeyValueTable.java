@@ -81,7 +81,7 @@ final class KeyValueTable {
   private void save() throws IOException {
     var tree = Bodies.object();
     var table = tree.putObject("configTable");
-    namespaces.forEach((name, values) -> values.forEach(table.withObject("/" + escape(name))::put));
+    namespaces.forEach((name, values) -> values.forEach(table.withObjectProperty(name)::put));
     var directory = file.toAbsolutePath().getParent();
     if (directory == null) {
       throw new IOException("The key-value file " + file + " has no directory.");
@@ -96,9 +96,5 @@ final class KeyValueTable {
     try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }
-  }
-
-  private static String escape(String name) {
-    return name.replace("~", "~0").replace("/", "~1");
   }
 }

@@ -20,6 +20,8 @@ import org.ordeal.remoting.RemotingCounters;
 import org.ordeal.remoting.RemotingServer;
 import org.ordeal.remoting.RequestCode;
 import org.ordeal.remoting.ResponseCode;
+import org.ordeal.timing.ServerClock;
+import org.ordeal.timing.Worker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,14 +35,20 @@ public final class NameServer implements AutoCloseable {
   private static final int UNIT_SUB = 2;
 
   private final NameServerSettings settings;
-  private final RouteTable routes = new RouteTable(System::nanoTime);
+  private final ServerClock clock;
+  private final RouteTable routes;
   private final KeyValueTable keyValues;
   private final EventLoops loops;
   private final RemotingServer server;
-  private final long started = System.nanoTime();
+  private final Worker expiry;
+  private final long started;
 
-  private NameServer(NameServerSettings settings, EventLoops loops) throws IOException {
+  private NameServer(NameServerSettings settings, EventLoops loops, ServerClock clock)
+      throws IOException {
     this.settings = settings;
+    this.clock = clock;
+    this.started = clock.nanos();
+    this.routes = new RouteTable(clock::nanos);
     this.loops = loops;
     this.keyValues = new KeyValueTable(settings.keyValueFile());
     this.server =
@@ -48,9 +56,10 @@ public final class NameServer implements AutoCloseable {
             loops,
             settings.listen(),
             Limits.DEFAULT.withIdleTime(settings.maxIdle()),
-            this::handle,
+            exchange -> exchange.reply(answer(exchange)),
             peer -> peer.onClose(() -> disconnected(peer)));
-    loops.repeat(this::expire, settings.scanInterval().toMillis());
+    this.expiry = new Worker("route-expiry", clock);
+    expiry.repeat(settings.scanInterval(), this::expire);
   }
 
   /**
@@ -58,10 +67,11 @@ public final class NameServer implements AutoCloseable {
    *
    * @throws IOException with a sentence, when the address or the key-value file cannot be used
    */
-  public static NameServer start(NameServerSettings settings) throws IOException {
+  public static NameServer start(NameServerSettings settings, ServerClock clock)
+      throws IOException {
     var loops = new EventLoops(2);
     try {
-      return new NameServer(settings, loops);
+      return new NameServer(settings, loops, clock);
     } catch (IOException e) {
       loops.close();
       throw e;
@@ -96,11 +106,6 @@ public final class NameServer implements AutoCloseable {
     for (var address : routes.expire()) {
       log.warn("Forgot broker {}: it was silent for longer than its bound.", address);
     }
-  }
-
-  private void handle(Exchange exchange) throws BadRequestException, IOException {
-    var answer = answer(exchange);
-    exchange.reply(answer);
   }
 
   private Command answer(Exchange exchange) throws BadRequestException, IOException {
@@ -173,7 +178,7 @@ public final class NameServer implements AutoCloseable {
   }
 
   private Command route(String topic) {
-    if (System.nanoTime() - started < settings.warmUp().toNanos()) {
+    if (clock.nanos() - started < settings.warmUp().toNanos()) {
       return Command.answer(ResponseCode.SYSTEM_ERROR, "name server not ready");
     }
     var route = routes.route(topic);
@@ -340,6 +345,7 @@ public final class NameServer implements AutoCloseable {
 
   @Override
   public void close() {
+    expiry.close();
     server.close();
     loops.close();
   }

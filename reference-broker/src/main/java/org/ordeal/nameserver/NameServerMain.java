@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import org.ordeal.settings.Arguments;
 import org.ordeal.settings.Arguments.Amendment;
 import org.ordeal.settings.BrokerLog;
 import org.ordeal.settings.MetricsPage;
 import org.ordeal.settings.SettingsException;
+import org.ordeal.timing.ServerClock;
 import org.slf4j.LoggerFactory;
 
 /** Starts a NameServer: {@code mqnamesrv -c FILE}. */
@@ -73,7 +75,7 @@ public final class NameServerMain {
     var log = LoggerFactory.getLogger(NameServerMain.class);
     settings.unserved().forEach(log::warn);
     try {
-      var server = NameServer.start(settings);
+      var server = NameServer.start(settings, ServerClock.SYSTEM);
       var metrics =
           MetricsPage.start(
               settings.metricsPort(),
@@ -91,12 +93,10 @@ public final class NameServerMain {
                     server.close();
                   },
                   "shutdown"));
-      out.println(
-          "The Name Server boot success. serializeType=JSON, address "
-              + server.address().getAddress().getHostAddress()
-              + ":"
-              + server.address().getPort());
-      new java.util.concurrent.CountDownLatch(1).await();
+      out.printf(
+          "The Name Server boot success. serializeType=JSON, address %s:%s%n",
+          server.address().getAddress().getHostAddress(), server.address().getPort());
+      new CountDownLatch(1).await();
       return 0;
     } catch (IOException e) {
       err.println("mqnamesrv: " + e.getMessage());

@@ -51,16 +51,7 @@ public record Command(
   }
 
   public static Command success(Map<String, String> fields) {
-    return new Command(
-        ResponseCode.SUCCESS,
-        ANSWER,
-        Language.JAVA,
-        VERSION,
-        0,
-        null,
-        fields,
-        null,
-        HeaderFormat.JSON);
+    return success().withFields(fields);
   }
 
   public static Command answer(int code, @Nullable String remark) {

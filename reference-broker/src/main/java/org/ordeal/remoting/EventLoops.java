@@ -38,16 +38,6 @@ public final class EventLoops implements AutoCloseable {
     return group;
   }
 
-  /** Runs on one of the threads after a delay; must not block. */
-  public void schedule(Runnable action, long delayMillis) {
-    var _ = group.schedule(action, delayMillis, TimeUnit.MILLISECONDS);
-  }
-
-  /** Runs again and again with a pause between; must not block nor throw. */
-  public void repeat(Runnable action, long pauseMillis) {
-    var _ = group.scheduleWithFixedDelay(action, pauseMillis, pauseMillis, TimeUnit.MILLISECONDS);
-  }
-
   @Override
   public void close() {
     group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);

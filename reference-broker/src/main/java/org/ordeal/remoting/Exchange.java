@@ -36,10 +36,4 @@ public final class Exchange {
   public void reply(int code, String remark) {
     reply(Command.answer(code, remark));
   }
-
-  /** Closes the connection without an answer: for outcomes that no answer could tell. */
-  public void drop() {
-    answered.set(true);
-    peer.close();
-  }
 }

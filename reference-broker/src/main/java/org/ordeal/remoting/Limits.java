@@ -58,16 +58,4 @@ public record Limits(
         stallTime,
         maxWaitingBytes);
   }
-
-  public Limits withMaxConnections(int connections) {
-    return new Limits(
-        maxFrameBytes,
-        maxHeaderBytes,
-        connections,
-        partialFrameBytes,
-        frameTime,
-        idleTime,
-        stallTime,
-        maxWaitingBytes);
-  }
 }

@@ -35,13 +35,6 @@ public final class Peer {
     return (ip == null ? address.getHostString() : ip.getHostAddress()) + ":" + address.getPort();
   }
 
-  /** Our own end's address. */
-  public InetSocketAddress localAddress() {
-    return channel.localAddress() instanceof InetSocketAddress address
-        ? address
-        : InetSocketAddress.createUnresolved("unknown", 0);
-  }
-
   public boolean isOpen() {
     return channel.isActive();
   }

@@ -5,18 +5,22 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 
 /**
  * Asks servers by address, over one connection to each, made when needed. Names are resolved each
  * time a connection is made. Thread-safe.
  */
 public final class RemotingClient implements AutoCloseable {
+  private static final AttributeKey<Peer> PEER = AttributeKey.valueOf(RemotingClient.class, "peer");
+
   private final EventLoops loops;
   private final Limits limits;
   private final Duration connectTime;
@@ -48,15 +52,14 @@ public final class RemotingClient implements AutoCloseable {
   public CompletableFuture<Peer> connect(String address) {
     while (!closed) {
       var future = peers.computeIfAbsent(address, this::dial);
-      if (future.isCompletedExceptionally()
-          || (future.isDone() && !future.isCompletedExceptionally() && !future.join().isOpen())) {
+      if (future.isCompletedExceptionally()) {
         peers.remove(address, future);
-        if (future.isCompletedExceptionally()) {
-          return future;
-        }
-        continue;
+        return future;
       }
-      return future;
+      if (future.state() != Future.State.SUCCESS || future.join().isOpen()) {
+        return future;
+      }
+      peers.remove(address, future);
     }
     return CompletableFuture.failedFuture(new IOException("This client is closed."));
   }
@@ -81,7 +84,7 @@ public final class RemotingClient implements AutoCloseable {
                   @Override
                   protected void initChannel(SocketChannel channel) {
                     var peer = new Peer(channel);
-                    channel.attr(PeerAttribute.KEY).set(peer);
+                    channel.attr(PEER).set(peer);
                     RemotingServer.install(
                         channel, peer, limits, budget, encoder, RemotingClient::refuse, counters);
                   }
@@ -90,7 +93,7 @@ public final class RemotingClient implements AutoCloseable {
     dialled.addListener(
         _ -> {
           if (dialled.isSuccess()) {
-            future.complete(dialled.channel().attr(PeerAttribute.KEY).get());
+            future.complete(dialled.channel().attr(PEER).get());
           } else {
             future.completeExceptionally(
                 new IOException(

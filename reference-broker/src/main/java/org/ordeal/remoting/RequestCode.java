@@ -2,6 +2,12 @@ package org.ordeal.remoting;
 
 /** RocketMQ's request codes that somebody here sends or serves. */
 public final class RequestCode {
+  // Our own, for the replication group.
+  public static final int TRANSFER_LEADERSHIP = 9_001;
+  public static final int ADD_MEMBER = 9_002;
+  public static final int REMOVE_MEMBER = 9_003;
+  public static final int SHOW_GROUP = 9_004;
+
   private RequestCode() {}
 
   public static final int SEND_MESSAGE = 10;

@@ -8,10 +8,6 @@ public final class ResponseCode {
   public static final int SYSTEM_ERROR = 1;
   public static final int SYSTEM_BUSY = 2;
   public static final int REQUEST_CODE_NOT_SUPPORTED = 3;
-  public static final int TRANSACTION_FAILED = 4;
-  public static final int FLUSH_DISK_TIMEOUT = 10;
-  public static final int SLAVE_NOT_AVAILABLE = 11;
-  public static final int FLUSH_SLAVE_TIMEOUT = 12;
   public static final int MESSAGE_ILLEGAL = 13;
   public static final int SERVICE_NOT_AVAILABLE = 14;
   public static final int NO_PERMISSION = 16;
@@ -30,5 +26,4 @@ public final class ResponseCode {
   public static final int NO_MESSAGE = 208;
   public static final int POLLING_FULL = 209;
   public static final int POLLING_TIMEOUT = 210;
-  public static final int BROADCAST_CONSUMPTION = 213;
 }

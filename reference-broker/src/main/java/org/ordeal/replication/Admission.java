@@ -50,7 +50,7 @@ final class Admission implements AutoCloseable {
   private static final long SAY_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** Starts JRaft. */
-  interface Starting {
+  interface NodeStarter {
     /**
      * @param first the members of its first configuration: the founders, or nobody
      * @param founding whether the group has never run before
@@ -68,7 +68,7 @@ final class Admission implements AutoCloseable {
   /** Member that said that this is no founder; null while nobody did. */
   private volatile @Nullable String refused;
 
-  private @Nullable Starting starting;
+  private @Nullable NodeStarter starter;
   private volatile boolean closed;
   private long lastSaid = System.nanoTime() - SAY_AGAIN_NANOS / 2;
 
@@ -87,8 +87,8 @@ final class Admission implements AutoCloseable {
   /**
    * Starts JRaft at once where this store may take part, and goes on asking where it may not yet.
    */
-  synchronized void begin(Starting how) throws IOException {
-    starting = how;
+  synchronized void begin(NodeStarter how) throws IOException {
+    starter = how;
     switch (identity.standing()) {
       case MEMBER -> {
         how.start(config.members(), false);
@@ -178,12 +178,12 @@ final class Admission implements AutoCloseable {
   }
 
   private synchronized void found() throws IOException {
-    if (closed || starting == null || identity.standing() != Standing.FRESH) {
+    if (closed || starter == null || identity.standing() != Standing.FRESH) {
       return;
     }
     identity.become(Standing.MEMBER);
     LOG.info("All members have met: {} is a founder of {}.", config.self(), config.group());
-    starting.start(config.members(), true);
+    starter.start(config.members(), true);
   }
 
   private void askToBeTakenIn() throws InterruptedException, IOException {
@@ -224,14 +224,14 @@ final class Admission implements AutoCloseable {
     if (!told.about().equals(identity.incarnation())) {
       return no("This is not the store that is meant.");
     }
-    if (closed || starting == null) {
+    if (closed || starter == null) {
       return no("It is starting or shutting down.");
     }
     try {
       if (identity.standing() == Standing.FRESH) {
         identity.become(Standing.JOINING);
         LOG.info("{} is being taken in by {}.", config.self(), told.member());
-        starting.start(List.of(), false);
+        starter.start(List.of(), false);
       }
       return message(Kind.MEMBER, "");
     } catch (IOException e) {

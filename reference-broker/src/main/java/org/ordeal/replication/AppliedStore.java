@@ -136,13 +136,12 @@ final class AppliedStore implements Closeable {
       var size = entry.getInt(at);
       var fields = MessageCodec.fields(entry, at);
       var position = payloadPosition + (at - start);
-      var tagHash = fields.tagHash();
       var queue = queueFor(fields.topic(), fields.queueId(), index);
-      var offset = queue.append(position, size, tagHash);
+      var offset = queue.append(position, size, fields.tagHash());
       addKeys(fields, position);
       positions.add(new AppendOutcome.Position(fields.queueId(), offset, position, size));
       for (var listener : listeners) {
-        listener.arrived(fields.topic(), fields.queueId(), offset + 1, tagHash);
+        listener.arrived(fields.topic(), fields.queueId(), offset + 1);
       }
       at += size;
     }
@@ -163,7 +162,7 @@ final class AppliedStore implements Closeable {
     return created;
   }
 
-  private void addKeys(MessageCodec.Fields fields, long position) {
+  private void addKeys(MessageCodec.IndexFields fields, long position) {
     var unique = fields.property("UNIQ_KEY");
     if (unique != null) {
       keys.add(KeyIndex.hash(fields.topic(), unique), position);
@@ -182,10 +181,6 @@ final class AppliedStore implements Closeable {
 
   long appliedIndex() {
     return appliedIndex;
-  }
-
-  long appliedTerm() {
-    return appliedTerm;
   }
 
   long appliedEnd() {

@@ -1,7 +1,6 @@
 package org.ordeal.replication;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -163,7 +162,9 @@ final class Checkpoints {
       var image = oldest.getValue();
       disk.replace(
           basePath(oldest.getKey()),
-          image.withConfiguration(configurationAt(log, image.endPosition())).encode());
+          image
+              .withConfiguration(configurationAt(log, image.endPosition(), Long.MAX_VALUE))
+              .encode());
       unsavedBases.remove(oldest.getKey());
     }
   }
@@ -259,33 +260,17 @@ final class Checkpoints {
     }
   }
 
-  private String configurationAt(CommitLog log, long beforePosition) throws IOException {
-    var landmarks = log.landmarks();
-    for (var i = landmarks.length - 1; i >= 0; i--) {
-      if (landmarks[i] < beforePosition) {
-        return text(log, landmarks[i]);
-      }
-    }
-    var known = newest;
-    return known == null ? "" : known.configuration();
-  }
-
   private String configurationAt(CommitLog log, long beforePosition, long lastIndex)
       throws IOException {
     var landmarks = log.landmarks();
     for (var i = landmarks.length - 1; i >= 0; i--) {
-      if (landmarks[i] < beforePosition
-          && log.readRecord(landmarks[i]).record().index() <= lastIndex) {
-        return text(log, landmarks[i]);
+      var record = landmarks[i] < beforePosition ? log.readRecord(landmarks[i]).record() : null;
+      if (record != null && record.index() <= lastIndex) {
+        return StandardCharsets.UTF_8.decode(record.payload()).toString();
       }
     }
     var known = newest;
     return known == null ? "" : known.configuration();
-  }
-
-  private static String text(CommitLog log, long position) throws IOException {
-    ByteBuffer payload = log.readRecord(position).record().payload();
-    return StandardCharsets.UTF_8.decode(payload).toString();
   }
 
   /** Deletes a directory of directories of files, or of files. */

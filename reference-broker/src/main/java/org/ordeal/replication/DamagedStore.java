@@ -41,7 +41,7 @@ final class DamagedStore {
     if (identity.standing() != Standing.FRESH) {
       try {
         requireLog(disk, config);
-        return ReplicaStore.open(disk, config, listeners, onFailure);
+        return new ReplicaStore(disk, config, listeners, onFailure);
       } catch (DamagedLogException e) {
         LOG.error(
             "{} The log of {} is set aside, and its group is asked to take it in anew.",
@@ -51,7 +51,7 @@ final class DamagedStore {
       }
     }
     empty(disk, config, PREFIX + identity.incarnation());
-    return ReplicaStore.open(disk, config, listeners, onFailure);
+    return new ReplicaStore(disk, config, listeners, onFailure);
   }
 
   /** A log is there before its member takes part, and from then on for ever. */

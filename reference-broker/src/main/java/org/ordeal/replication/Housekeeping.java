@@ -4,61 +4,57 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.ordeal.store.CommitLog;
+import org.ordeal.timing.ServerClock;
+import org.ordeal.timing.Worker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Background work beside the log: checkpoints, flushing by interval, deletion by age and space, and
  * checks for a disk that is full or does not answer. Three threads, since a disk that hangs must
- * not keep the lookout from seeing it.
+ * not keep the watchdog from seeing it.
  */
 final class Housekeeping implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
-  static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(10);
   private static final Duration RETENTION_INTERVAL = Duration.ofSeconds(10);
   private static final Duration FLUSH_AT_LATEST = Duration.ofSeconds(10);
-  private static final int CLOSE_SECONDS = 20;
-  private static final Duration LOOKOUT_INTERVAL = Duration.ofMillis(200);
+  private static final Duration CLOSE_TIME = Duration.ofSeconds(20);
+  private static final Duration WATCHDOG_INTERVAL = Duration.ofMillis(200);
 
   /** A write that waits for longer than this makes a leader look for a successor. */
   private static final Duration STALL = Duration.ofSeconds(3);
 
   private final ReplicaConfig config;
   private final ReplicaStore store;
-  private final ScheduledExecutorService housekeeper = thread("store-housekeeper");
-  private final ScheduledExecutorService flusher = thread("store-flusher");
-  private final ScheduledExecutorService lookout = thread("store-lookout");
+  private final ReplicaConfig.Storage storage;
+  private final ServerClock clock;
+  private final Worker housekeeper;
+  private final Worker flusher;
+  private final Worker watchdog;
   private volatile double diskUsed = -1;
   private volatile Runnable tidying = () -> {};
   private long toldHeldBack = -1;
-  private long lastFlushNanos = System.nanoTime();
-  private long lastHandoverNanos = System.nanoTime() - STALL.toNanos();
+  private long lastFlushNanos;
+  private long lastHandoverNanos;
 
   Housekeeping(ReplicaConfig config, ReplicaStore store) {
     this.config = config;
     this.store = store;
+    this.storage = config.storage();
+    this.clock = config.clock();
+    this.housekeeper = new Worker("store-housekeeper", clock);
+    this.flusher = new Worker("store-flusher", clock);
+    this.watchdog = new Worker("store-watchdog", clock);
+    this.lastFlushNanos = clock.nanos();
+    this.lastHandoverNanos = clock.nanos() - STALL.toNanos();
   }
 
-  private static ScheduledExecutorService thread(String name) {
-    return Executors.newSingleThreadScheduledExecutor(
-        Thread.ofPlatform().daemon().name(name).factory());
-  }
-
-  /** Runs tasks in order on the housekeeper's thread; drops them once closed. */
+  /** Returns the housekeeper's thread, which runs tasks in order and drops them once closed. */
   Executor executor() {
-    return task -> {
-      try {
-        housekeeper.execute(guarded(task));
-      } catch (RejectedExecutionException e) {
-        LOG.debug("Closed: a task is dropped.");
-      }
-    };
+    return housekeeper;
   }
 
   /** The last look at how full the disk is, 0 to 1; -1 where unknown. */
@@ -67,7 +63,7 @@ final class Housekeeping implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts the periodic work.
    *
    * @param wantCheckpoint asks the applying thread for an image
    * @param snapshot has JRaft take a snapshot, which lets its log begin later
@@ -79,45 +75,29 @@ final class Housekeeping implements AutoCloseable {
           deleteOld(snapshot);
           wantCheckpoint.run();
         };
-    every(housekeeper, CHECKPOINT_INTERVAL, wantCheckpoint);
-    every(housekeeper, RETENTION_INTERVAL, () -> deleteOld(snapshot));
+    housekeeper.repeat(CHECKPOINT_INTERVAL, wantCheckpoint::run);
+    housekeeper.repeat(RETENTION_INTERVAL, () -> deleteOld(snapshot));
     lookAtDisk();
-    every(flusher, Duration.ofSeconds(1), this::lookAtDisk);
-    if (config.flush() == ReplicaConfig.Flush.ASYNC) {
-      every(flusher, config.flushInterval(), this::flush);
+    flusher.repeat(Duration.ofSeconds(1), this::lookAtDisk);
+    if (storage.flush() == ReplicaConfig.Flush.ASYNC) {
+      flusher.repeat(storage.flushInterval(), this::flush);
     }
-    every(lookout, LOOKOUT_INTERVAL, () -> lookForStall(handOver));
+    watchdog.repeat(WATCHDOG_INTERVAL, () -> lookForStall(handOver));
   }
 
   /** See {@link Replica#tidy}. */
   void tidy() {
-    executor().execute(tidying);
-  }
-
-  private static void every(ScheduledExecutorService thread, Duration interval, Runnable task) {
-    var millis = Math.max(1, interval.toMillis());
-    var _ = thread.scheduleWithFixedDelay(guarded(task), millis, millis, TimeUnit.MILLISECONDS);
-  }
-
-  /** A task that throws would never be run again. */
-  private static Runnable guarded(Runnable task) {
-    return () -> {
-      try {
-        task.run();
-      } catch (RuntimeException e) {
-        LOG.error("A task of the store has failed.", e);
-      }
-    };
+    housekeeper.execute(tidying);
   }
 
   private void flush() {
     var log = store.log();
     var waiting = log.maxPosition() - log.stablePosition();
-    var late = System.nanoTime() - lastFlushNanos > FLUSH_AT_LATEST.toNanos();
-    if (waiting == 0 || (waiting < config.flushBytes() && !late)) {
+    var late = clock.nanos() - lastFlushNanos > FLUSH_AT_LATEST.toNanos();
+    if (waiting == 0 || (waiting < storage.flushBytes() && !late)) {
       return;
     }
-    lastFlushNanos = System.nanoTime();
+    lastFlushNanos = clock.nanos();
     try {
       log.force();
     } catch (IOException e) {
@@ -137,7 +117,7 @@ final class Housekeeping implements AutoCloseable {
 
   private void lookForStall(Runnable handOver) {
     var waited = store.log().meter().stalledNanos();
-    var now = System.nanoTime();
+    var now = clock.nanos();
     if (waited > STALL.toNanos() && now - lastHandoverNanos > STALL.toNanos()) {
       lastHandoverNanos = now;
       LOG.warn("The disk has not answered a write for {} ms.", waited / 1_000_000);
@@ -148,11 +128,11 @@ final class Housekeeping implements AutoCloseable {
   private void deleteOld(Runnable snapshot) {
     var log = store.log();
     var closed = log.closedSegments();
-    var now = System.currentTimeMillis();
+    var now = clock.millis();
     var heldBack = heldBack();
-    var deletable = deletable(closed, now, config, diskUsed, heldBack);
+    var deletable = deletable(closed, now, storage, diskUsed, heldBack);
     if (heldBack != toldHeldBack
-        && deletable(closed, now, config, 0, Long.MAX_VALUE).size() > deletable.size()) {
+        && deletable(closed, now, storage, 0, Long.MAX_VALUE).size() > deletable.size()) {
       toldHeldBack = heldBack;
       LOG.warn(
           "Expired segments are kept: the message at position {} waits for its delivery.",
@@ -201,34 +181,28 @@ final class Housekeeping implements AutoCloseable {
   static List<CommitLog.ClosedSegment> deletable(
       List<CommitLog.ClosedSegment> closed,
       long nowMillis,
-      ReplicaConfig config,
+      ReplicaConfig.Storage storage,
       double diskUsed,
       long heldBack) {
     var expired =
         closed.stream()
             .takeWhile(
-                segment -> nowMillis - segment.closedMillis() > config.retention().toMillis())
+                segment -> nowMillis - segment.closedMillis() > storage.retention().toMillis())
             .takeWhile(segment -> segment.end() <= heldBack)
             .toList();
     // One segment at a time: the share is looked at again before the next.
-    return expired.isEmpty() && diskUsed > config.forcedDeletionRatio()
+    return expired.isEmpty() && diskUsed > storage.forcedDeletionRatio()
         ? closed.stream().limit(1).toList()
         : expired;
   }
 
   @Override
   public void close() {
+    watchdog.close();
     // Never interrupted: that would close the files under whoever waits for the disk.
-    lookout.shutdown();
-    flusher.shutdown();
-    housekeeper.shutdown();
-    try {
-      if (!flusher.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)
-          || !housekeeper.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("The disk has not answered for {} s; closing nevertheless.", CLOSE_SECONDS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    boolean flushed = flusher.finish(CLOSE_TIME);
+    if (!housekeeper.finish(flushed ? CLOSE_TIME : Duration.ZERO) || !flushed) {
+      LOG.warn("The disk has not answered for {} s; closing nevertheless.", CLOSE_TIME.toSeconds());
     }
   }
 }

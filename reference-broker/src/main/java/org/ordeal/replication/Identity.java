@@ -10,8 +10,8 @@ import java.util.zip.CRC32C;
 import org.ordeal.store.Disk;
 
 /**
- * Which life of a member this store is, and which lives of the others it has met; forced to the
- * disk before anybody is told.
+ * This member's persistent incarnation id, and the first id seen of each peer; forced to the disk
+ * before anybody is told.
  *
  * <p>A store that is empty cannot tell a first start from a lost disk. So each store draws an
  * incarnation when it is made, and each member remembers the first incarnation that it met of every

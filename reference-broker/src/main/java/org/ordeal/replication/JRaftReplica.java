@@ -43,7 +43,7 @@ final class JRaftReplica implements Replica {
   private final Membership membership;
   private final List<ArrivalListener> arrivals;
   private final PendingAppends appends;
-  private final LogRollback retreat;
+  private final LogRollback rollback;
   private volatile boolean started;
   private volatile boolean closed;
 
@@ -59,13 +59,14 @@ final class JRaftReplica implements Replica {
       var identity = alone ? null : Identity.open(disk, config);
       this.store =
           identity == null
-              ? ReplicaStore.open(disk, config, arrivals, this::storeFailed)
+              ? new ReplicaStore(disk, config, arrivals, this::storeFailed)
               : DamagedStore.openOrReplace(disk, config, identity, arrivals, this::storeFailed);
       this.housekeeping = new Housekeeping(config, store);
       this.machine = new ReplicaMachine(store, roles, housekeeping.executor(), this::leadResumed);
-      this.logStorage = new RaftLogStorage(store, config.flush() == ReplicaConfig.Flush.SYNC);
+      this.logStorage =
+          new RaftLogStorage(store, config.storage().flush() == ReplicaConfig.Flush.SYNC);
       this.appends = new PendingAppends(config, roles, logStorage, housekeeping, this::leadersNode);
-      this.retreat = new LogRollback(config.self(), store, roles, housekeeping.executor());
+      this.rollback = new LogRollback(config.self(), store, roles, housekeeping.executor());
       this.membership =
           new Membership(
               config, roles, this::readBarrier, this::raftNode, identity, calls, this::nudge);
@@ -141,7 +142,7 @@ final class JRaftReplica implements Replica {
   }
 
   private void contradicted(Contradiction first) {
-    retreat.begin(group, first);
+    rollback.begin(group, first);
   }
 
   private void snapshot() {
@@ -439,13 +440,11 @@ final class JRaftReplica implements Replica {
         log.lastIndex(),
         node == null ? 0 : node.getLastCommittedIndex(),
         store.applied().appliedIndex(),
-        store.checkpoints().indexOnDisk(),
         log.minPosition(),
         log.maxPosition(),
         log.stablePosition(),
         log.meter().forces(),
         log.meter().forceNanos(),
-        log.meter().records(),
         log.meter().bytes(),
         log.segmentPaths().size(),
         housekeeping.diskUsed(),

@@ -47,6 +47,9 @@ final class MessageCodec {
   private static final int SYS_FLAG_AT = 36;
   private static final int BORN_HOST_AT = 48;
 
+  /** All up to the born host; store time, reconsume times, prepared offset, and two lengths. */
+  private static final int FIXED_BYTES = BORN_HOST_AT + 8 + 4 + 8 + 4 + 2;
+
   /** Thrown for drafts that the format cannot hold; the message is a sentence. */
   static final class IllegalDraftException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -111,25 +114,12 @@ final class MessageCodec {
 
   private static int encodedSize(
       MessageDraft draft, byte[] topic, byte[] properties, InetSocketAddress storeHost) {
-    return 4
-        + 4
-        + 4
-        + 4
-        + 4
-        + 8
-        + 8
-        + 4
-        + 8
+    return FIXED_BYTES
         + hostSize(draft.bornHost())
-        + 8
         + hostSize(storeHost)
-        + 4
-        + 8
-        + 4
         + draft.body().length
         + (isLong(topic) ? 2 : 1)
         + topic.length
-        + 2
         + properties.length;
   }
 
@@ -218,7 +208,7 @@ final class MessageCodec {
    *
    * @param properties the encoded properties
    */
-  record Fields(String topic, int queueId, long storeMillis, String properties) {
+  record IndexFields(String topic, int queueId, long storeMillis, String properties) {
 
     /** The value of a property, or null. */
     @Nullable String property(String name) {
@@ -259,7 +249,7 @@ final class MessageCodec {
   }
 
   /** Reads the fields of the message at {@code start}. */
-  static Fields fields(ByteBuffer buffer, int start) {
+  static IndexFields fields(ByteBuffer buffer, int start) {
     var sysFlag = buffer.getInt(start + SYS_FLAG_AT);
     var at = BORN_HOST_AT + ((sysFlag & SYS_FLAG_BORN_HOST_V6) != 0 ? 20 : 8);
     var storeMillis = buffer.getLong(start + at);
@@ -276,7 +266,7 @@ final class MessageCodec {
     var topic = text(buffer, start + at, topicLength);
     at += topicLength;
     var properties = text(buffer, start + at + 2, buffer.getShort(start + at));
-    return new Fields(topic, buffer.getInt(start + 12), storeMillis, properties);
+    return new IndexFields(topic, buffer.getInt(start + 12), storeMillis, properties);
   }
 
   private static String text(ByteBuffer buffer, int start, int length) {

@@ -11,7 +11,7 @@ import org.ordeal.store.ConsumeQueue;
 import org.ordeal.store.KeyIndex;
 
 /**
- * Reads applied messages from the commit log and checks each one before it leaves the house.
+ * Reads applied messages from the commit log and checks each one before it is served.
  *
  * <p>Thread-safe. Damage is thrown as {@link DamageException}: the bytes of a message that was
  * applied are not what was written.
@@ -169,7 +169,7 @@ final class MessageReader {
   }
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Found(byte[] bytes, MessageCodec.Fields fields) {}
+  private record Found(byte[] bytes, MessageCodec.IndexFields fields) {}
 
   /**
    * The message that begins at a position, if a queue says so too; anybody can ask for any

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.AppendOutcome.Cause;
 
 /**
- * The way into the log: what is refused at the door, and what is under way until its outcome is
- * known. Thread-safe.
+ * Submits entries to the log or refuses them, and tracks them until their outcome is known.
+ * Thread-safe.
  */
 final class PendingAppends {
   /** Entries that may be under way at once; a client that is refused tries again. */
@@ -52,7 +52,7 @@ final class PendingAppends {
     if (refusal != null) {
       return CompletableFuture.completedFuture(refusal);
     }
-    var now = System.currentTimeMillis();
+    var now = config.clock().millis();
     ByteBuffer entry;
     try {
       entry = MessageCodec.encode(messages, config.storeHost(), now);
@@ -87,9 +87,10 @@ final class PendingAppends {
       return "The disk under %s is full.".formatted(config.commitLogDirectory());
     }
     var used = housekeeping.diskUsed();
-    return used > config.diskRefuseRatio()
+    var limit = config.storage().diskRefuseRatio();
+    return used > limit
         ? "The disk under %s is %.0f%% full; above %.0f%% nothing is stored."
-            .formatted(config.commitLogDirectory(), used * 100, config.diskRefuseRatio() * 100)
+            .formatted(config.commitLogDirectory(), used * 100, limit * 100)
         : null;
   }
 
@@ -143,7 +144,7 @@ final class PendingAppends {
       return CompletableFuture.completedFuture(
           new CommandOutcome.Refused(refusal.cause(), refusal.reason()));
     }
-    var now = System.currentTimeMillis();
+    var now = config.clock().millis();
     return submit(command.apply(now).encode(), now)
         .thenApply(
             outcome ->

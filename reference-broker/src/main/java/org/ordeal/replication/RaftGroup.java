@@ -151,8 +151,8 @@ final class RaftGroup {
   }
 
   /** Work that is done while JRaft does not run. */
-  interface Mending {
-    void mend() throws IOException;
+  interface Repair {
+    void run() throws IOException;
   }
 
   /**
@@ -160,7 +160,7 @@ final class RaftGroup {
    *
    * @throws IOException also where JRaft did not stop: nothing was done then, and it stays stopped
    */
-  synchronized void restart(Mending mending) throws IOException {
+  synchronized void restart(Repair repair) throws IOException {
     if (closed || shutDown() == null) {
       return;
     }
@@ -169,7 +169,7 @@ final class RaftGroup {
     if (!stopped) {
       throw new IOException("JRaft did not stop within %d s.".formatted(CLOSE_SECONDS));
     }
-    mending.mend();
+    repair.run();
     startNode(firstMembers);
     if (guard != null) {
       guard.mended();
@@ -199,7 +199,7 @@ final class RaftGroup {
 
   private NodeOptions options(List<Member> first) {
     var raft = new RaftOptions();
-    raft.setSync(config.flush() == ReplicaConfig.Flush.SYNC);
+    raft.setSync(config.storage().flush() == ReplicaConfig.Flush.SYNC);
     raft.setSyncMeta(true);
     raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
     raft.setMaxElectionDelayMs((int) Math.max(100, config.electionTimeout().toMillis() * 2 / 3));
@@ -263,10 +263,6 @@ final class RaftGroup {
     return admission != null && admission.wasRefused();
   }
 
-  PeerId self() {
-    return self;
-  }
-
   /**
    * The id of a member by its address; the address itself where the configuration does not name it.
    */
@@ -321,9 +317,5 @@ final class RaftGroup {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  ReplicaConfig config() {
-    return config;
   }
 }

@@ -212,11 +212,8 @@ public interface Replica extends AutoCloseable {
   /** Called when a queue has grown. */
   @FunctionalInterface
   interface ArrivalListener {
-    /**
-     * @param maxOffset the offset after the newest message
-     * @param tagHash the hash of the newest message's tag, 0 without one
-     */
-    void arrived(String topic, int queueId, long maxOffset, long tagHash);
+    /** Reports the offset after the newest message of a queue. */
+    void arrived(String topic, int queueId, long maxOffset);
   }
 
   /** Decides by the hash of its tag whether a message may be wanted. */

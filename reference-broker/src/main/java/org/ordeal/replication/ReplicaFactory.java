@@ -5,9 +5,8 @@ import java.io.IOException;
 /**
  * Opens a replica: {@link Replicas#open} in the product.
  *
- * <p>The broker takes one as an argument of a method, never from configuration, so that tests can
- * put a member that breaks its promises in the place of a real one (the harness must be seen to
- * catch it) and the product cannot.
+ * <p>Never taken from configuration: only tests can put another replica in the place of the real
+ * one.
  */
 @FunctionalInterface
 public interface ReplicaFactory {

@@ -59,8 +59,7 @@ final class ReplicaMachine extends StateMachineAdapter {
       var done = (PendingAppend) entries.done();
       try {
         var positions =
-            store.apply(
-                entries.getIndex(), entries.getTerm(), entries.getData(), housekeeper::execute);
+            store.apply(entries.getIndex(), entries.getTerm(), entries.getData(), housekeeper);
         if (done != null) {
           done.applied(positions);
         }

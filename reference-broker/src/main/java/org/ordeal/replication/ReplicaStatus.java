@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param minCommitLogOffset, maxCommitLogOffset bytes; the retained part of the commit log
  * @param stableCommitLogOffset everything below is on disk for sure
  * @param fsyncs, fsyncNanos number and total time of forced writes
- * @param appendedEntries, appendedBytes written to the commit log since start
+ * @param appendedBytes written to the commit log since start
  * @param diskUsedRatio 0 to 1, of the file store that holds the commit log; -1 where unknown
  * @param writeRefusal why appends are refused though this member may lead (a sentence), or null
  * @param liveFollowers for a leader: ids of the members that have answered it within an election
@@ -22,13 +22,11 @@ public record ReplicaStatus(
     long lastIndex,
     long committedIndex,
     long appliedIndex,
-    long checkpointIndex,
     long minCommitLogOffset,
     long maxCommitLogOffset,
     long stableCommitLogOffset,
     long fsyncs,
     long fsyncNanos,
-    long appendedEntries,
     long appendedBytes,
     int segments,
     double diskUsedRatio,

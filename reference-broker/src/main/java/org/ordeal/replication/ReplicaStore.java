@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.ordeal.store.CommitLog;
 import org.ordeal.store.Disk;
@@ -37,7 +38,12 @@ final class ReplicaStore implements Closeable {
 
   private volatile Files files;
 
-  private ReplicaStore(
+  /**
+   * Opens the files and brings the applied state as near to the log's end as is certain.
+   *
+   * @param onFailure told once or more when the store cannot go on
+   */
+  ReplicaStore(
       Disk disk,
       ReplicaConfig config,
       List<Replica.ArrivalListener> listeners,
@@ -53,26 +59,12 @@ final class ReplicaStore implements Closeable {
     this.files = openFiles();
   }
 
-  /**
-   * Opens the files and brings the applied state as near to the log's end as is certain.
-   *
-   * @param onFailure told once or more when the store cannot go on
-   */
-  static ReplicaStore open(
-      Disk disk,
-      ReplicaConfig config,
-      List<Replica.ArrivalListener> listeners,
-      Consumer<IOException> onFailure)
-      throws IOException {
-    return new ReplicaStore(disk, config, listeners, onFailure);
-  }
-
   private CommitLog.Options logOptions() {
     return new CommitLog.Options(
-        config.segmentBytes(),
+        config.storage().segmentBytes(),
         config.members().size() > 1 ? CommitLog.OnDamage.REFUSE : CommitLog.OnDamage.SET_ASIDE,
         type -> type == RaftEntries.CONFIGURATION,
-        System::currentTimeMillis);
+        config.clock()::millis);
   }
 
   private Files openFiles() throws IOException {
@@ -146,10 +138,6 @@ final class ReplicaStore implements Closeable {
     return files.applied;
   }
 
-  MessageReader reader() {
-    return files.reader;
-  }
-
   Checkpoints checkpoints() {
     return checkpoints;
   }
@@ -167,8 +155,7 @@ final class ReplicaStore implements Closeable {
    * Applies a committed entry once it is written here too: a leader may hear of a majority before
    * its own disk.
    */
-  List<AppendOutcome.Position> apply(
-      long index, long term, ByteBuffer entry, Consumer<Runnable> housekeeper)
+  List<AppendOutcome.Position> apply(long index, long term, ByteBuffer entry, Executor housekeeper)
       throws IOException, InterruptedException {
     var now = files;
     if (index <= now.applied.appliedIndex()) {
@@ -181,7 +168,7 @@ final class ReplicaStore implements Closeable {
       // The state with which this segment begins: with it, and with what follows, everything can be
       // built again.
       var image = now.applied.image();
-      housekeeper.accept(
+      housekeeper.execute(
           () -> {
             synchronized (checkpoints) {
               if (files.equals(now)) {

@@ -62,11 +62,11 @@ public final class MetricsPage implements AutoCloseable {
   public static final class Writer {
     private final StringBuilder text = new StringBuilder();
 
-    public void gauge(String name, String help, double value) {
+    public void gauge(String name, String help, Number value) {
       sample(name, help, "gauge", "", value);
     }
 
-    public void counter(String name, String help, double value) {
+    public void counter(String name, String help, Number value) {
       sample(name, help, "counter", "", value);
     }
 
@@ -75,14 +75,15 @@ public final class MetricsPage implements AutoCloseable {
      *
      * @param labels such as {@code {member="n1"}}, or empty
      */
-    public void sample(String name, String help, String type, String labels, double value) {
+    public void sample(String name, String help, String type, String labels, Number value) {
       if (text.indexOf("# TYPE " + name + " ") < 0) {
         text.append("# HELP ").append(name).append(' ').append(help).append('\n');
         text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
       }
       text.append(name).append(labels).append(' ');
-      if (value == Math.rint(value) && Math.abs(value) < 1e15) {
-        text.append((long) value);
+      double exact = value.doubleValue();
+      if (exact == Math.rint(exact) && Math.abs(exact) < 1e15) {
+        text.append(value.longValue());
       } else {
         text.append(value);
       }
@@ -91,16 +92,16 @@ public final class MetricsPage implements AutoCloseable {
 
     /** Writes the counters of a server's remoting. */
     public void remoting(RemotingCounters counters) {
-      counter("ordeal_remoting_requests_total", "Requests received.", (double) counters.requests());
+      counter("ordeal_remoting_requests_total", "Requests received.", counters.requests());
       counter(
           "ordeal_remoting_corrupt_frames_total",
           "Connections closed for a frame that breaks the protocol or a limit.",
-          (double) counters.corruptFrames());
+          counters.corruptFrames());
       counter(
           "ordeal_remoting_refused_connections_total",
           "Connections above the limit.",
-          (double) counters.refusedConnections());
-      gauge("ordeal_remoting_connections", "Connections now.", (double) counters.connections());
+          counters.refusedConnections());
+      gauge("ordeal_remoting_connections", "Connections now.", counters.connections());
     }
   }
 }

@@ -202,13 +202,6 @@ public final class KeyIndex implements Closeable {
     return new HashSet<>(extents()).containsAll(named.subList(from, named.size()));
   }
 
-  /** Returns whether a full run waits in memory for {@link #save}. */
-  public boolean wantsSaving() {
-    synchronized (lock) {
-      return !full.isEmpty();
-    }
-  }
-
   /** Writes down durably all entries added so far. */
   public void save() throws IOException {
     List<Active> complete;

@@ -4,14 +4,12 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Counters of the commit log since it was opened, and its waits for the disk. Thread-safe. */
 public final class LogMeter {
-  private final LongAdder records = new LongAdder();
   private final LongAdder bytes = new LongAdder();
   private final LongAdder forces = new LongAdder();
   private final LongAdder forceNanos = new LongAdder();
   private volatile long ioSince;
 
   void appended(int size) {
-    records.increment();
     bytes.add(size);
   }
 
@@ -28,17 +26,10 @@ public final class LogMeter {
     ioSince = 0;
   }
 
-  /**
-   * For how long the write that is under way has been waiting, in nanoseconds; 0 where there is
-   * none.
-   */
+  /** Returns how long the running write has waited, in nanoseconds; 0 where there is none. */
   public long stalledNanos() {
     var since = ioSince;
     return since == 0 ? 0 : System.nanoTime() - since;
-  }
-
-  public long records() {
-    return records.sum();
   }
 
   public long bytes() {

@@ -216,16 +216,7 @@ final class Segment {
    */
   long floorOfIndex(long index) {
     var known = sparse;
-    return floor(known, Arrays.binarySearch(known.indexes, 0, known.count, index));
-  }
-
-  /** The position of a record at or before this position. */
-  long floorOfPosition(long position) {
-    var known = sparse;
-    return floor(known, Arrays.binarySearch(known.positions, 0, known.count, position));
-  }
-
-  private long floor(Sparse known, int found) {
+    var found = Arrays.binarySearch(known.indexes, 0, known.count, index);
     var at = found >= 0 ? found : -found - 2;
     return at < 0 ? base : known.positions[at];
   }

@@ -1,7 +1,7 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.ordeal.timing.Polling.await;
 
 import io.netty.channel.ChannelHandlerContext;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,6 @@ class AdminApiTest {
     admin.setNamesrvAddr(cluster.nameServerAddresses());
     admin.start();
     await()
-        .atMost(TestCluster.PATIENCE)
         .until(
             () ->
                 admin.examineBrokerClusterInfo().getBrokerAddrTable().values().stream()
@@ -129,7 +128,7 @@ class AdminApiTest {
     consumer.start();
     try {
       var sent = requests.send(leader(), "now", "again", java.util.Map.of());
-      await().atMost(TestCluster.PATIENCE).until(() -> bodies.size() == 1);
+      await().until(() -> bodies.size() == 1);
       var client = consumer.getDefaultMQPushConsumerImpl().getmQClientFactory().getClientId();
       var result =
           admin.consumeMessageDirectly(
@@ -180,7 +179,6 @@ class AdminApiTest {
               },
               null);
       await()
-          .atMost(TestCluster.PATIENCE)
           .until(
               () -> {
                 admin.resetOffsetByTimestamp("rewound", "rewound-readers", 0, true);

@@ -1,7 +1,7 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.ordeal.timing.Polling.await;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,13 +15,16 @@ import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.message.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.ordeal.nameserver.NameServer;
 import org.ordeal.nameserver.NameServerSettings;
 import org.ordeal.replication.FreePorts;
 import org.ordeal.settings.PropertyFile;
+import org.ordeal.timing.ServerClock;
 
 /** Apache's own broker, served by our NameServers. */
 @SuppressWarnings("deprecation") // the old way to create a topic, which all clients have
+@ResourceLock(Peers.PROCESSORS)
 class ApacheBrokerTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int PORT_TRIES = 5;
@@ -82,7 +85,7 @@ class ApacheBrokerTest {
     var file = directory.resolve(name + ".conf");
     Files.writeString(
         file, "listenPort=0\nkvConfigPath=" + directory.resolve(name + ".json") + "\n");
-    return NameServer.start(NameServerSettings.from(PropertyFile.read(file)));
+    return NameServer.start(NameServerSettings.from(PropertyFile.read(file)), ServerClock.SYSTEM);
   }
 
   private static String conf(Path directory, String nameServers) throws Exception {

@@ -2,7 +2,7 @@ package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+import static org.ordeal.timing.Polling.await;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -348,7 +348,7 @@ class ApacheClientTest {
     consumer.registerMessageListener(collect(seen));
     consumer.start();
     try {
-      await().atMost(PATIENCE).until(() -> cluster.broker(0).heldPulls() > 0);
+      await().atMost(PATIENCE).until(() -> cluster.broker(0).consuming().heldPulls() > 0);
       producer.send(new Message(topic, bytes("hello")));
       await().atMost(Duration.ofSeconds(10)).until(() -> seen.contains("hello"));
     } finally {

@@ -40,7 +40,7 @@ class CleaningTest {
               tidied.incrementAndGet();
               return Optional.empty();
             });
-    try (var cluster = TestCluster.start(directory, 1, 1, "", counting);
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "", counting);
         var requests = new Requests()) {
       for (int code :
           List.of(

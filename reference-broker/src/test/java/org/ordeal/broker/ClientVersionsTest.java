@@ -2,10 +2,12 @@ package org.ordeal.broker;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients of other versions than {@link ApacheClientTest}'s, each in a JVM of its own. */
+@ResourceLock(Peers.PROCESSORS)
 class ClientVersionsTest {
 
   @ParameterizedTest(name = "client {0}, brokers: {1}")

@@ -1,7 +1,6 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ class DeliveryLimitsTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
-    cluster = TestCluster.start(directory, 1, 1, "messageDelayLevel=0s\n");
+    cluster = TestCluster.withManualClock(directory, 1, 1, "messageDelayLevel=0s\n");
     broker = cluster.broker(0);
   }
 
@@ -152,21 +151,19 @@ class DeliveryLimitsTest {
   }
 
   private byte[] stored(long offset) {
-    return Objects.requireNonNull(broker.node().replica().messageAt(offset));
+    return Objects.requireNonNull(cluster.node(0).replica().messageAt(offset));
   }
 
   private MessageDraft duePointer(String group, String topic, long source) {
-    return new PopReceipt(group, topic, 0, 0, 0).pointer(source, 1, broker.node());
+    return new PopReceipt(group, topic, 0, 0, 0).pointer(source, 1, cluster.node(0));
   }
 
   private void append(List<MessageDraft> drafts) {
-    assertThat(broker.node().append(drafts).join()).isInstanceOf(AppendOutcome.Appended.class);
+    assertThat(cluster.node(0).append(drafts).join()).isInstanceOf(AppendOutcome.Appended.class);
   }
 
   private void awaitMessages(String topic, int count) {
-    await(topic)
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> broker.node().replica().maxOffset(topic, 0) == count);
+    cluster.clock().advanceUntil(() -> cluster.node(0).replica().maxOffset(topic, 0) == count);
   }
 
   private List<String> bodies(String topic, int count) throws Exception {

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Apache's client for Go, whose driver is {@code src/test/go}. */
+@ResourceLock(Peers.PROCESSORS)
 class GoClientTest {
 
   @Test

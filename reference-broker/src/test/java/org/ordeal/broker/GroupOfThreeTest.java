@@ -1,7 +1,7 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.ordeal.timing.Polling.await;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -138,9 +138,7 @@ class GroupOfThreeTest {
         if (answer.code() != 0 || answer.body() == null) {
           break;
         }
-        var in = java.nio.ByteBuffer.wrap(answer.body());
-        while (in.hasRemaining()) {
-          var message = StoredMessage.decode(in);
+        for (var message : StoredMessage.decodeAll(answer.body())) {
           assertThat(message.queueOffset()).isEqualTo(offset++);
           bodies.add(new String(message.body(), StandardCharsets.UTF_8));
         }
@@ -217,7 +215,7 @@ class GroupOfThreeTest {
           ask(
               client,
               cluster.broker(before),
-              Command.request(GroupHandler.TRANSFER_LEADERSHIP, Map.of("member", "n" + target)));
+              Command.request(RequestCode.TRANSFER_LEADERSHIP, Map.of("member", "n" + target)));
       assertThat(answer.code()).as(String.valueOf(answer.remark())).isZero();
       await().atMost(PATIENCE).until(() -> cluster.leader() == target);
     }
@@ -237,7 +235,7 @@ class GroupOfThreeTest {
               .orElseThrow();
 
       var removed =
-          ask(client, leader, Command.request(GroupHandler.REMOVE_MEMBER, Map.of("member", id)));
+          ask(client, leader, Command.request(RequestCode.REMOVE_MEMBER, Map.of("member", id)));
       assertThat(removed.code()).as(String.valueOf(removed.remark())).isZero();
       assertThat(leader.node().replica().members()).hasSize(2).doesNotContain(member);
 
@@ -246,7 +244,7 @@ class GroupOfThreeTest {
           ask(
               client,
               leader,
-              Command.request(GroupHandler.ADD_MEMBER, Map.of("member", id, "address", address)));
+              Command.request(RequestCode.ADD_MEMBER, Map.of("member", id, "address", address)));
       assertThat(added.code()).as(String.valueOf(added.remark())).isZero();
       assertThat(leader.node().replica().members()).hasSize(3).contains(member);
 
@@ -254,42 +252,9 @@ class GroupOfThreeTest {
           ask(
               client,
               leader,
-              Command.request(GroupHandler.ADD_MEMBER, Map.of("member", id, "address", "nowhere")));
+              Command.request(RequestCode.ADD_MEMBER, Map.of("member", id, "address", "nowhere")));
       assertThat(bad.code()).isNotZero();
       assertThat(bad.remark()).startsWith("[NOT_STORED]");
-    }
-  }
-
-  /** Looking at messages without taking them, and what nobody knows. */
-  @Test
-  void shouldRefuseByCodeWhatItDoesNotServe(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "");
-        var loops = new EventLoops(1);
-        var client = new RemotingClient(loops, Limits.DEFAULT, Duration.ofSeconds(5))) {
-      for (var code : new int[] {200_052, 77_777}) {
-        var answer = ask(client, cluster.broker(0), Command.request(code, Map.of()));
-        assertThat(answer.code()).as("request code %d", code).isEqualTo(3);
-      }
-      var sql =
-          ask(
-              client,
-              cluster.broker(0),
-              Command.request(
-                  RequestCode.PULL_MESSAGE,
-                  Map.ofEntries(
-                      Map.entry("consumerGroup", "g"),
-                      Map.entry("topic", "TBW102"),
-                      Map.entry("queueId", "0"),
-                      Map.entry("queueOffset", "0"),
-                      Map.entry("maxMsgNums", "1"),
-                      Map.entry("sysFlag", "4"),
-                      Map.entry("commitOffset", "0"),
-                      Map.entry("suspendTimeoutMillis", "0"),
-                      Map.entry("subscription", "a > 1"),
-                      Map.entry("subVersion", "0"),
-                      Map.entry("expressionType", "SQL92"))));
-      assertThat(sql.code()).as(String.valueOf(sql.remark())).isEqualTo(1);
-      assertThat(sql.remark()).contains("SQL92");
     }
   }
 }

@@ -1,6 +1,6 @@
 package org.ordeal.broker;
 
-import static org.awaitility.Awaitility.await;
+import static org.ordeal.timing.Polling.await;
 
 import java.io.File;
 import java.net.InetAddress;
@@ -17,9 +17,11 @@ import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.ordeal.replication.FreePorts;
 
 /** Apache's gRPC client, through Apache's own proxy. */
+@ResourceLock(Peers.PROCESSORS)
 class GrpcClientTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -1,15 +1,14 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,7 +37,7 @@ class HeldBackMessagesTest {
   void shouldDeliverAllThatIsDueAtOnceWhereMessagesMustBeSmall(@TempDir Path directory)
       throws Exception {
     try (var cluster =
-            TestCluster.start(
+            TestCluster.withManualClock(
                 directory, 1, 1, "maxMessageSize=65536\nmessageDelayLevel=1s 1s 5s\n");
         var requests = new Requests()) {
       assertThat(requests.createTopic(cluster.broker(0), "late", 1).code()).isZero();
@@ -49,30 +48,32 @@ class HeldBackMessagesTest {
       cluster.stopBroker(0);
       cluster.startBroker(0);
       cluster.awaitLeader();
-      await()
-          .atMost(TestCluster.PATIENCE)
-          .until(() -> cluster.broker(0).node().replica().maxOffset("late", 0) == 100);
+      cluster
+          .clock()
+          .advanceUntil(() -> cluster.broker(0).node().replica().maxOffset("late", 0) == 100);
     }
   }
 
   @Test
   void shouldDeliverMessagesOfARemovedLevel(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "messageDelayLevel=1s 1h 2h\n");
+    try (var cluster =
+            TestCluster.withManualClock(directory, 1, 1, "messageDelayLevel=1s 1h 2h\n");
         var requests = new Requests()) {
       assertThat(requests.send(cluster.broker(0), "late", "x", Map.of("DELAY", "3")).code())
           .isZero();
       cluster.stopBroker(0);
       cluster.reconfigure(0, "1s 1h 2h", "1s");
       cluster.startBroker(0);
-      await()
-          .atMost(TestCluster.PATIENCE)
-          .until(() -> cluster.broker(0).node().replica().maxOffset("late", 0) == 1);
+      cluster.awaitLeader();
+      cluster
+          .clock()
+          .advanceUntil(() -> cluster.broker(0).node().replica().maxOffset("late", 0) == 1);
     }
   }
 
   @Test
   void shouldLetConsumersKnowTheTransaction(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "");
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
         var requests = new Requests()) {
       var broker = cluster.broker(0);
       assertThat(requests.createTopic(broker, "paid", 1).code()).isZero();
@@ -95,7 +96,7 @@ class HeldBackMessagesTest {
       }
       assertThat(broker.node().replica().maxOffset("paid", 0)).isEqualTo(1);
       var pulled = requests.pull(broker, "readers", "paid", 0);
-      var message = StoredMessage.decode(ByteBuffer.wrap(pulled.body()));
+      var message = StoredMessage.decode(Objects.requireNonNull(pulled.body()));
       // Apache's clients take the transaction's id from UNIQ_KEY where TRAN_MSG is true.
       assertThat(message.properties()).containsAllEntriesOf(HALF);
       assertThat(message.preparedTransactionOffset()).isEqualTo(offset);
@@ -111,7 +112,7 @@ class HeldBackMessagesTest {
         transactionCheckInterval=50
         transactionCheckMax=1
         """;
-    try (var cluster = TestCluster.start(directory, 1, 1, settings);
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, settings);
         var requests = new Requests()) {
       cluster.stopBroker(0);
       cluster.startBroker(
@@ -121,14 +122,12 @@ class HeldBackMessagesTest {
       assertThat(requests.createTopic(broker, "open", 1).code()).isZero();
       assertThat(requests.send(broker, "open", "order", HALF).code()).isZero();
       var replica = broker.node().replica();
-      await()
-          .atMost(TestCluster.PATIENCE)
-          .until(() -> replica.maxOffset(Topics.CHECKED_TOO_OFTEN, 0) > 0);
+      cluster.clock().advanceUntil(() -> replica.maxOffset(Topics.CHECKED_TOO_OFTEN, 0) > 0);
       assertThat(refusals).hasNonPositiveValue();
       // Its end is committed, so it is not set aside again.
-      await()
-          .atMost(TestCluster.PATIENCE)
-          .until(() -> replica.consumerOffset(Transactions.GROUP, Topics.HALF, 0) == 1);
+      cluster
+          .clock()
+          .advanceUntil(() -> replica.consumerOffset(HeldBack.HALF.group(), Topics.HALF, 0) == 1);
       assertThat(replica.maxOffset(Topics.CHECKED_TOO_OFTEN, 0)).isEqualTo(1);
       assertThat(replica.maxOffset("open", 0)).isZero();
     }
@@ -138,7 +137,7 @@ class HeldBackMessagesTest {
   @Test
   void shouldEndATransactionInOneEntry(@TempDir Path directory) throws Exception {
     var refusals = new AtomicInteger(1);
-    try (var cluster = TestCluster.start(directory, 1, 1, "");
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
         var requests = new Requests()) {
       cluster.stopBroker(0);
       cluster.startBroker(0, config -> refusing(Replicas.open(config), "paid", refusals));
@@ -170,7 +169,7 @@ class HeldBackMessagesTest {
       throws Exception {
     var refusals = new AtomicInteger(1);
     var progress = new AtomicLong();
-    try (var cluster = TestCluster.start(directory, 1, 1, "messageDelayLevel=1s\n");
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "messageDelayLevel=1s\n");
         var requests = new Requests()) {
       cluster.stopBroker(0);
       cluster.startBroker(
@@ -181,36 +180,38 @@ class HeldBackMessagesTest {
                 real,
                 "late",
                 refusals,
-                () -> progress.set(real.consumerOffset(DelayedDelivery.GROUP, Topics.SCHEDULE, 0)));
+                () ->
+                    progress.set(
+                        real.consumerOffset(HeldBack.DELAYED.group(), Topics.SCHEDULE, 0)));
           });
       cluster.awaitLeader();
       var broker = cluster.broker(0);
       assertThat(requests.createTopic(broker, "late", 1).code()).isZero();
       assertThat(requests.send(broker, "late", "x", Map.of("DELAY", "1")).code()).isZero();
-      await().atMost(TestCluster.PATIENCE).until(() -> refusals.get() <= 0);
+      cluster.clock().advanceUntil(() -> refusals.get() <= 0);
       assertThat(progress).hasNonPositiveValue();
-      await()
-          .atMost(TestCluster.PATIENCE)
-          .until(() -> broker.node().replica().maxOffset("late", 0) == 1);
+      cluster.clock().advanceUntil(() -> broker.node().replica().maxOffset("late", 0) == 1);
     }
   }
 
   @Test
   void shouldDeliverEachMessageInItsOwnTime(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "messageDelayLevel=2s\n");
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "messageDelayLevel=2s\n");
         var requests = new Requests()) {
       var broker = cluster.broker(0);
       assertThat(requests.createTopic(broker, "late", 1).code()).isZero();
-      var sent = new ArrayList<Long>();
-      while (sent.isEmpty() || sent.getLast() - sent.getFirst() < 1_000) {
-        sent.add(System.currentTimeMillis());
-        assertThat(requests.send(broker, "late", "x", Map.of("DELAY", "1")).code()).isZero();
-      }
       var replica = broker.node().replica();
-      await().atMost(TestCluster.PATIENCE).until(() -> replica.maxOffset("late", 0) == sent.size());
-      for (int i = 0; i < sent.size(); i++) {
-        assertThat(replica.storeTimeAt("late", 0, i)).isGreaterThanOrEqualTo(sent.get(i) + 2_000);
+      for (int i = 0; i < 2; i++) {
+        assertThat(replica.maxOffset("late", 0)).isZero();
+        assertThat(requests.send(broker, "late", "x", Map.of("DELAY", "1")).code()).isZero();
+        cluster.clock().advance(Duration.ofSeconds(1));
       }
+
+      assertThat(replica.maxOffset("late", 0)).isEqualTo(1);
+      cluster.clock().advance(Duration.ofMillis(999));
+      assertThat(replica.maxOffset("late", 0)).isEqualTo(1);
+      cluster.clock().advance(Duration.ofMillis(1));
+      assertThat(replica.maxOffset("late", 0)).isEqualTo(2);
     }
   }
 
@@ -230,7 +231,7 @@ class HeldBackMessagesTest {
                             !((List<?>) arguments[0]).isEmpty() && refusals.getAndDecrement() > 0));
     var settings =
         "messageDelayLevel=1s\ntransactionTimeOut=10\ntransactionCheckInterval=50\ntransactionCheckMax=1\n";
-    try (var cluster = TestCluster.start(directory, 1, 1, settings, refusing);
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, settings, refusing);
         var requests = new Requests()) {
       var broker = cluster.broker(0);
       requests.createTopic(broker, "held", 1);
@@ -241,9 +242,10 @@ class HeldBackMessagesTest {
             case HALF -> HALF;
           };
       assertThat(requests.send(broker, "held", "m", properties).code()).isZero();
-      await()
-          .atMost(TestCluster.PATIENCE)
-          .until(() -> broker.node().replica().consumerOffset(kind.group(), kind.topic(), 0) == 1);
+      cluster
+          .clock()
+          .advanceUntil(
+              () -> broker.node().replica().consumerOffset(kind.group(), kind.topic(), 0) == 1);
     }
   }
 
@@ -263,14 +265,14 @@ class HeldBackMessagesTest {
                                 && arguments[3].equals(1)
                                 && failures.getAndDecrement() > 0));
     var settings = "transactionTimeOut=10\ntransactionCheckInterval=50\ntransactionCheckMax=1\n";
-    try (var cluster = TestCluster.start(directory, 1, 1, settings, failing);
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, settings, failing);
         var requests = new Requests()) {
       var broker = cluster.broker(0);
       requests.createTopic(broker, "open", 1);
       assertThat(requests.send(broker, "open", "order", HALF).code()).isZero();
-      await()
-          .atMost(TestCluster.PATIENCE)
-          .until(() -> broker.node().replica().maxOffset(Topics.CHECKED_TOO_OFTEN, 0) > 0);
+      cluster
+          .clock()
+          .advanceUntil(() -> broker.node().replica().maxOffset(Topics.CHECKED_TOO_OFTEN, 0) > 0);
       assertThat(failures).hasNegativeValue();
     }
   }

@@ -2,12 +2,11 @@ package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +22,7 @@ import org.ordeal.remoting.RequestCode;
 import org.ordeal.remoting.ResponseCode;
 import org.ordeal.replication.TopicConfig;
 import org.ordeal.settings.PropertyFile;
+import org.ordeal.timing.Polling;
 
 /** Answers that clients and tools rely on, asked for one by one. */
 @SuppressWarnings("NullAway.Init") // set before all
@@ -35,7 +35,7 @@ class LikeApacheTest {
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
     cluster =
-        TestCluster.start(
+        TestCluster.withManualClock(
             directory,
             2,
             1,
@@ -120,9 +120,9 @@ class LikeApacheTest {
     var answer =
         requests.ask(broker, Command.request(RequestCode.HEART_BEAT).withBody(Bodies.write(body)));
     assertThat(answer.code()).isZero();
-    assertThat(broker.clients().consumerGroup("known")).isPresent();
-    assertThat(broker.clients().consumerGroup("unknown")).isEmpty();
-    assertThat(broker.clients().producerGroup("producers")).hasSize(1);
+    assertThat(broker.node().clients().consumerGroup("known")).isPresent();
+    assertThat(broker.node().clients().consumerGroup("unknown")).isEmpty();
+    assertThat(broker.node().clients().producerGroup("producers")).hasSize(1);
     var subscription =
         requests.ask(
             broker, RequestCode.QUERY_SUBSCRIPTION_BY_CONSUMER, "group", "known", "topic", "any");
@@ -151,9 +151,7 @@ class LikeApacheTest {
     giveBack("retried", "raised", 1);
     putGroup("raised", 8);
     giveBack("retried", "raised", 20);
-    await()
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> broker.node().replica().maxOffset("%RETRY%raised", 0) == 21);
+    cluster.clock().advanceUntil(() -> broker.node().replica().maxOffset("%RETRY%raised", 0) == 21);
   }
 
   private void giveBack(String topic, String group, int messages) throws Exception {
@@ -179,12 +177,10 @@ class LikeApacheTest {
     assertThat(requests.createTopic(broker, "delayed", 1).code()).isZero();
     putGroup("readers", 1);
     requests.send(broker, "delayed", "late", Map.of("DELAY", "2", "KEYS", "k"));
-    await()
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> broker.node().replica().maxOffset("delayed", 0) == 1);
+    cluster.clock().advanceUntil(() -> broker.node().replica().maxOffset("delayed", 0) == 1);
     var pulled = requests.pull(broker, "readers", "delayed", 0);
     assertThat(pulled.code()).isZero();
-    var message = StoredMessage.decode(ByteBuffer.wrap(pulled.body()));
+    var message = StoredMessage.decode(Objects.requireNonNull(pulled.body()));
     assertThat(message.properties())
         .containsEntry("DELAY", "2")
         .containsEntry("REAL_TOPIC", "delayed")
@@ -244,6 +240,25 @@ class LikeApacheTest {
   }
 
   @Test
+  void shouldHoldAPullUntilItsDeadline() throws Exception {
+    assertThat(requests.createTopic(broker, "quiet", 1).code()).isZero();
+    putGroup("patient", 1);
+    var fields =
+        "consumerGroup patient topic quiet queueId 0 queueOffset 0 maxMsgNums 1 sysFlag 6 subscription * suspendTimeoutMillis 15000";
+    var answer =
+        requests.submit(
+            broker.address().getPort(),
+            Requests.request(RequestCode.PULL_MESSAGE, fields.split(" ")));
+    Polling.await().until(() -> broker.consuming().heldPulls() == 1);
+
+    cluster.clock().advance(Duration.ofMillis(14_999));
+    assertThat(broker.consuming().heldPulls()).isOne();
+    cluster.clock().advance(Duration.ofMillis(1));
+
+    assertThat(answer.join().code()).isEqualTo(ResponseCode.PULL_NOT_FOUND);
+  }
+
+  @Test
   void shouldSayThatItHasNoAccessControl() throws Exception {
     for (int code : new int[] {50, 3001, 3010}) {
       var answer = requests.ask(broker, Command.request(code));
@@ -261,5 +276,32 @@ class LikeApacheTest {
       assertThatThrownBy(() -> BrokerSettings.from(file, null))
           .hasMessageContaining("asks for access control");
     }
+  }
+
+  /** Looking at messages without taking them, an unknown code, and selectors while they are off. */
+  @Test
+  void shouldRefuseByCodeWhatItDoesNotServe() throws Exception {
+    for (var code : new int[] {200_052, 77_777}) {
+      assertThat(requests.ask(broker, code).code()).as("request code %d", code).isEqualTo(3);
+    }
+    var fields =
+        "consumerGroup TOOLS_CONSUMER topic TBW102 queueId 0 queueOffset 0 maxMsgNums 1 sysFlag 4 subscription a>1 expressionType SQL92";
+    var sql = requests.ask(broker, RequestCode.PULL_MESSAGE, fields.split(" "));
+    assertThat(sql.code()).as(String.valueOf(sql.remark())).isEqualTo(1);
+    assertThat(sql.remark()).contains("SQL92");
+  }
+
+  @Test
+  void shouldSayThatNobodyWaitsForAReply() throws Exception {
+    var answer =
+        requests.ask(
+            broker,
+            RequestCode.SEND_REPLY_MESSAGE_V2,
+            "b",
+            TestCluster.CLUSTER + "_REPLY_TOPIC",
+            "i",
+            "REPLY_TO_CLIENT\u0001gone\u0002");
+    assertThat(answer.code()).isEqualTo(1);
+    assertThat(answer.remark()).contains("gone");
   }
 }

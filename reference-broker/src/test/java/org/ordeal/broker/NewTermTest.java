@@ -1,7 +1,6 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,7 +18,7 @@ class NewTermTest {
   void shouldNotCommitATransactionThatItFindsOpen() throws Exception {
     var settings =
         "transactionTimeOut=600000\ntransactionCheckInterval=50\ntransactionCheckMax=1\n";
-    try (var cluster = TestCluster.start(directory, 1, 1, settings);
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, settings);
         var requests = new Requests()) {
       assertThat(requests.createTopic(cluster.broker(0), "paid", 1).code()).isZero();
       var half = Map.of("TRAN_MSG", "true", "PGROUP", "producers", "UNIQ_KEY", "7F000001");
@@ -29,9 +28,9 @@ class NewTermTest {
       cluster.startBroker(0);
       cluster.awaitLeader();
       var replica = cluster.broker(0).node().replica();
-      await()
-          .atMost(TestCluster.PATIENCE)
-          .until(() -> replica.consumerOffset(HeldBack.HALF.group(), Topics.HALF, 0) == 1);
+      cluster
+          .clock()
+          .advanceUntil(() -> replica.consumerOffset(HeldBack.HALF.group(), Topics.HALF, 0) == 1);
       assertThat(replica.maxOffset("paid", 0)).isZero();
       assertThat(replica.maxOffset(Topics.CHECKED_TOO_OFTEN, 0)).isEqualTo(1);
     }
@@ -39,7 +38,7 @@ class NewTermTest {
 
   @Test
   void shouldKnowAnOffsetThatWasCommittedBefore() throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "");
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
         var requests = new Requests()) {
       assertThat(requests.createTopic(cluster.broker(0), "read", 1).code()).isZero();
       var committed =

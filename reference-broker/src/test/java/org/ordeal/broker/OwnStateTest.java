@@ -24,7 +24,7 @@ class OwnStateTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
-    cluster = TestCluster.start(directory, 1, 1, "");
+    cluster = TestCluster.withManualClock(directory, 1, 1, "");
     requests = new Requests();
     assertThat(requests.createTopic(cluster.broker(0), "orders", 1).code()).isZero();
   }

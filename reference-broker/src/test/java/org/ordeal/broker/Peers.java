@@ -1,8 +1,7 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.ordeal.timing.Polling.await;
 
 import java.io.File;
 import java.io.IOException;
@@ -17,6 +16,11 @@ import org.apache.rocketmq.client.producer.DefaultMQProducer;
 /** Other versions of RocketMQ, as the build has resolved them, in JVMs of their own. */
 @SuppressWarnings("deprecation") // the old way to create a topic, which all clients have
 final class Peers {
+  /**
+   * Lock of tests that start other programs: several at once would starve the elections of others.
+   */
+  static final String PROCESSORS = "processors";
+
   private static final List<String> FLAGS =
       List.of(
           "--enable-native-access=ALL-UNNAMED",
@@ -39,10 +43,9 @@ final class Peers {
   /** The class path of a version below {@code reference-broker/peers}. */
   static String classPath(String version) throws IOException {
     var file = Path.of("peers", "rocketmq-" + version, "target", "classpath");
-    assumeTrue(
-        Files.exists(file),
-        "%s is missing: run 'mvn -pl reference-broker/peers/rocketmq-%s process-classes' once."
-            .formatted(file, version));
+    assertThat(file)
+        .as("the class path of RocketMQ %s, which the build with -Pintegration writes", version)
+        .exists();
     return Files.readString(file).strip();
   }
 
@@ -103,7 +106,6 @@ final class Peers {
     try {
       for (var topic : ClientDriver.TOPICS) {
         await("the topic " + topic)
-            .atMost(TestCluster.PATIENCE)
             .ignoreExceptions()
             .until(
                 () -> {

@@ -1,9 +1,10 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.ordeal.timing.Polling.await;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,21 +15,23 @@ import org.ordeal.remoting.RequestCode;
 class QueueLocksTest {
 
   @Test
-  void shouldKeepAnOrderlyQueueWithItsOwnerAcrossAChangeOfLeader(@TempDir Path directory)
+  void shouldGiveAQueueToAnotherClientOnlyWhenTheLeaseHasEnded(@TempDir Path directory)
       throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 3, "");
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
         var requests = new Requests()) {
-      assertThat(locked(requests, cluster, "one")).isEqualTo(1);
+      assertThat(locked(requests, cluster, "one")).isOne();
+
+      cluster.clock().advance(Duration.ofSeconds(60));
       assertThat(locked(requests, cluster, "two")).isZero();
-      cluster.stopBroker(cluster.leader());
-      cluster.awaitLeader();
-      assertThat(locked(requests, cluster, "two")).isZero();
-      assertThat(locked(requests, cluster, "one")).isEqualTo(1);
+      cluster.clock().advance(Duration.ofMillis(1));
+
+      assertThat(locked(requests, cluster, "two")).isOne();
+      assertThat(locked(requests, cluster, "one")).isZero();
     }
   }
 
   /** Asks for one queue until a leader answers; the number of queues granted. */
-  private static int locked(Requests requests, TestCluster cluster, String clientId) {
+  static int locked(Requests requests, TestCluster cluster, String clientId) {
     var body = Bodies.object().put("clientId", clientId).put("consumerGroup", "group");
     body.putArray("mqSet")
         .addObject()
@@ -37,7 +40,6 @@ class QueueLocksTest {
         .put("topic", "topic");
     var found = new CompletableFuture<Integer>();
     await()
-        .atMost(TestCluster.PATIENCE)
         .ignoreExceptions()
         .until(
             () -> {

@@ -12,7 +12,6 @@ import org.apache.rocketmq.client.utils.MessageUtil;
 import org.apache.rocketmq.common.message.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.remoting.RequestCode;
 
 /** A message that waits for an answer, with Apache's clients on both sides. */
 class RequestReplyTest {
@@ -59,23 +58,6 @@ class RequestReplyTest {
         answers.shutdown();
         asks.shutdown();
       }
-    }
-  }
-
-  @Test
-  void shouldSayThatNobodyWaits(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "");
-        var requests = new Requests()) {
-      var answer =
-          requests.ask(
-              cluster.broker(0),
-              RequestCode.SEND_REPLY_MESSAGE_V2,
-              "b",
-              TestCluster.CLUSTER + "_REPLY_TOPIC",
-              "i",
-              "REPLY_TO_CLIENT\u0001gone\u0002");
-      assertThat(answer.code()).isEqualTo(1);
-      assertThat(answer.remark()).contains("gone");
     }
   }
 }

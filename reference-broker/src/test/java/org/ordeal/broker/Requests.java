@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.remoting.Command;
 import org.ordeal.remoting.EventLoops;
@@ -17,10 +18,12 @@ final class Requests implements AutoCloseable {
   private final RemotingClient client =
       new RemotingClient(loops, Limits.DEFAULT, Duration.ofSeconds(5));
 
+  CompletableFuture<Command> submit(int port, Command request) {
+    return client.ask("127.0.0.1:" + port, request, Duration.ofSeconds(20));
+  }
+
   Command ask(int port, Command request) throws Exception {
-    return client
-        .ask("127.0.0.1:" + port, request, Duration.ofSeconds(20))
-        .get(30, TimeUnit.SECONDS);
+    return submit(port, request).get(30, TimeUnit.SECONDS);
   }
 
   Command ask(Broker broker, Command request) throws Exception {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.NameServer;
 import org.ordeal.nameserver.NameServerSettings;
@@ -17,22 +16,26 @@ import org.ordeal.replication.ReplicaFactory;
 import org.ordeal.replication.Replicas;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.settings.SettingsException;
+import org.ordeal.timing.ManualClock;
+import org.ordeal.timing.Polling;
+import org.ordeal.timing.ServerClock;
 
 /** NameServers and brokers in this JVM, on free ports of loopback, in a directory of the test. */
 final class TestCluster implements AutoCloseable {
   static final String CLUSTER = "TestCluster";
   static final String BROKER = "TestBroker";
-  static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /** Not the name that clients see, and none that JRaft would take for a group. */
   private static final String DLEGER_GROUP = "group.of.TestBroker";
 
   private final Path directory;
+  private final ServerClock clock;
   private final List<NameServer> nameServers = new ArrayList<>();
   private final List<@Nullable Broker> brokers = new ArrayList<>();
   private final List<Path> files = new ArrayList<>();
 
-  private TestCluster(Path directory) {
+  private TestCluster(Path directory, ServerClock clock) {
+    this.clock = clock;
     this.directory = directory;
   }
 
@@ -49,14 +52,37 @@ final class TestCluster implements AutoCloseable {
   static TestCluster start(
       Path directory, int nameServers, int brokers, String more, ReplicaFactory replicas)
       throws IOException, SettingsException {
-    var cluster = new TestCluster(directory);
+    return start(
+        new TestCluster(directory, ServerClock.SYSTEM), nameServers, brokers, more, replicas);
+  }
+
+  /** Starts a cluster whose brokers' timers run only when the test advances {@link #clock()}. */
+  static TestCluster withManualClock(Path directory, int nameServers, int brokers, String more)
+      throws IOException, SettingsException {
+    return withManualClock(directory, nameServers, brokers, more, Replicas::open);
+  }
+
+  static TestCluster withManualClock(
+      Path directory, int nameServers, int brokers, String more, ReplicaFactory replicas)
+      throws IOException, SettingsException {
+    return start(
+        new TestCluster(directory, new ManualClock()), nameServers, brokers, more, replicas);
+  }
+
+  private static TestCluster start(
+      TestCluster cluster, int nameServers, int brokers, String more, ReplicaFactory replicas)
+      throws IOException, SettingsException {
+    var directory = cluster.directory;
+    // Brokers whose clock stands still send no heartbeats, so they must not expire.
+    var expiry = cluster.clock instanceof ManualClock ? new ManualClock() : cluster.clock;
     try {
       for (int i = 0; i < nameServers; i++) {
         var file =
             write(
                 directory.resolve("ns" + i + ".conf"),
                 "listenPort=0\nkvConfigPath=" + directory.resolve("kv" + i + ".json") + "\n");
-        cluster.nameServers.add(NameServer.start(NameServerSettings.from(PropertyFile.read(file))));
+        cluster.nameServers.add(
+            NameServer.start(NameServerSettings.from(PropertyFile.read(file)), expiry));
       }
       var ports = FreePorts.take(2 * brokers);
       for (int i = 0; i < brokers; i++) {
@@ -81,7 +107,8 @@ final class TestCluster implements AutoCloseable {
     text.append("namesrvAddr=").append(nameServerAddresses()).append('\n');
     text.append("storePathRootDir=").append(directory.resolve("n" + i)).append('\n');
     text.append("mappedFileSizeCommitLog=16777216\n");
-    if (count > 1) {
+    // JRaft takes one broker without peers in a JVM; tests in real time run side by side.
+    if (count > 1 || !(clock instanceof ManualClock)) {
       text.append("enableDLegerCommitLog=true\n");
       // A busy machine must not depose a leader whom the test has not asked to go.
       text.append("ordealElectionTimeoutMillis=3000\n");
@@ -108,7 +135,8 @@ final class TestCluster implements AutoCloseable {
 
   void startBroker(int i, ReplicaFactory replicas) throws IOException, SettingsException {
     brokers.set(
-        i, Broker.start(BrokerSettings.from(PropertyFile.read(files.get(i)), null), replicas));
+        i,
+        Broker.start(BrokerSettings.from(PropertyFile.read(files.get(i)), null), replicas, clock));
   }
 
   /** Replaces text in a broker's property file, for its next start. */
@@ -137,10 +165,27 @@ final class TestCluster implements AutoCloseable {
 
   /** Waits until one leads and every NameServer knows it. */
   int awaitLeader() {
-    Awaitility.await("a leader, known to the NameServers")
-        .atMost(PATIENCE)
-        .until(() -> leader() >= 0 && broker(leader()).informedNameServers() == nameServers.size());
-    return leader();
+    return Polling.await("a leader, known to the NameServers")
+        .until(this::registeredLeader, leader -> leader >= 0);
+  }
+
+  private int registeredLeader() {
+    int leader = leader();
+    if (leader < 0 || broker(leader).informedNameServers() == nameServers.size()) {
+      return leader;
+    }
+    if (clock instanceof ManualClock manual) {
+      manual.advance(Duration.ZERO); // Repeats a registration that has failed.
+    }
+    return -1;
+  }
+
+  ManualClock clock() {
+    return (ManualClock) clock;
+  }
+
+  BrokerContext node(int i) {
+    return broker(i).node();
   }
 
   Broker broker(int i) {

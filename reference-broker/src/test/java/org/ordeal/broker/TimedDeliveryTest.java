@@ -1,10 +1,10 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,11 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.remoting.Command;
 import org.ordeal.remoting.RequestCode;
 import org.ordeal.replication.AppendOutcome;
+import org.ordeal.replication.HeldBack;
 import org.ordeal.replication.MessageDraft;
 import org.ordeal.replication.ReadBarrier;
 import org.ordeal.replication.ReplicaFactory;
@@ -27,44 +26,18 @@ import org.ordeal.replication.SimulatedMachine;
 
 /** Messages that wait for an exact time: each is delivered once, whoever leads. */
 class TimedDeliveryTest {
-  private static Map<String, String> in(int seconds, String id) {
+  static Map<String, String> in(int seconds, String id) {
     return Map.of("TIMER_DELAY_SEC", Integer.toString(seconds), "UNIQ_KEY", id);
   }
 
-  private static void awaitMessages(TestCluster cluster, String topic, int count) {
-    await()
-        .atMost(TestCluster.PATIENCE)
-        .until(
+  static void awaitMessages(TestCluster cluster, String topic, int count) {
+    cluster
+        .clock()
+        .advanceUntil(
             () ->
                 cluster.leader() >= 0
-                    && cluster.broker(cluster.leader()).node().replica().maxOffset(topic, 0)
-                        >= count);
-    assertThat(cluster.broker(cluster.leader()).node().replica().maxOffset(topic, 0))
-        .isEqualTo(count);
-  }
-
-  @Test
-  void shouldDeliverEachMessageOnceThoughTheLeaderGoes(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 3, "flushDiskType=SYNC_FLUSH\n");
-        var requests = new Requests()) {
-      int first = cluster.leader();
-      assertThat(requests.createTopic(cluster.broker(first), "once", 1).code()).isZero();
-      for (int i = 0; i < 200; i++) {
-        var answer = requests.send(cluster.broker(first), "once", "m" + i, in(1 + i % 5, "id" + i));
-        assertThat(answer.code()).as(String.valueOf(answer.remark())).isZero();
-      }
-      await()
-          .atMost(TestCluster.PATIENCE)
-          .until(() -> cluster.broker(first).node().replica().maxOffset("once", 0) > 0);
-      cluster.stopBroker(first); // In the midst of it.
-      cluster.awaitLeader();
-      awaitMessages(cluster, "once", 200);
-      cluster.startBroker(first);
-      // Sent last and due last: when it is there, nothing else is on its way.
-      var last = requests.send(cluster.broker(cluster.awaitLeader()), "once", "last", in(2, "z"));
-      assertThat(last.code()).as(String.valueOf(last.remark())).isZero();
-      awaitMessages(cluster, "once", 201);
-    }
+                    && cluster.node(cluster.leader()).replica().maxOffset(topic, 0) >= count);
+    assertThat(cluster.node(cluster.leader()).replica().maxOffset(topic, 0)).isEqualTo(count);
   }
 
   private static Command recall(Requests requests, Broker broker, String topic, Command sent)
@@ -82,7 +55,7 @@ class TimedDeliveryTest {
 
   @Test
   void shouldRecallWhatWaitsAndNothingElse(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "recallMessageEnable=true\n");
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "recallMessageEnable=true\n");
         var requests = new Requests()) {
       var broker = cluster.broker(0);
       assertThat(requests.createTopic(broker, "regret", 1).code()).isZero();
@@ -94,6 +67,7 @@ class TimedDeliveryTest {
         assertThat(answer.code()).as(String.valueOf(answer.remark())).isZero();
         assertThat(answer.fields()).containsEntry("msgId", "id1");
       }
+      cluster.clock().advance(Duration.ofSeconds(8));
       awaitMessages(cluster, "regret", 1);
       var late = recall(requests, broker, "regret", wanted);
       assertThat(late.code()).isEqualTo(604);
@@ -106,14 +80,17 @@ class TimedDeliveryTest {
     }
   }
 
+  @Test
+  void shouldKeepARecallOverAPowerCut(@TempDir Path directory) throws Exception {
+    assertRecallOutlivesItsBroker(1, directory);
+  }
+
   /** One broker loses its power, or the leader of three goes. */
-  @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void shouldKeepARecallThoughItsBrokerGoes(int brokers, @TempDir Path directory) throws Exception {
+  static void assertRecallOutlivesItsBroker(int brokers, Path directory) throws Exception {
     var machine = new SimulatedMachine();
     var settings = "recallMessageEnable=true\nflushDiskType=SYNC_FLUSH\n";
     try (var cluster =
-            TestCluster.start(
+            TestCluster.withManualClock(
                 directory, 1, brokers, settings, brokers == 1 ? machine : Replicas::open);
         var requests = new Requests()) {
       int first = cluster.leader();
@@ -129,7 +106,7 @@ class TimedDeliveryTest {
         cluster.startBroker(first, machine);
       }
 
-      var node = cluster.broker(cluster.awaitLeader()).node();
+      var node = cluster.node(cluster.awaitLeader());
       var timers = Objects.requireNonNull(TimerQueue.open(node, node.replica().role().term(), 100));
       timers.update();
       assertThat(timers.waits(0)).isTrue();
@@ -139,7 +116,7 @@ class TimedDeliveryTest {
 
   @Test
   void shouldRecallOnlyTheTimeOfTheHandle(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "recallMessageEnable=true\n");
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "recallMessageEnable=true\n");
         var requests = new Requests()) {
       var broker = cluster.broker(0);
       requests.createTopic(broker, "twice", 1);
@@ -163,8 +140,9 @@ class TimedDeliveryTest {
     var alone =
         answering(
             "readBarrier", CompletableFuture.completedFuture(new ReadBarrier.Failed("alone")));
-    try (var cluster = TestCluster.start(directory, 1, 1, "timerWheelEnable=false\n", alone);
-        var timed = new TimedDelivery(cluster.broker(0).node())) {
+    try (var cluster =
+            TestCluster.withManualClock(directory, 1, 1, "timerWheelEnable=false\n", alone);
+        var timed = new TimedDelivery(cluster.node(0))) {
       assertThat(timed.recall("target", "unknown").get(20, TimeUnit.SECONDS))
           .isInstanceOf(AppendOutcome.NotStored.class);
     }
@@ -173,10 +151,11 @@ class TimedDeliveryTest {
   @Test
   void shouldMoveOldMessagesWithoutPause(@TempDir Path directory) throws Exception {
     var old = answering("storeTimeAt", 0L);
-    try (var cluster = TestCluster.start(directory, 1, 1, "timerWheelEnable=false\n", old)) {
-      var node = cluster.broker(0).node();
+    try (var cluster =
+        TestCluster.withManualClock(directory, 1, 1, "timerWheelEnable=false\n", old)) {
+      var node = cluster.node(0);
       var replica = node.replica();
-      append(node, "old", System.currentTimeMillis() + 3_600_000);
+      append(node, "old", node.clock().millis() + 3_600_000);
       var queue = Objects.requireNonNull(TimerQueue.open(node, replica.role().term(), 100));
       Callable<Long> tick =
           () -> {
@@ -184,7 +163,8 @@ class TimedDeliveryTest {
             queue.advance();
             return replica.maxOffset(Topics.TIMER, 0);
           };
-      await().atMost(TestCluster.PATIENCE).pollInSameThread().until(tick, end -> end == 2);
+      cluster.clock().advance(Duration.ofSeconds(2));
+      assertThat(tick.call()).isEqualTo(2);
 
       assertThat(tick.call()).isEqualTo(3);
     }
@@ -192,7 +172,7 @@ class TimedDeliveryTest {
 
   @Test
   void shouldRefuseToRecallUnlessAllowed(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "");
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
         var requests = new Requests()) {
       assertThat(recall(requests, cluster.broker(0), "any", Command.success()).code())
           .isEqualTo(16);
@@ -202,19 +182,20 @@ class TimedDeliveryTest {
   /** One that waits long, among many that do not, would have a new leader read all of them. */
   @Test
   void shouldMoveAMessageThatHoldsTheProgressBack(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.start(directory, 1, 1, "timerWheelEnable=false\n")) {
-      var node = cluster.broker(0).node();
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "timerWheelEnable=false\n")) {
+      var node = cluster.node(0);
       var replica = node.replica();
-      long now = System.currentTimeMillis();
+      long now = node.clock().millis();
       try (var timed = new TimedDelivery(node, 5)) {
         timed.start();
         append(node, "long", now + 3_600_000);
         for (int i = 0; i < 30; i++) {
           append(node, "short" + i, now);
         }
-        await()
-            .atMost(TestCluster.PATIENCE)
-            .until(() -> replica.consumerOffset(TimerQueue.GROUP, Topics.TIMER, 0) == 31);
+        cluster
+            .clock()
+            .advanceUntil(
+                () -> replica.consumerOffset(HeldBack.TIMED.group(), Topics.TIMER, 0) == 31);
         assertThat(replica.maxOffset("target", 0)).isEqualTo(30);
         assertThat(replica.maxOffset(Topics.TIMER, 0)).as("the long one, again").isEqualTo(32);
       }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.nameserver.NameServer;
 import org.ordeal.nameserver.NameServerSettings;
 import org.ordeal.settings.PropertyFile;
+import org.ordeal.timing.ServerClock;
 
 @Timeout(60)
 class ImageMainTest {
@@ -116,7 +117,8 @@ class ImageMainTest {
                             "listenPort",
                             "0",
                             "kvConfigPath",
-                            directory.resolve("kv.json").toString()))))) {
+                            directory.resolve("kv.json").toString()))),
+            ServerClock.SYSTEM)) {
       address = server.address();
       assertThat(HealthCheck.ask(address, Program.NAME_SERVER.question())).isEmpty();
       assertThat(HealthCheck.ask(address, 9999)).get().asString().contains("answered");

@@ -23,9 +23,11 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Plain and encrypted connections to one port. */
 @SuppressWarnings("NullAway.Init") // set by each test
+@Isolated // It sets system properties.
 class TlsTest {
   private static final byte[] HEADER = "{\"code\":1,\"opaque\":7}".getBytes(StandardCharsets.UTF_8);
 

@@ -36,7 +36,7 @@ class CheckpointsTest {
   }
 
   private ReplicaStore open(SimulatedDisk disk) throws IOException {
-    return ReplicaStore.open(disk, config, List.of(), _ -> {});
+    return new ReplicaStore(disk, config, List.of(), _ -> {});
   }
 
   /** Writes and applies the messages from one index to another. */
@@ -78,7 +78,7 @@ class CheckpointsTest {
     }
     try (var store = open(disk.powerLoss(new Random(1), 0))) {
       assertThat(store.applied().appliedIndex()).isEqualTo(200);
-      var found = store.reader().fetch("T", 0, 0, 1000, 1 << 20, Replica.TagFilter.ALL);
+      var found = store.files().reader().fetch("T", 0, 0, 1000, 1 << 20, Replica.TagFilter.ALL);
       assertThat(found.count()).isEqualTo(200);
     }
   }

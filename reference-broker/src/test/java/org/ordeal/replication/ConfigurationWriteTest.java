@@ -2,7 +2,7 @@ package org.ordeal.replication;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.ordeal.timing.Polling.await;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
@@ -185,7 +185,7 @@ class ConfigurationWriteTest {
       var disk = new SimulatedDisk();
       disk.losePowerAt(step);
       stored = 0;
-      try (var store = ReplicaStore.open(disk, config, List.of(), _ -> {})) {
+      try (var store = new ReplicaStore(disk, config, List.of(), _ -> {})) {
         var log = new RaftLogStorage(store, true);
         while (stored < LOG.size() && log.appendEntry(LOG.get(stored))) {
           stored++;
@@ -196,8 +196,7 @@ class ConfigurationWriteTest {
       } catch (IOException e) {
         // The power is gone.
       }
-      try (var store =
-          ReplicaStore.open(disk.powerLoss(random, kept), config, List.of(), _ -> {})) {
+      try (var store = new ReplicaStore(disk.powerLoss(random, kept), config, List.of(), _ -> {})) {
         var last = (int) store.log().lastIndex();
         assertThat(last).as("step %d", step).isBetween(stored, stored + 1);
         assertThat(known(store, last)).as("step %d", step).isEqualTo(named(last));

@@ -2,7 +2,6 @@ package org.ordeal.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,14 +11,8 @@ import org.ordeal.store.CommitLog.ClosedSegment;
 class DeletionTest {
   private static final long NOW = Duration.ofDays(30).toMillis();
 
-  private static final ReplicaConfig CONFIG =
-      ReplicaConfig.of(
-          "group",
-          "n0",
-          List.of(new Member("n0", "127.0.0.1", 0)),
-          Path.of("unused"),
-          Drafts.HOST,
-          Flush.SYNC);
+  private static final ReplicaConfig.Storage STORAGE =
+      new ReplicaConfig.Storage(Flush.SYNC, Duration.ZERO, 0, 1, Duration.ofDays(3), 0.85, 0.95);
 
   /** A segment that was closed so many days ago; the messages live for three. */
   private static ClosedSegment closed(int number, int daysAgo) {
@@ -28,7 +21,8 @@ class DeletionTest {
   }
 
   private static List<Long> deleted(double diskUsed, ClosedSegment... segments) {
-    return Housekeeping.deletable(List.of(segments), NOW, CONFIG, diskUsed, Long.MAX_VALUE).stream()
+    return Housekeeping.deletable(List.of(segments), NOW, STORAGE, diskUsed, Long.MAX_VALUE)
+        .stream()
         .map(ClosedSegment::base)
         .toList();
   }
@@ -53,8 +47,8 @@ class DeletionTest {
   @Test
   void shouldGiveUpAMessageThatWaitsOnlyForSpace() {
     var old = List.of(closed(0, 9), closed(1, 8));
-    assertThat(Housekeeping.deletable(old, NOW, CONFIG, 0.1, 1)).containsExactly(old.getFirst());
-    assertThat(Housekeeping.deletable(old, NOW, CONFIG, 0.1, 0)).isEmpty();
-    assertThat(Housekeeping.deletable(old, NOW, CONFIG, 0.9, 0)).containsExactly(old.getFirst());
+    assertThat(Housekeeping.deletable(old, NOW, STORAGE, 0.1, 1)).containsExactly(old.getFirst());
+    assertThat(Housekeeping.deletable(old, NOW, STORAGE, 0.1, 0)).isEmpty();
+    assertThat(Housekeeping.deletable(old, NOW, STORAGE, 0.9, 0)).containsExactly(old.getFirst());
   }
 }

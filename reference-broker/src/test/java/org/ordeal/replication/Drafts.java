@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.ReplicaConfig.Storage;
+import org.ordeal.timing.ServerClock;
 
 /** Common fixtures of the tests of this package. */
 final class Drafts {
@@ -25,6 +27,10 @@ final class Drafts {
    * election should see none.
    */
   private static final Duration PATIENT_ELECTION = Duration.ofSeconds(3);
+
+  static final Duration RETENTION = Duration.ofDays(3);
+
+  private static final int QUEUE_OFFSET_AT = 20;
 
   private Drafts() {}
 
@@ -56,42 +62,32 @@ final class Drafts {
 
   static ReplicaConfig config(
       Path root, List<Member> members, String self, Flush flush, long segmentBytes) {
-    var defaults = ReplicaConfig.of("TestGroup", self, members, root.resolve(self), HOST, flush);
+    var storage =
+        new Storage(flush, Duration.ofMillis(500), 16 << 10, segmentBytes, RETENTION, 2, 2);
+    return config(root, members, self, storage, ServerClock.SYSTEM);
+  }
+
+  static ReplicaConfig config(
+      Path root, List<Member> members, String self, Storage storage, ServerClock clock) {
+    var directory = root.resolve(self);
+    var election = members.size() == 1 ? Duration.ofMillis(600) : PATIENT_ELECTION;
     return new ReplicaConfig(
-        defaults.group(),
+        "TestGroup",
         self,
         members,
-        defaults.directory(),
-        defaults.commitLogDirectory(),
+        directory,
+        directory.resolve("commitlog"),
         HOST,
-        flush,
-        defaults.flushInterval(),
-        defaults.flushBytes(),
-        segmentBytes,
-        defaults.retention(),
-        2,
-        2,
-        members.size() == 1 ? defaults.electionTimeout() : PATIENT_ELECTION);
+        storage,
+        election,
+        clock);
   }
 
   /** Under ASYNC_FLUSH, with nothing flushed before the power goes. */
   static ReplicaConfig unflushed(Path root, List<Member> members, String self) {
-    var usual = config(root, members, self, Flush.ASYNC, 1 << 20);
-    return new ReplicaConfig(
-        usual.group(),
-        self,
-        members,
-        usual.directory(),
-        usual.commitLogDirectory(),
-        HOST,
-        Flush.ASYNC,
-        Duration.ofHours(1),
-        Integer.MAX_VALUE,
-        usual.segmentBytes(),
-        usual.retention(),
-        2,
-        2,
-        usual.electionTimeout());
+    var storage =
+        new Storage(Flush.ASYNC, Duration.ofHours(1), Integer.MAX_VALUE, 1 << 20, RETENTION, 2, 2);
+    return config(root, members, self, storage, ServerClock.SYSTEM);
   }
 
   static AppendOutcome.Appended append(Replica replica, MessageDraft... drafts) throws Exception {
@@ -134,7 +130,7 @@ final class Drafts {
         return bodies;
       }
       for (var message : split(fetch.messages())) {
-        assertThat(message.getLong(MessageCodec.QUEUE_OFFSET_AT)).isEqualTo(offset++);
+        assertThat(message.getLong(QUEUE_OFFSET_AT)).isEqualTo(offset++);
         bodies.add(body(message));
       }
       assertThat(fetch.nextOffset()).isEqualTo(offset);

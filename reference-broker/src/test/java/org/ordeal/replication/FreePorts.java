@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Ports for servers that a test starts and stops. They lie below those that the system gives to
@@ -21,6 +22,10 @@ public final class FreePorts {
   private static final int EPHEMERAL = 32_768;
   private static final Path RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
 
+  /** Tests that run side by side never get the same port, also while its server is stopped. */
+  private static final AtomicInteger NEXT =
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(EPHEMERAL));
+
   private FreePorts() {}
 
   /** Ports that were free a moment ago, all different. */
@@ -28,7 +33,7 @@ public final class FreePorts {
     int end = Math.max(LOWEST + 1_000, firstEphemeral());
     Set<Integer> found = new LinkedHashSet<>();
     while (found.size() < count) {
-      int port = ThreadLocalRandom.current().nextInt(LOWEST, end);
+      int port = LOWEST + NEXT.getAndIncrement() % (end - LOWEST);
       if (!found.contains(port) && isFree(port)) {
         found.add(port);
       }

@@ -1,10 +1,10 @@
 package org.ordeal.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.ordeal.replication.Drafts.append;
 import static org.ordeal.replication.Drafts.bodies;
 import static org.ordeal.replication.Drafts.draft;
+import static org.ordeal.timing.Polling.await;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -47,7 +47,7 @@ class LoadedSnapshotTest {
     write(disk, config.commitLogDirectory(), OWN_LAST, 1);
     var copied = SnapshotInstall.directory(config).resolve("snapshot_100");
     write(disk, copied, INCLUDED + 30, includedTerm);
-    var store = ReplicaStore.open(disk, config, List.of(), _ -> {});
+    var store = new ReplicaStore(disk, config, List.of(), _ -> {});
     store.applied().skipTo(APPLIED, 1);
     var taken = store.files();
     var image = taken.applied().image();

@@ -3,10 +3,10 @@ package org.ordeal.replication;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.ordeal.replication.Drafts.bodies;
 import static org.ordeal.replication.Drafts.draft;
 import static org.ordeal.replication.Drafts.store;
+import static org.ordeal.timing.Polling.await;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -190,7 +190,7 @@ class LostDiskTest {
     loseDisk(scene.loses);
     var disk = new FileSystemDisk();
     Identity.open(disk, config(scene.loses)).become(Standing.MEMBER);
-    ReplicaStore.open(disk, config(scene.loses), List.of(), failure -> {}).close();
+    new ReplicaStore(disk, config(scene.loses), List.of(), failure -> {}).close();
     start(scene.loses);
     start(scene.lags);
     assertThat(leader().readBarrier().get(20, SECONDS)).isInstanceOf(ReadBarrier.Confirmed.class);

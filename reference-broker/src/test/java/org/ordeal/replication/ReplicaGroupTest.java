@@ -2,11 +2,11 @@ package org.ordeal.replication;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.ordeal.replication.Drafts.append;
 import static org.ordeal.replication.Drafts.bodies;
 import static org.ordeal.replication.Drafts.draft;
 import static org.ordeal.replication.Drafts.store;
+import static org.ordeal.timing.Polling.await;
 
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package org.ordeal.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.ordeal.replication.Drafts.append;
 import static org.ordeal.replication.Drafts.bodies;
 import static org.ordeal.replication.Drafts.draft;
+import static org.ordeal.timing.Polling.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,31 +16,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.replication.ReplicaConfig.Flush;
 import org.ordeal.store.FileSystemDisk;
+import org.ordeal.timing.ManualClock;
 
 class RetentionTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @TempDir Path root;
+  private final ManualClock clock = new ManualClock();
 
-  private Replica open(List<Member> members, Duration retention) throws IOException {
-    var plain = Drafts.config(root, members, "n0", Flush.SYNC, 8192);
-    var replica =
-        Replicas.open(
-            new ReplicaConfig(
-                plain.group(),
-                plain.self(),
-                members,
-                plain.directory(),
-                plain.commitLogDirectory(),
-                plain.storeHost(),
-                plain.flush(),
-                plain.flushInterval(),
-                plain.flushBytes(),
-                plain.segmentBytes(),
-                retention,
-                2,
-                2,
-                plain.electionTimeout()));
+  private Replica open(List<Member> members) throws IOException {
+    var storage = Drafts.config(root, members, "n0", Flush.SYNC, 8192).storage();
+    var replica = Replicas.open(Drafts.config(root, members, "n0", storage, clock));
     await().atMost(PATIENCE).until(() -> replica.role().leads());
     return replica;
   }
@@ -49,10 +35,12 @@ class RetentionTest {
   void shouldDeleteOldSegmentsAndKeepOffsetsThroughRestartAndRebuild() throws Exception {
     var members = Drafts.members(1);
     long min;
-    try (var replica = open(members, Duration.ofMillis(1))) {
+    try (var replica = open(members)) {
       for (var i = 0; i < 200; i++) {
         append(replica, draft("T", 0, "m%03d".formatted(i) + "x".repeat(200)));
       }
+      clock.advance(Drafts.RETENTION);
+      assertThat(replica.status().firstIndex()).as("nothing has expired yet").isOne();
       awaitDeletionBeyond(replica, 100);
       min = replica.minOffset("T", 0);
       assertThat(replica.status().minCommitLogOffset()).isPositive();
@@ -61,14 +49,14 @@ class RetentionTest {
           .containsExactly(Fetch.Status.OFFSET_TOO_SMALL, min);
       assertLeft(replica, min, 200);
     }
-    try (var replica = open(members, Duration.ofDays(1))) {
+    try (var replica = open(members)) {
       assertLeft(replica, min, 200);
       append(replica, draft("T", 0, "m200"));
     }
     for (var lost : List.of("consumequeue", "index")) {
       Checkpoints.deleteTree(new FileSystemDisk(), root.resolve("n0").resolve(lost));
     }
-    try (var replica = open(members, Duration.ofDays(1))) {
+    try (var replica = open(members)) {
       assertLeft(replica, min, 201);
       assertThat(append(replica, draft("T", 0, "m201")).messages().getFirst().queueOffset())
           .isEqualTo(201);
@@ -78,7 +66,7 @@ class RetentionTest {
   @ParameterizedTest
   @EnumSource
   void shouldLetAMessageThatIsHeldBackExpireOnlyWhenItIsDone(HeldBack kind) throws Exception {
-    try (var replica = open(Drafts.members(1), Duration.ofMillis(1))) {
+    try (var replica = open(Drafts.members(1))) {
       for (var i = 0; i < 200; i++) {
         append(replica, draft("T", 0, "x".repeat(200)));
         if (i == 50 || i == 100) {
@@ -98,7 +86,8 @@ class RetentionTest {
     return List.of(new ConsumerOffset(kind.group(), kind.topic(), 0, offset));
   }
 
-  private static void awaitDeletionBeyond(Replica replica, long offset) {
+  private void awaitDeletionBeyond(Replica replica, long offset) {
+    clock.advance(Drafts.RETENTION.plusMillis(1));
     await()
         .atMost(PATIENCE)
         .until(

@@ -21,14 +21,9 @@ class StoreLockTest {
         root.resolve(directory),
         root.resolve(commitLog),
         usual.storeHost(),
-        usual.flush(),
-        usual.flushInterval(),
-        usual.flushBytes(),
-        usual.segmentBytes(),
-        usual.retention(),
-        usual.forcedDeletionRatio(),
-        usual.diskRefuseRatio(),
-        usual.electionTimeout());
+        usual.storage(),
+        usual.electionTimeout(),
+        usual.clock());
   }
 
   @Test
