@@ -4,10 +4,10 @@ anomalies: [lost]
 from: [rocketmq#7017, "MySQL: semi-synchronous replication"]
 code:
   edits:
-    - file: org/ordeal/replication/Replicas.java
+    - file: Replicas.java
       find: return new JRaftReplica(config, new FileSystemDisk());
       replace: return new org.ordeal.mutants.HastyReplica(new JRaftReplica(config, new FileSystemDisk()), 1000);
-  proof: org.ordeal.replication.LeaderAloneTest#shouldNotAcknowledge
+  proof: org.ordeal.replication.LeaderAloneIT#shouldNotAcknowledge
 scenario:
   workload: durability
   seconds: 18

@@ -4,7 +4,7 @@ anomalies: [lost]
 from: [nats-server#7564, etcd#14370]
 code:
   edits:
-    - file: org/ordeal/replication/RaftLogStorage.java
+    - file: RaftLogStorage.java
       find: store.log().append(records.subList(Math.max(0, done), records.size()), force);
       replace: |
         org.ordeal.mutants.Reached.mark();

@@ -4,10 +4,10 @@ anomalies: [lost]
 from: ["rocketmq: SYNC_MASTER with inSyncReplicas=1"]
 code:
   edits:
-    - file: org/ordeal/replication/Replicas.java
+    - file: Replicas.java
       find: return new JRaftReplica(config, new FileSystemDisk());
       replace: return new org.ordeal.mutants.HastyReplica(new JRaftReplica(config, new FileSystemDisk()), 0);
-  proof: org.ordeal.replication.LeaderAloneTest#shouldNotAcknowledge
+  proof: org.ordeal.replication.LeaderAloneIT#shouldNotAcknowledge
 scenario:
   workload: durability
   seconds: 12

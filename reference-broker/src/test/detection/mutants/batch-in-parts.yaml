@@ -4,7 +4,7 @@ anomalies: [torn-batch]
 from: [nats-server#6978, nats-server#7321]
 code:
   edits:
-    - file: org/ordeal/replication/PendingAppends.java
+    - file: PendingAppends.java
       find: CompletableFuture<AppendOutcome> append(List<MessageDraft> messages) {
       replace: |
         CompletableFuture<AppendOutcome> append(List<MessageDraft> messages) {

@@ -4,7 +4,7 @@ anomalies: [aborted-read]
 from: ["OpenChaos: timed-out sends taken for failed ones"]
 code:
   edits:
-    - file: org/ordeal/broker/AppendResponses.java
+    - file: AppendResponses.java
       find: |
         Command.answer(code(cause), NOT_STORED + reason);
               case AppendOutcome.Unknown(var reason) ->
@@ -15,7 +15,7 @@ code:
                 org.ordeal.mutants.Reached.mark();
                 yield Command.answer(ResponseCode.SERVICE_NOT_AVAILABLE, NOT_STORED + reason);
               }
-  proof: org.ordeal.broker.AppendResponsesTest#shouldSayThatNothingWasStoredOnlyWhereThatIsCertain
+  proof: org.ordeal.broker.node.AppendResponsesTest#shouldSayThatNothingWasStoredOnlyWhereThatIsCertain
 scenario:
   workload: durability
   seconds: 14

@@ -4,7 +4,7 @@ anomalies: [divergence, unreadable, unrecovered]
 from: ["jraft-core 1.4.1: LogManagerImpl.checkAndResolveConflict"]
 code:
   edits:
-    - file: org/ordeal/replication/CommittedGuard.java
+    - file: CommittedGuard.java
       find: |
         if (first != null) {
           if (mending.compareAndSet(false, true)) {
@@ -16,7 +16,7 @@ code:
         if (first != null) {
           org.ordeal.mutants.Reached.mark();
         }
-  proof: org.ordeal.replication.ForgottenEntriesTest#shouldFollowAGroupThatHasForgottenWhatItHasAppliedWithoutARestart
+  proof: org.ordeal.replication.ForgottenEntriesIT#shouldFollowAGroupThatHasForgottenWhatItHasAppliedWithoutARestart
 scenario:
   workload: durability
   flush: async

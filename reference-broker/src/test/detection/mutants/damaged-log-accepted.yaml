@@ -4,7 +4,7 @@ anomalies: [lost, truncated, unreadable]
 from: [nats-server#7549]
 code:
   edits:
-    - file: org/ordeal/store/LogRecovery.java
+    - file: LogRecovery.java
       find: if (onDamage == CommitLog.OnDamage.REFUSE) {
       replace: |
         org.ordeal.mutants.Reached.mark();

@@ -4,7 +4,7 @@ anomalies: [never-delivered]
 from: [rocketmq#7577]
 code:
   edits:
-    - file: org/ordeal/broker/DelayedDelivery.java
+    - file: DelayedDelivery.java
       find: |
         if (!drafts.isEmpty() && !append(drafts)) {
           return;

@@ -4,7 +4,7 @@ anomalies: [early-delivery]
 from: [rocketmq-rust#9154, rocketmq#9406]
 code:
   edits:
-    - file: org/ordeal/broker/DelayedDelivery.java
+    - file: DelayedDelivery.java
       find: if (message.storeTimestamp() > due) {
       replace: |
         if (!drafts.isEmpty() && message.storeTimestamp() > due) {

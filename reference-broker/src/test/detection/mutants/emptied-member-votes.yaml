@@ -4,7 +4,7 @@ anomalies: [lost, truncated, unreadable]
 from: ["KIP-966", nats-server#7556, camunda#11632]
 code:
   edits:
-    - file: org/ordeal/replication/Admission.java
+    - file: Admission.java
       find: |
         } else if (refused == null) {
           refused = other.id();
@@ -13,7 +13,7 @@ code:
           org.ordeal.mutants.Reached.mark();
           found();
           refused = other.id();
-  proof: org.ordeal.replication.LostDiskTest#shouldNotElectWhoLagsByTheVoteOfAMemberThatHasLostItsDisk
+  proof: org.ordeal.replication.LostDiskIT#shouldNotElectWhoLagsByTheVoteOfAMemberThatHasLostItsDisk
 scenario:
   workload: durability
   seconds: 16

@@ -4,7 +4,7 @@ anomalies: [offset-gap, unreadable, lost, poll-skip]
 from: ["Bufstream: messages lost in a healthy cluster"]
 code:
   edits:
-    - file: org/ordeal/replication/MessageReader.java
+    - file: MessageReader.java
       find: if (filter.matches(units.tag()[i])) {
       replace: |
         long record =

@@ -4,7 +4,7 @@ anomalies: [never-delivered]
 from: ["rocketmq#7914", "rocketmq#3443"]
 code:
   edits:
-    - file: org/ordeal/broker/PopHandler.java
+    - file: PopHandler.java
       find: .append(taken.pointers)
       replace: |
         .append(

@@ -4,7 +4,7 @@ anomalies: [lost]
 from: [rocketmq#2706, rocketmq#5235]
 code:
   edits:
-    - file: org/ordeal/store/CommitLog.java
+    - file: CommitLog.java
       find: |
         segment.file.force();
         } catch (IOException e) {

@@ -4,7 +4,7 @@ anomalies: [lost]
 from: ["PostgreSQL: fsyncgate"]
 code:
   edits:
-    - file: org/ordeal/store/CommitLog.java
+    - file: CommitLog.java
       find: |
         segment.file.force();
         } catch (IOException e) {

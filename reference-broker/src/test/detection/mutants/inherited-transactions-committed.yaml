@@ -4,17 +4,17 @@ anomalies: [rolled-back-visible, uncommitted-visible]
 from: [redpanda#7819, rocketmq#8158]
 code:
   edits:
-    - file: org/ordeal/broker/Transactions.java
+    - file: Transactions.java
       find: private long term = -1;
       replace: |
         private long term = -1;
         private long inherited;
-    - file: org/ordeal/broker/Transactions.java
+    - file: Transactions.java
       find: ended.clear();
       replace: |
         ended.clear();
         inherited = term > 1 ? node.replica().maxOffset(Topics.HALF, 0) : 0;
-    - file: org/ordeal/broker/Transactions.java
+    - file: Transactions.java
       find: question(half, each.asked() + 1);
       replace: |
         if (each.offset() < inherited) {

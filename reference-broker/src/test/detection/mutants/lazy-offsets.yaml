@@ -4,10 +4,10 @@ anomalies: [not-linearizable, group-offset-regression]
 from: [rocketmq#7790, rocketmq#1934]
 code:
   edits:
-    - file: org/ordeal/replication/Replicas.java
+    - file: Replicas.java
       find: return new JRaftReplica(config, new FileSystemDisk());
       replace: return new org.ordeal.mutants.LazyOffsetsReplica(new JRaftReplica(config, new FileSystemDisk()));
-  proof: org.ordeal.replication.LeaderAloneTest#shouldNotCommitOffsets
+  proof: org.ordeal.replication.LeaderAloneIT#shouldNotCommitOffsets
 scenario:
   workload: register
   seconds: 12

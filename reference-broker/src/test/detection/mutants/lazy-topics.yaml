@@ -4,10 +4,10 @@ anomalies: [vanished]
 from: [rocketmq#9804]
 code:
   edits:
-    - file: org/ordeal/replication/Replicas.java
+    - file: Replicas.java
       find: return new JRaftReplica(config, new FileSystemDisk());
       replace: return new org.ordeal.mutants.LazyTopicsReplica(new JRaftReplica(config, new FileSystemDisk()));
-  proof: org.ordeal.replication.LeaderAloneTest#shouldNotCreateTopics
+  proof: org.ordeal.replication.LeaderAloneIT#shouldNotCreateTopics
 scenario:
   workload: churn
   seconds: 12

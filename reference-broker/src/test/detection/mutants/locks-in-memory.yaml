@@ -4,7 +4,7 @@ anomalies: [double-ownership]
 from: [rocketmq#8154]
 code:
   edits:
-    - file: org/ordeal/broker/QueueLocks.java
+    - file: QueueLocks.java
       find: private long electedAt;
       replace: |
         private long electedAt;
@@ -15,18 +15,18 @@ code:
           keys.forEach(key -> owners.put(key, owner));
           return java.util.concurrent.CompletableFuture.completedFuture(new CommandOutcome.Done());
         }
-    - file: org/ordeal/broker/QueueLocks.java
+    - file: QueueLocks.java
       find: long holder = node.replica().consumerOffset(PREFIX + key.group, key.topic, key.queueId);
       replace: long holder = owners.getOrDefault(key, FREE);
-    - file: org/ordeal/broker/QueueLocks.java
+    - file: QueueLocks.java
       find: node.replica().consumerOffset(PREFIX + key.group, key.topic, key.queueId) == owner
       replace: owners.getOrDefault(key, FREE) == owner
-    - file: org/ordeal/broker/QueueLocks.java
+    - file: QueueLocks.java
       find: |
         node.replica()
             .commitOffsets(entries(taken, owner))
       replace: own(taken, owner)
-    - file: org/ordeal/broker/QueueLocks.java
+    - file: QueueLocks.java
       find: |
         node.replica()
             .commitOffsets(entries(held, FREE))

@@ -4,13 +4,13 @@ anomalies: [group-offset-regression]
 from: ["alibaba/rocketmq#28"]
 code:
   edits:
-    - file: org/ordeal/broker/OffsetHandler.java
+    - file: OffsetHandler.java
       find: void queryConsumer(Exchange exchange) throws BadRequestException {
       replace: |
         private final java.util.Set<Object> told = java.util.concurrent.ConcurrentHashMap.newKeySet();
 
         void queryConsumer(Exchange exchange) throws BadRequestException {
-    - file: org/ordeal/broker/OffsetHandler.java
+    - file: OffsetHandler.java
       find: long offset = node.replica().consumerOffset(group, topic, queueId);
       replace: |
         long offset = node.replica().consumerOffset(group, topic, queueId);
@@ -18,7 +18,7 @@ code:
           org.ordeal.mutants.Reached.mark();
           offset = -1;
         }
-    - file: org/ordeal/broker/OffsetHandler.java
+    - file: OffsetHandler.java
       find: var committed = new ConsumerOffset(group, topic, queueId, offset);
       replace: |
         var committed = new ConsumerOffset(group, topic, queueId, offset);

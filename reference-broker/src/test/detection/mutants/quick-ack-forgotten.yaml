@@ -4,7 +4,7 @@ anomalies: [redelivered]
 from: ["rocketmq#8835", "rocketmq#7724"]
 code:
   edits:
-    - file: org/ordeal/broker/AckHandler.java
+    - file: AckHandler.java
       find: reply(exchange, List.of(end(receipt)), Command.success());
       replace: |
         boolean quick = node.clock().millis() - receipt.popMillis() < 500;

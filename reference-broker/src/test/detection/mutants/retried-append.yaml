@@ -4,7 +4,7 @@ anomalies: [duplicate, aborted-read]
 from: [redpanda#3039]
 code:
   edits:
-    - file: org/ordeal/replication/PendingAppends.java
+    - file: PendingAppends.java
       find: return submit(entry, now);
       replace: |
         return submit(entry, now)
@@ -16,7 +16,7 @@ code:
                   org.ordeal.mutants.Reached.mark();
                   return append(messages);
                 });
-  proof: org.ordeal.replication.LeaderAloneTest#shouldDenyOnlyWhatIsNotInItsLog
+  proof: org.ordeal.replication.LeaderAloneIT#shouldDenyOnlyWhatIsNotInItsLog
 scenario:
   workload: durability
   seconds: 14

@@ -4,10 +4,10 @@ anomalies: [consumed-then-lost]
 from: [rocketmq#8239]
 code:
   edits:
-    - file: org/ordeal/replication/RaftLogStorage.java
+    - file: RaftLogStorage.java
       find: store.log().append(records.subList(Math.max(0, done), records.size()), force);
       replace: store.log().append(records.subList(Math.max(0, done), records.size()), false);
-    - file: org/ordeal/replication/ReplicaMachine.java
+    - file: ReplicaMachine.java
       find: done.applied(positions);
       replace: |
         org.ordeal.mutants.Reached.mark();

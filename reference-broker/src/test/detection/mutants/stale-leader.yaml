@@ -4,10 +4,10 @@ anomalies: [stale-read, end-offset-regression, not-linearizable]
 from: [etcd#741, "jepsen: RabbitMQ"]
 code:
   edits:
-    - file: org/ordeal/replication/Replicas.java
+    - file: Replicas.java
       find: return new JRaftReplica(config, new FileSystemDisk());
       replace: return new org.ordeal.mutants.StaleReplica(new JRaftReplica(config, new FileSystemDisk()));
-  proof: org.ordeal.replication.LeaderAloneTest#shouldNotConfirmReads
+  proof: org.ordeal.replication.LeaderAloneIT#shouldNotConfirmReads
 scenario:
   workload: log
   seconds: 14

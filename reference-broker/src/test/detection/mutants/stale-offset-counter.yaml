@@ -4,19 +4,19 @@ anomalies: [inconsistent-offset]
 from: [rocketmq#6344, rocketmq#8826]
 code:
   edits:
-    - file: org/ordeal/replication/JRaftReplica.java
+    - file: JRaftReplica.java
       find: private final PendingAppends appends;
       replace: |
         private final PendingAppends appends;
         private final org.ordeal.mutants.OffsetCounter counter =
             new org.ordeal.mutants.OffsetCounter(this);
-    - file: org/ordeal/replication/JRaftReplica.java
+    - file: JRaftReplica.java
       find: return appends.append(messages);
       replace: |
         return appends.refusal() == null
             ? counter.number(messages, appends::append)
             : appends.append(messages);
-  proof: org.ordeal.replication.ReplicaGroupTest#shouldTellTheOffsetOfAMessageWhenItLeadsAgain
+  proof: org.ordeal.replication.ReplicaGroupIT#shouldTellTheOffsetOfAMessageWhenItLeadsAgain
 scenario:
   workload: durability
   seconds: 14

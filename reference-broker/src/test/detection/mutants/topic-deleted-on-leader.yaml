@@ -4,7 +4,7 @@ anomalies: [resurrected]
 from: [rocketmq#10030, rocketmq#316]
 code:
   edits:
-    - file: org/ordeal/replication/JRaftReplica.java
+    - file: JRaftReplica.java
       find: return appends.submit(now -> new TableChange.DeleteTopic(now, topic));
       replace: |
         if (appends.refusal() != null) {
@@ -13,7 +13,7 @@ code:
         org.ordeal.mutants.Reached.mark();
         tables().apply(new TableChange.DeleteTopic(System.currentTimeMillis(), topic));
         return CompletableFuture.completedFuture(new CommandOutcome.Done());
-  proof: org.ordeal.replication.ReplicaGroupTest#shouldDeleteATopicOnEachMember
+  proof: org.ordeal.replication.ReplicaGroupIT#shouldDeleteATopicOnEachMember
 scenario:
   workload: churn
   seconds: 12

@@ -4,14 +4,14 @@ anomalies: [unexpected]
 from: [rocketmq#7437]
 code:
   edits:
-    - file: org/ordeal/store/LogRecord.java
+    - file: LogRecord.java
       find: return buffer.getInt(start + CRC_AT) == checksum(buffer, start, size);
       replace: |
         if (buffer.getInt(start + CRC_AT) != checksum(buffer, start, size)) {
           org.ordeal.mutants.Reached.mark();
         }
         return true;
-    - file: org/ordeal/replication/MessageCodec.java
+    - file: MessageCodec.java
       find: "&& buffer.getInt(start - CRC_BYTES) == crc(buffer, start, size);"
       replace: ;
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldNeverServeAFlippedBitAndNeverCutWhatWasForcedUnseen

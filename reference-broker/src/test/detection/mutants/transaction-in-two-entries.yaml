@@ -4,7 +4,7 @@ anomalies: [committed-missing]
 from: [rocketmq#7709]
 code:
   edits:
-    - file: org/ordeal/broker/Transactions.java
+    - file: Transactions.java
       find: |
         isMarked(halfOffset) ? CompletableFuture.completedFuture(NOTHING) : node.append(drafts);
       replace: |

@@ -4,22 +4,22 @@ anomalies: [divergence, inconsistent-offset, unreadable]
 from: ["rocketmq 5.2 to 5.5: queues after a restart"]
 code:
   edits:
-    - file: org/ordeal/replication/ReplicaStore.java
+    - file: ReplicaStore.java
       find: catchUp(log, applied, log.firstIndex() - 1);
       replace: |
         if (applied.appliedIndex() < log.lastIndex()) {
           org.ordeal.mutants.Reached.mark();
         }
         catchUp(log, applied, log.lastIndex());
-    - file: org/ordeal/replication/CommittedGuard.java
+    - file: CommittedGuard.java
       find: if (request.getEntriesCount() > 0 && request.getPrevLogIndex() < committed) {
       replace: if (request.getEntriesCount() < 0) {
-    - file: org/ordeal/replication/AppliedStore.java
+    - file: AppliedStore.java
       find: |
         assert payloadPosition >= appliedEnd
             : "position %d after %d".formatted(payloadPosition, appliedEnd);
       replace: ""
-  proof: org.ordeal.replication.ForgottenEntriesTest#shouldKeepNothingOfEntriesThatWereNeverCommitted
+  proof: org.ordeal.replication.ForgottenEntriesIT#shouldKeepNothingOfEntriesThatWereNeverCommitted
 scenario:
   workload: durability
   seconds: 14

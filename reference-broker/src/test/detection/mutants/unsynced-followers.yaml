@@ -4,12 +4,12 @@ anomalies: [lost, unreadable, truncated]
 from: [nats-server#7567]
 code:
   edits:
-    - file: org/ordeal/replication/RaftLogStorage.java
+    - file: RaftLogStorage.java
       find: private volatile boolean closing;
       replace: |
         private volatile boolean closing;
         volatile java.util.function.BooleanSupplier leads = () -> true;
-    - file: org/ordeal/replication/RaftLogStorage.java
+    - file: RaftLogStorage.java
       find: store.log().append(records.subList(Math.max(0, done), records.size()), force);
       replace: |
         boolean follows = !leads.getAsBoolean();
@@ -17,7 +17,7 @@ code:
           org.ordeal.mutants.Reached.mark();
         }
         store.log().append(records.subList(Math.max(0, done), records.size()), force && !follows);
-    - file: org/ordeal/replication/JRaftReplica.java
+    - file: JRaftReplica.java
       find: this.appends = new PendingAppends(
       replace: |
         logStorage.leads = () -> roles.view().leads();

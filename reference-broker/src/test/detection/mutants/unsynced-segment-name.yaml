@@ -4,7 +4,7 @@ anomalies: [lost, truncated, unrecovered]
 from: [rocketmq#5905]
 code:
   edits:
-    - file: org/ordeal/store/Segment.java
+    - file: Segment.java
       find: disk.forceDirectory(directory);
       replace: org.ordeal.mutants.Reached.mark();
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldSurviveAPowerLossAtEachStep

@@ -4,7 +4,7 @@ anomalies: [lost, truncated, unreadable, divergence]
 from: [dledger#52, rocketmq#2178]
 code:
   edits:
-    - file: org/ordeal/replication/PeerServer.java
+    - file: PeerServer.java
       find: server.registerProcessor(new RequestVoteRequestProcessor(threads));
       replace: |
         server.registerProcessor(
@@ -19,7 +19,7 @@ code:
                 return super.processRequest0(service, endless, done);
               }
             });
-  proof: org.ordeal.replication.LostDiskTest#shouldNotElectWhoLagsByTheVoteOfAMemberThatHasAll
+  proof: org.ordeal.replication.LostDiskIT#shouldNotElectWhoLagsByTheVoteOfAMemberThatHasAll
 scenario:
   workload: durability
   seconds: 16

@@ -8,20 +8,33 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.ordeal.remoting.BadRequestException;
+import org.ordeal.broker.admin.AdminRequests;
+import org.ordeal.broker.consume.ConsumeRequests;
+import org.ordeal.broker.delay.DelayedDelivery;
+import org.ordeal.broker.delay.TimedDelivery;
+import org.ordeal.broker.delay.Transactions;
+import org.ordeal.broker.node.AppendResponses;
+import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.BrokerSettings;
+import org.ordeal.broker.node.Clients;
+import org.ordeal.broker.node.SubscriptionGroups;
+import org.ordeal.broker.node.Topics;
+import org.ordeal.broker.send.SendRequests;
+import org.ordeal.broker.statistics.BrokerCounters;
 import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.Limits;
 import org.ordeal.remoting.RemotingClient;
 import org.ordeal.remoting.RemotingCounters;
 import org.ordeal.remoting.RemotingServer;
-import org.ordeal.remoting.RequestCode;
 import org.ordeal.remoting.RequestHandler;
-import org.ordeal.remoting.ResponseCode;
-import org.ordeal.replication.Replica;
-import org.ordeal.replication.ReplicaConfig;
-import org.ordeal.replication.ReplicaFactory;
-import org.ordeal.replication.RoleView;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.api.ReplicaFactory;
+import org.ordeal.replication.api.RoleView;
 import org.ordeal.settings.BrokerLog;
 import org.ordeal.settings.SettingsException;
 import org.ordeal.timing.ServerClock;
@@ -69,7 +82,7 @@ public final class Broker implements AutoCloseable {
             settings,
             replica,
             new Topics(settings, replica),
-            new Groups(replica, settings.autoCreateGroup()),
+            new SubscriptionGroups(replica, settings.autoCreateGroup()),
             new Clients(),
             new BrokerCounters(settings.cluster(), config.clock()),
             readers,

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import org.ordeal.broker.node.BrokerSettings;
 import org.ordeal.replication.Replicas;
 import org.ordeal.settings.Arguments;
 import org.ordeal.settings.Arguments.Amendment;

@@ -1,6 +1,6 @@
 package org.ordeal.broker;
 
-import org.ordeal.replication.RoleView;
+import org.ordeal.replication.api.RoleView;
 import org.ordeal.settings.MetricsPage;
 
 /** The broker's numbers in Prometheus' format. */

@@ -1,19 +1,20 @@
 /**
  * The broker: requests of RocketMQ's clients and tools, served from a {@link
- * org.ordeal.replication.Replica}.
+ * org.ordeal.replication.api.Replica}.
  *
- * <p>A request goes {@link org.ordeal.broker.Broker} → one of the handlers (sending, pulling,
- * offsets, clients, topics, statistics) → the replica, and its answer back over the connection it
- * came from. Handlers that read files run on a few reading threads; everything else runs on the
- * event loops and never blocks.
+ * <p>A request goes {@link org.ordeal.broker.Broker} → a handler of the packages {@code send},
+ * {@code consume} or {@code admin} → the replica, and its answer back over the connection it came
+ * from. Handlers that read files run on a few reading threads; everything else runs on the event
+ * loops and never blocks.
  *
  * <p><b>Who serves what.</b> The leader of the group is broker 0 of its name, each follower is its
  * number + 1; both change with each election and are told to the NameServers at once. Writes,
  * consumer offsets, locks and everything else that must not be old are served by the leader only,
  * and only after it has confirmed that it leads <em>now</em> ({@link
- * org.ordeal.replication.Replica#readBarrier()}). Messages are served by each member, since what is
- * found there is committed and never changes; that there is <em>nothing</em> to be found is said by
- * a leader only after such a confirmation, because a deposed leader does not know the log's end.
+ * org.ordeal.replication.api.Replica#readBarrier()}). Messages are served by each member, since
+ * what is found there is committed and never changes; that there is <em>nothing</em> to be found is
+ * said by a leader only after such a confirmation, because a deposed leader does not know the log's
+ * end.
  *
  * <p><b>What an answer to a write proves.</b>
  *
@@ -37,13 +38,6 @@
  *
  * <p>The weaker acknowledgements 10, 11 and 12 (FLUSH_DISK_TIMEOUT, SLAVE_NOT_AVAILABLE,
  * FLUSH_SLAVE_TIMEOUT) are never given.
- *
- * <p><b>Delay and retry.</b> A message with a delay level lies in the queue of its level in {@code
- * SCHEDULE_TOPIC_XXXX} until the leader delivers it ({@link org.ordeal.broker.DelayedDelivery}); a
- * message given back by a consumer takes the same way to {@code %RETRY%group}, or goes to {@code
- * %DLQ%group} when its tries are used up. A message with an exact time waits in {@code
- * rmq_sys_wheel_timer} ({@link org.ordeal.broker.TimedDelivery}), and so does a pointer to each
- * message that a pop consumer has and has not acknowledged ({@link org.ordeal.broker.PopReceipt}).
  */
 @NullMarked
 package org.ordeal.broker;

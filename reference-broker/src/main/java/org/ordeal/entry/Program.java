@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.ordeal.broker.BrokerMain;
 import org.ordeal.nameserver.NameServerMain;
-import org.ordeal.remoting.RequestCode;
+import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.settings.Arguments.Amendment;
 import org.ordeal.settings.SettingsException;
 

@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.remoting.BadRequestException;
-import org.ordeal.remoting.Bodies;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Bodies;
 
 /**
  * Operators' settings by namespace and key, kept in a JSON file as Apache's NameServer keeps them.

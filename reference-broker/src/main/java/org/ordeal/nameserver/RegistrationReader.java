@@ -16,11 +16,11 @@ import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.Registration.TopicQueues;
 import org.ordeal.nameserver.Registration.Version;
-import org.ordeal.remoting.BadRequestException;
-import org.ordeal.remoting.Bodies;
-import org.ordeal.remoting.Command;
-import org.ordeal.remoting.Fields;
-import org.ordeal.remoting.ResponseCode;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.Fields;
+import org.ordeal.remoting.protocol.ResponseCode;
 
 /**
  * Reads REGISTER_BROKER as brokers of all versions send it.

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.RouteTable.BrokerView;
 import org.ordeal.nameserver.RouteTable.Route;
-import org.ordeal.remoting.Bodies;
+import org.ordeal.remoting.protocol.Bodies;
 
 /** Answers of NameServers, as the JSON bodies that clients read. */
 final class RouteBodies {

@@ -6,6 +6,7 @@ import io.netty.handler.timeout.IdleStateEvent;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.remoting.protocol.CorruptFrameException;
 
 /**
  * Stops reading from a peer that does not read what waits for it, and closes its connection when

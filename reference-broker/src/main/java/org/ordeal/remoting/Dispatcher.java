@@ -4,6 +4,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
 import java.io.IOException;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.CorruptFrameException;
+import org.ordeal.remoting.protocol.ResponseCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

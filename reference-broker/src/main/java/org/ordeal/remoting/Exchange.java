@@ -1,6 +1,8 @@
 package org.ordeal.remoting;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.Fields;
 
 /** One request and the chance to answer it, once. Thread-safe. */
 public final class Exchange {

@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.remoting.protocol.CorruptFrameException;
+import org.ordeal.remoting.protocol.HeaderCodec;
+import org.ordeal.remoting.protocol.HeaderFormat;
 
 /**
  * Cuts frames out of the stream, within the limits.

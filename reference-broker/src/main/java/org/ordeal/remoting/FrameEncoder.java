@@ -6,6 +6,8 @@ import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.HeaderCodec;
 
 /** Turns commands into frames; bodies are not copied. */
 @Sharable

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.ordeal.remoting.protocol.Command;
 
 /** The other end of one connection: it can be asked, told, and closed. Thread-safe. */
 public final class Peer {

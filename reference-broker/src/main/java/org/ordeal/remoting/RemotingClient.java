@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.ResponseCode;
 
 /**
  * Asks servers by address, over one connection to each, made when needed. Names are resolved each

@@ -1,5 +1,7 @@
 package org.ordeal.remoting;
 
+import org.ordeal.remoting.protocol.BadRequestException;
+
 /** Serves requests. */
 @FunctionalInterface
 public interface RequestHandler {

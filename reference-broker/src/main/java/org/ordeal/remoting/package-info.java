@@ -2,8 +2,8 @@
  * RocketMQ's remoting protocol over TCP: frames, headers, requests and their answers.
  *
  * <p>A connection carries frames in both directions; a frame holds one {@link
- * org.ordeal.remoting.Command}. Either side may send requests, and answers may come in any order:
- * the {@code opaque} number ties an answer to its request.
+ * org.ordeal.remoting.protocol.Command}. Either side may send requests, and answers may come in any
+ * order: the {@code opaque} number ties an answer to its request.
  *
  * <pre>
  *   0        4          5              8                    8+h              4+length

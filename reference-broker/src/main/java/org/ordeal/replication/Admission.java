@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.Identity.Standing;
 import org.ordeal.replication.IdentityMessage.Kind;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.ReplicaConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.replication.state.ReplicaStore;
 
 /**
  * Sees a leader whose log contradicts what this member knows to be committed, before JRaft does.

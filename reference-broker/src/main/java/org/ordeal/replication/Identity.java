@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.CRC32C;
+import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.Disk;
 
 /**

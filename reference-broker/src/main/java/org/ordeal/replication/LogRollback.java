@@ -6,6 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import org.ordeal.replication.CommittedGuard.Contradiction;
+import org.ordeal.replication.state.AbandonedEntries;
+import org.ordeal.replication.state.ReplicaStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

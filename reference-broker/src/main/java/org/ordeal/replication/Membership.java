@@ -16,9 +16,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.replication.AppendOutcome.Cause;
 import org.ordeal.replication.Identity.Standing;
 import org.ordeal.replication.IdentityMessage.Kind;
+import org.ordeal.replication.api.AppendOutcome.Cause;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.ReadBarrier;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.api.RoleView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

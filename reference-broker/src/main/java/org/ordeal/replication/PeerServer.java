@@ -18,6 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.replication.api.Member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

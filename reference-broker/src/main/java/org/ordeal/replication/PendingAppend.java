@@ -6,7 +6,8 @@ import com.alipay.sofa.jraft.error.RaftError;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.ordeal.replication.AppendOutcome.Cause;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.AppendOutcome.Cause;
 
 /**
  * An entry on its way, and whoever waits for it.

@@ -11,7 +11,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.replication.AppendOutcome.Cause;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.AppendOutcome.Cause;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.state.Housekeeping;
+import org.ordeal.replication.state.MessageCodec;
+import org.ordeal.replication.state.TableChange;
 
 /**
  * Submits entries to the log or refuses them, and tracks them until their outcome is known.

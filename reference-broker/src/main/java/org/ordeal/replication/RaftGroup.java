@@ -23,6 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.CommittedGuard.Contradiction;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.state.ReplicaStore;
 
 /**
  * JRaft's node with our storages, and the server that its peers talk to ({@link PeerServer}).

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.replication.state.RaftEntries;
+import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.store.NoSpaceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -25,6 +25,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.state.Checkpoints;
+import org.ordeal.replication.state.RaftEntries;
+import org.ordeal.replication.state.ReplicaStore;
+import org.ordeal.replication.state.SnapshotInstall;
+import org.ordeal.replication.state.StateImage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

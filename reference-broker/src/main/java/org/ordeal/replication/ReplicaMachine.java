@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.replication.state.ReplicaStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,8 @@
 package org.ordeal.replication;
 
 import java.io.IOException;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.FileSystemDisk;
 
 /** Opens replicas. */

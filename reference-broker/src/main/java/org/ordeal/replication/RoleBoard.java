@@ -6,7 +6,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.replication.RoleView.Role;
+import org.ordeal.replication.api.RoleView;
+import org.ordeal.replication.api.RoleView.Role;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

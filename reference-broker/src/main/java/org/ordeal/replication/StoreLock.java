@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.ordeal.replication.api.ReplicaConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,28 +1,30 @@
 /**
- * Replicated log of one broker of a group, and its seam to request handling.
+ * Replicated log of one broker of a group, on JRaft.
  *
- * <p>A {@link org.ordeal.replication.Replica} is this node's member of a broker group. In {@code
- * dledger} mode the group has three or more members and the commit log of each <em>is</em> its Raft
- * log; in {@code single} mode the group has one member and everything else is the same.
+ * <p>A {@link org.ordeal.replication.api.Replica} is this node's member of a broker group. In
+ * {@code dledger} mode the group has three or more members and the commit log of each <em>is</em>
+ * its Raft log; in {@code single} mode the group has one member and everything else is the same.
  *
- * <p>One message goes: {@link org.ordeal.replication.Replica#append} → an entry of the Raft log,
- * written once to the commit log → stable on a majority (fsynced there under {@code SYNC_FLUSH}, in
- * the page cache under {@code ASYNC_FLUSH}) → applied, which gives it its queue offset, the same on
- * each member → {@link org.ordeal.replication.AppendOutcome.Appended}. Reads see applied messages
- * only, so that nothing which could still vanish in a change of leader is ever read.
+ * <p>One message goes: {@link org.ordeal.replication.api.Replica#append} → an entry of the Raft
+ * log, written once to the commit log → stable on a majority (fsynced there under {@code
+ * SYNC_FLUSH}, in the page cache under {@code ASYNC_FLUSH}) → applied, which gives it its queue
+ * offset, the same on each member → {@link org.ordeal.replication.api.AppendOutcome.Appended}.
+ * Reads see applied messages only, so that nothing which could still vanish in a change of leader
+ * is ever read.
  *
  * <p><b>Reading and staleness.</b> Every method that reads answers from this member's applied state
  * and never blocks on other nodes. A prefix of the log is always what it sees: a follower may lag,
  * it is never wrong. Whoever wants the linearizable answer (the broker that serves clients as
- * master) first completes {@link org.ordeal.replication.Replica#readBarrier()}, which confirms by a
- * round of heartbeats to a majority, shared by all barriers that wait at the same time, that this
- * member leads <em>now</em>, and waits until it has applied all that was committed before. No clock
- * is trusted: a leader that was stopped for a minute and resumed answers {@link
- * org.ordeal.replication.ReadBarrier.NotLeader}, not old data.
+ * master) first completes {@link org.ordeal.replication.api.Replica#readBarrier()}, which confirms
+ * by a round of heartbeats to a majority, shared by all barriers that wait at the same time, that
+ * this member leads <em>now</em>, and waits until it has applied all that was committed before. No
+ * clock is trusted: a leader that was stopped for a minute and resumed answers {@link
+ * org.ordeal.replication.api.ReadBarrier.NotLeader}, not old data.
  *
  * <p><b>Not knowing is said.</b> An append whose fate is open (leadership lost or node stopped
- * while the entry was in flight) ends {@link org.ordeal.replication.AppendOutcome.Unknown}; only
- * what certainly never entered any log ends {@link org.ordeal.replication.AppendOutcome.NotStored}.
+ * while the entry was in flight) ends {@link org.ordeal.replication.api.AppendOutcome.Unknown};
+ * only what certainly never entered any log ends {@link
+ * org.ordeal.replication.api.AppendOutcome.NotStored}.
  *
  * <h2>On disk</h2>
  *
@@ -30,7 +32,7 @@
  *   storePathRootDir/
  *     lock                        held while a broker runs
  *     vote                        term and vote, forced before anybody is told ({@code VoteFile})
- *     identity                    which life of this member it is, and of the others ({@code Identity})
+ *     identity                    incarnation ids of this member and the others ({@code Identity})
  *     state/state-N               newest checkpoint: tables, and where each queue ends, as of log index N
  *     state/base-P                the same, as of the beginning of the segment at position P
  *     consumequeue/TOPIC/Q@I/     units of queue Q; I: log index of its first message
@@ -79,8 +81,8 @@
  * and follows ({@code CommittedGuard}).
  *
  * <p>Elections: a follower that has heard nothing for T to 5T/3 ({@link
- * org.ordeal.replication.ReplicaConfig#electionTimeout()}, 600 ms by default) asks for votes, first
- * whether it would get them.
+ * org.ordeal.replication.api.ReplicaConfig#electionTimeout()}, 600 ms by default) asks for votes,
+ * first whether it would get them.
  */
 @NullMarked
 package org.ordeal.replication;

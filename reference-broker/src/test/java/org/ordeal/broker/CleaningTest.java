@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.remoting.RequestCode;
+import org.ordeal.broker.node.BrokerSettings;
+import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.settings.PropertyFile;
 
 /** Settings and commands that delete messages; {@code RetentionTest} shows the deletion itself. */

@@ -17,15 +17,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.ordeal.remoting.RequestCode;
-import org.ordeal.replication.AppendOutcome;
-import org.ordeal.replication.AppendOutcome.Cause;
-import org.ordeal.replication.CommandOutcome;
-import org.ordeal.replication.Fetch;
-import org.ordeal.replication.HeldBack;
-import org.ordeal.replication.MessageDraft;
-import org.ordeal.replication.Replica;
+import org.ordeal.broker.message.StoredMessage;
+import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.replication.Replicas;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.AppendOutcome.Cause;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.Fetch;
+import org.ordeal.replication.api.HeldBack;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.Replica;
 
 /** Delayed and transactional messages, over restarts and refused appends. */
 class HeldBackMessagesTest {

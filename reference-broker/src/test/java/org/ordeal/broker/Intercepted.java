@@ -3,12 +3,12 @@ package org.ordeal.broker;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.function.Function;
-import org.ordeal.replication.Replica;
-import org.ordeal.replication.ReplicaFactory;
 import org.ordeal.replication.Replicas;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaFactory;
 
 /** Real replicas of which a test answers one method. */
-final class Intercepted {
+public final class Intercepted {
   private Intercepted() {}
 
   /**
@@ -16,7 +16,7 @@ final class Intercepted {
    *
    * @param answer gets the arguments of each call; where it is empty, the real method is called
    */
-  static ReplicaFactory replicas(String name, Function<Object[], Optional<?>> answer) {
+  public static ReplicaFactory replicas(String name, Function<Object[], Optional<?>> answer) {
     return config -> {
       var real = Replicas.open(config);
       return (Replica)

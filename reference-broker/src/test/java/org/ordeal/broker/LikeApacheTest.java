@@ -16,11 +16,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.remoting.Bodies;
-import org.ordeal.remoting.Command;
-import org.ordeal.remoting.RequestCode;
-import org.ordeal.remoting.ResponseCode;
-import org.ordeal.replication.TopicConfig;
+import org.ordeal.broker.message.StoredMessage;
+import org.ordeal.broker.node.BrokerSettings;
+import org.ordeal.broker.node.SubscriptionGroups;
+import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.TopicConfig;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.timing.Polling;
 
@@ -62,7 +65,9 @@ class LikeApacheTest {
         requests.ask(
             broker,
             Command.request(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP)
-                .withBody(Bodies.write(Groups.json(name).put("retryQueueNums", retryQueues))));
+                .withBody(
+                    Bodies.write(
+                        SubscriptionGroups.json(name).put("retryQueueNums", retryQueues))));
     assertThat(answer.code()).isZero();
   }
 

@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.remoting.RequestCode;
-import org.ordeal.replication.HeldBack;
+import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.replication.api.HeldBack;
 
 /** Tests what a leader makes of the state that an earlier one left in the log. */
 class NewTermTest {

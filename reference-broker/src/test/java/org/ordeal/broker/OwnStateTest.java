@@ -11,9 +11,11 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.remoting.Command;
-import org.ordeal.remoting.RequestCode;
-import org.ordeal.remoting.ResponseCode;
+import org.ordeal.broker.message.StoredMessage;
+import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.remoting.protocol.ResponseCode;
 
 /** Offsets and topics in which the broker keeps its own state: no client may change them. */
 @SuppressWarnings("NullAway.Init") // set before all

@@ -25,9 +25,10 @@ import org.apache.rocketmq.remoting.protocol.header.ChangeInvisibleTimeRequestHe
 import org.apache.rocketmq.remoting.protocol.header.ExtraInfoUtil;
 import org.apache.rocketmq.remoting.protocol.header.PopMessageRequestHeader;
 import org.junit.jupiter.api.AfterEach;
-import org.ordeal.replication.HeldBack;
-import org.ordeal.replication.ReplicaFactory;
+import org.ordeal.broker.node.Topics;
 import org.ordeal.replication.Replicas;
+import org.ordeal.replication.api.HeldBack;
+import org.ordeal.replication.api.ReplicaFactory;
 
 /** A cluster, and the calls for pops of Apache's client, which also the gRPC proxy makes. */
 @SuppressWarnings({"NullAway.Init", "deprecation"}) // set by start; the way to the calls

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.replication.Replica;
-import org.ordeal.replication.ReplicaConfig;
 import org.ordeal.replication.Replicas;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
 
 /** Pop consumption over a change of leader. */
 class PopIT extends PopCalls {

@@ -15,8 +15,10 @@ import org.apache.rocketmq.client.consumer.AckStatus;
 import org.apache.rocketmq.client.consumer.PopStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.replication.MessageDraft;
+import org.ordeal.broker.message.MessageProperties;
+import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.replication.SimulatedMachine;
+import org.ordeal.replication.api.MessageDraft;
 
 /** Pop consumption on one broker. */
 class PopTest extends PopCalls {

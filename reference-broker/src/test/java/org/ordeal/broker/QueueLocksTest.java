@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.remoting.Bodies;
-import org.ordeal.remoting.Command;
-import org.ordeal.remoting.RequestCode;
+import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.RequestCode;
 
 class QueueLocksTest {
 

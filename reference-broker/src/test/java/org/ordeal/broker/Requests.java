@@ -6,14 +6,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.ordeal.remoting.Command;
+import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Limits;
 import org.ordeal.remoting.RemotingClient;
-import org.ordeal.remoting.RequestCode;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.RequestCode;
 
 /** Sends single requests, as they stand in the protocol. */
-final class Requests implements AutoCloseable {
+public final class Requests implements AutoCloseable {
   private final EventLoops loops = new EventLoops(1);
   private final RemotingClient client =
       new RemotingClient(loops, Limits.DEFAULT, Duration.ofSeconds(5));
@@ -33,7 +34,7 @@ final class Requests implements AutoCloseable {
   /**
    * @param fields names and values by turns
    */
-  Command ask(Broker broker, int code, String... fields) throws Exception {
+  public Command ask(Broker broker, int code, String... fields) throws Exception {
     return ask(broker, request(code, fields));
   }
 
@@ -45,7 +46,7 @@ final class Requests implements AutoCloseable {
     return Command.request(code, named);
   }
 
-  Command createTopic(Broker broker, String topic, int queues) throws Exception {
+  public Command createTopic(Broker broker, String topic, int queues) throws Exception {
     var count = Integer.toString(queues);
     return ask(
         broker,
@@ -63,7 +64,7 @@ final class Requests implements AutoCloseable {
   }
 
   /** Sends a message to queue 0. */
-  Command send(Broker broker, String topic, String body, Map<String, String> properties)
+  public Command send(Broker broker, String topic, String body, Map<String, String> properties)
       throws Exception {
     return ask(
         broker,
@@ -87,7 +88,7 @@ final class Requests implements AutoCloseable {
   }
 
   /** Pulls from queue 0 without waiting. */
-  Command pull(Broker broker, String group, String topic, long offset) throws Exception {
+  public Command pull(Broker broker, String group, String topic, long offset) throws Exception {
     return ask(
         broker,
         RequestCode.PULL_MESSAGE,

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.BrokerSettings;
 import org.ordeal.nameserver.NameServer;
 import org.ordeal.nameserver.NameServerSettings;
 import org.ordeal.replication.FreePorts;
-import org.ordeal.replication.ReplicaFactory;
 import org.ordeal.replication.Replicas;
+import org.ordeal.replication.api.ReplicaFactory;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.settings.SettingsException;
 import org.ordeal.timing.ManualClock;
@@ -21,7 +23,7 @@ import org.ordeal.timing.Polling;
 import org.ordeal.timing.ServerClock;
 
 /** NameServers and brokers in this JVM, on free ports of loopback, in a directory of the test. */
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
   static final String CLUSTER = "TestCluster";
   static final String BROKER = "TestBroker";
 
@@ -57,12 +59,13 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** Starts a cluster whose brokers' timers run only when the test advances {@link #clock()}. */
-  static TestCluster withManualClock(Path directory, int nameServers, int brokers, String more)
+  public static TestCluster withManualClock(
+      Path directory, int nameServers, int brokers, String more)
       throws IOException, SettingsException {
     return withManualClock(directory, nameServers, brokers, more, Replicas::open);
   }
 
-  static TestCluster withManualClock(
+  public static TestCluster withManualClock(
       Path directory, int nameServers, int brokers, String more, ReplicaFactory replicas)
       throws IOException, SettingsException {
     return start(
@@ -129,11 +132,11 @@ final class TestCluster implements AutoCloseable {
     return Files.writeString(file, text);
   }
 
-  void startBroker(int i) throws IOException, SettingsException {
+  public void startBroker(int i) throws IOException, SettingsException {
     startBroker(i, Replicas::open);
   }
 
-  void startBroker(int i, ReplicaFactory replicas) throws IOException, SettingsException {
+  public void startBroker(int i, ReplicaFactory replicas) throws IOException, SettingsException {
     brokers.set(
         i,
         Broker.start(BrokerSettings.from(PropertyFile.read(files.get(i)), null), replicas, clock));
@@ -144,7 +147,7 @@ final class TestCluster implements AutoCloseable {
     write(files.get(i), Files.readString(files.get(i)).replace(before, after));
   }
 
-  void stopBroker(int i) {
+  public void stopBroker(int i) {
     var broker = brokers.get(i);
     if (broker != null) {
       brokers.set(i, null);
@@ -153,7 +156,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** The index of the broker that leads, -1 while none does. */
-  int leader() {
+  public int leader() {
     for (int i = 0; i < brokers.size(); i++) {
       var broker = brokers.get(i);
       if (broker != null && broker.node().leads()) {
@@ -164,7 +167,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** Waits until one leads and every NameServer knows it. */
-  int awaitLeader() {
+  public int awaitLeader() {
     return Polling.await("a leader, known to the NameServers")
         .until(this::registeredLeader, leader -> leader >= 0);
   }
@@ -180,15 +183,15 @@ final class TestCluster implements AutoCloseable {
     return -1;
   }
 
-  ManualClock clock() {
+  public ManualClock clock() {
     return (ManualClock) clock;
   }
 
-  BrokerContext node(int i) {
+  public BrokerContext node(int i) {
     return broker(i).node();
   }
 
-  Broker broker(int i) {
+  public Broker broker(int i) {
     var broker = brokers.get(i);
     if (broker == null) {
       throw new IllegalStateException("Broker " + i + " is stopped.");

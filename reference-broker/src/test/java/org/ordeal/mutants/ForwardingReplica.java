@@ -5,19 +5,19 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.replication.AppendOutcome;
-import org.ordeal.replication.CommandOutcome;
-import org.ordeal.replication.ConsumerOffset;
-import org.ordeal.replication.DataVersion;
-import org.ordeal.replication.Fetch;
-import org.ordeal.replication.Member;
-import org.ordeal.replication.MessageDraft;
-import org.ordeal.replication.ReadBarrier;
-import org.ordeal.replication.Replica;
-import org.ordeal.replication.ReplicaStatus;
-import org.ordeal.replication.RoleView;
-import org.ordeal.replication.SubscriptionGroup;
-import org.ordeal.replication.TopicConfig;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.DataVersion;
+import org.ordeal.replication.api.Fetch;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.ReadBarrier;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaStatus;
+import org.ordeal.replication.api.RoleView;
+import org.ordeal.replication.api.SubscriptionGroup;
+import org.ordeal.replication.api.TopicConfig;
 
 /** A replica that hands everything on to another; a mutant overrides what it breaks. */
 class ForwardingReplica implements Replica {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.ordeal.replication.AppendOutcome;
-import org.ordeal.replication.MessageDraft;
-import org.ordeal.replication.Replica;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.Replica;
 
 /**
  * Acknowledges what the leader has taken when the other members do not answer in time: with the

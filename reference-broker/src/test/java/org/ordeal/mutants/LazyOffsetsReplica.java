@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.ordeal.replication.CommandOutcome;
-import org.ordeal.replication.ConsumerOffset;
-import org.ordeal.replication.Replica;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.Replica;
 
 /**
  * Keeps the committed offsets of consumer groups in the leader's memory, and writes them to the log

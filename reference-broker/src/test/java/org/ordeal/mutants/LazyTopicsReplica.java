@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.ordeal.replication.CommandOutcome;
-import org.ordeal.replication.DataVersion;
-import org.ordeal.replication.Replica;
-import org.ordeal.replication.TopicConfig;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.DataVersion;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.TopicConfig;
 
 /**
  * Tells the other members of a new topic five seconds later, as slaves of Apache's broker learn of

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.ordeal.replication.AppendOutcome;
-import org.ordeal.replication.MessageDraft;
-import org.ordeal.replication.Replica;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.Replica;
 
 /**
  * Offsets that a leader gives to messages when it receives them. It counts from the end that a

@@ -2,10 +2,10 @@ package org.ordeal.mutants;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.ordeal.replication.ReadBarrier;
-import org.ordeal.replication.Replica;
-import org.ordeal.replication.RoleView;
-import org.ordeal.replication.RoleView.Role;
+import org.ordeal.replication.api.ReadBarrier;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.RoleView;
+import org.ordeal.replication.api.RoleView.Role;
 
 /**
  * Believes that it leads until it hears of another leader, and never asks anybody before it answers

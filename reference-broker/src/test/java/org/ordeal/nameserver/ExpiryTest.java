@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.remoting.Command;
 import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Limits;
 import org.ordeal.remoting.RemotingClient;
-import org.ordeal.remoting.RequestCode;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.timing.ManualClock;
 

@@ -20,6 +20,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.HeaderCodec;
+import org.ordeal.remoting.protocol.HeaderFormat;
 
 /** Whatever one connection sends, the server lives and the others are served. */
 @SuppressWarnings("NullAway.Init") // set before each test

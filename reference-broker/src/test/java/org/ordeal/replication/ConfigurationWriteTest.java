@@ -25,7 +25,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
+import org.ordeal.replication.api.SubscriptionGroup;
+import org.ordeal.replication.api.TopicConfig;
+import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.store.SimulatedDisk;
 
 /** Power losses at each step while topics, groups, offsets and the members of a group change. */

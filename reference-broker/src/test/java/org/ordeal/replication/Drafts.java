@@ -13,13 +13,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.ordeal.replication.ReplicaConfig.Flush;
-import org.ordeal.replication.ReplicaConfig.Storage;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.Fetch;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.ReadBarrier;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
+import org.ordeal.replication.api.ReplicaConfig.Storage;
 import org.ordeal.timing.ServerClock;
 
 /** Common fixtures of the tests of this package. */
-final class Drafts {
-  static final InetSocketAddress HOST =
+public final class Drafts {
+  public static final InetSocketAddress HOST =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 10911);
 
   /**
@@ -38,7 +45,7 @@ final class Drafts {
     return draft(topic, queueId, body, "");
   }
 
-  static MessageDraft draft(String topic, int queueId, String body, String properties) {
+  public static MessageDraft draft(String topic, int queueId, String body, String properties) {
     return new MessageDraft(
         topic,
         queueId,
@@ -52,7 +59,7 @@ final class Drafts {
         properties);
   }
 
-  static List<Member> members(int count) throws IOException {
+  public static List<Member> members(int count) throws IOException {
     var members = new ArrayList<Member>();
     for (var port : FreePorts.take(count)) {
       members.add(new Member("n" + members.size(), "127.0.0.1", port));
@@ -60,7 +67,7 @@ final class Drafts {
     return members;
   }
 
-  static ReplicaConfig config(
+  public static ReplicaConfig config(
       Path root, List<Member> members, String self, Flush flush, long segmentBytes) {
     var storage =
         new Storage(flush, Duration.ofMillis(500), 16 << 10, segmentBytes, RETENTION, 2, 2);

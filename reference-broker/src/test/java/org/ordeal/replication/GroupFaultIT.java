@@ -17,7 +17,11 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.ReadBarrier;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
 import org.ordeal.store.SimulatedDisk;
 
 /** A group of three on disks that fail, hang, or lose power. */

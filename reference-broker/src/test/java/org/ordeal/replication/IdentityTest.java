@@ -8,7 +8,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.replication.Identity.Standing;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
 import org.ordeal.store.SimulatedDisk;
 
 class IdentityTest {

@@ -9,7 +9,7 @@ import static org.ordeal.timing.Polling.await;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
 
 class InterruptedReaderTest {
   @TempDir Path root;

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.ordeal.replication.api.CommandOutcome;
 
 /** A change of membership that takes seconds. */
 class MembershipIT {

@@ -12,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.ReadBarrier;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
 
 class MembershipTest {
   private static final PeerId PEER = new PeerId("127.0.0.1", 1);

@@ -19,8 +19,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.replication.AppendOutcome.Cause;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.AppendOutcome.Cause;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.Fetch;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.ReadBarrier;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
+import org.ordeal.replication.api.TopicConfig;
+import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.store.Disk;
 import org.ordeal.store.SimulatedDisk;
 

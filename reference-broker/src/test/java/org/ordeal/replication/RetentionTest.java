@@ -14,7 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.Fetch;
+import org.ordeal.replication.api.HeldBack;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
+import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.store.FileSystemDisk;
 import org.ordeal.timing.ManualClock;
 

@@ -2,6 +2,9 @@ package org.ordeal.replication;
 
 import java.io.IOException;
 import java.util.Random;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.api.ReplicaFactory;
 import org.ordeal.store.SimulatedDisk;
 
 /** Opens a replica on a simulated disk, for tests of a whole broker. */

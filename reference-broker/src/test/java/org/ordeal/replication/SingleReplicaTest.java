@@ -16,7 +16,16 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.Fetch;
+import org.ordeal.replication.api.Member;
+import org.ordeal.replication.api.ReadBarrier;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
+import org.ordeal.replication.api.TopicConfig;
+import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.store.FileSystemDisk;
 
 class SingleReplicaTest {

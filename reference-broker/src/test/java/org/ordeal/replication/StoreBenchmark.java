@@ -11,7 +11,10 @@ import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
+import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.store.FileSystemDisk;
 
 /**

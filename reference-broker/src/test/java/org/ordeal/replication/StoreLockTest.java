@@ -7,7 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.replication.ReplicaConfig.Flush;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
 
 class StoreLockTest {
   @TempDir Path root;

@@ -1,0 +1,248 @@
+package org.ordeal.broker.admin;
+
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.ordeal.broker.node.AppendResponses;
+import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.SubscriptionGroups;
+import org.ordeal.remoting.Exchange;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.ConsumerOffset;
+
+/** Moves a group's offsets at an operator's wish: 222 by time, 314 from another group. */
+final class ResetHandler {
+  private static final Duration CLIENT_TIME = Duration.ofSeconds(5);
+
+  private final BrokerContext node;
+
+  ResetHandler(BrokerContext node) {
+    this.node = node;
+  }
+
+  /**
+   * Commits the new offsets, then tells the group's clients, and answers with a ResetOffsetBody.
+   */
+  void byTime(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var name = fields.required("topic");
+    var group = fields.required("group");
+    long time = fields.large("timestamp", -1);
+    int onlyQueue = fields.number("queueId", -1);
+    long exact = fields.large("offset", -1);
+    boolean force = fields.flag("isForce");
+    SubscriptionGroups.checkChangeable(group);
+    var topic = node.topics().find(name);
+    if (topic == null) {
+      throw AppendResponses.refusal(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
+    }
+    node.readAsLeader(
+        exchange,
+        () -> {
+          var offsets = new ArrayList<ConsumerOffset>();
+          for (int i = 0; i < topic.writeQueueNums(); i++) {
+            if (onlyQueue >= 0 && i != onlyQueue) {
+              continue;
+            }
+            long now = node.replica().consumerOffset(group, name, i);
+            long wanted = exact >= 0 ? checked(name, i, exact) : at(name, i, time);
+            long target = force || now < 0 || wanted < now ? wanted : now;
+            offsets.add(new ConsumerOffset(group, name, i, Math.max(0, target)));
+          }
+          commit(exchange, group, offsets);
+          return null;
+        });
+  }
+
+  private long at(String topic, int queueId, long time) {
+    return time < 0
+        ? node.replica().maxOffset(topic, queueId)
+        : node.replica().offsetByTime(topic, queueId, time);
+  }
+
+  private long checked(String topic, int queueId, long offset) throws BadRequestException {
+    long min = node.replica().minOffset(topic, queueId);
+    long max = node.replica().maxOffset(topic, queueId);
+    if (offset < min || offset > max) {
+      throw AppendResponses.refusal(
+          ResponseCode.SYSTEM_ERROR,
+          "Queue %d of %s has the offsets %d to %d, not %d."
+              .formatted(queueId, topic, min, max, offset));
+    }
+    return offset;
+  }
+
+  private void commit(Exchange exchange, String group, List<ConsumerOffset> offsets) {
+    var _ =
+        node.replica()
+            .commitOffsets(offsets)
+            .thenAccept(
+                outcome -> {
+                  if (!(outcome instanceof CommandOutcome.Done)) {
+                    exchange.reply(AppendResponses.answer(outcome));
+                    return;
+                  }
+                  var body = body(offsets);
+                  tell(group, offsets, body);
+                  exchange.reply(Command.success(body));
+                });
+  }
+
+  private byte[] body(List<ConsumerOffset> offsets) {
+    var table = new LinkedHashMap<ObjectNode, LongNode>();
+    for (var each : offsets) {
+      table.put(node.queue(each.topic(), each.queueId()), LongNode.valueOf(each.offset()));
+    }
+    var body = Bodies.object();
+    Bodies.putObjectKeyed(body, "offsetTable", table);
+    return Bodies.write(body);
+  }
+
+  private void tell(String group, List<ConsumerOffset> offsets, byte[] body) {
+    if (offsets.isEmpty()) {
+      return;
+    }
+    var request =
+        Command.request(
+                RequestCode.RESET_CONSUMER_CLIENT_OFFSET,
+                Map.of(
+                    "topic",
+                    offsets.get(0).topic(),
+                    "group",
+                    group,
+                    "timestamp",
+                    Long.toString(node.clock().millis()),
+                    "isForce", // no client reads it, and all of them demand it
+                    "false"))
+            .withBody(body);
+    node.clients().consumers(group).forEach(each -> each.peer().tell(request));
+  }
+
+  /** Gives one group the offsets of another. */
+  void cloneOffsets(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var from = fields.required("srcGroup");
+    var to = fields.required("destGroup");
+    SubscriptionGroups.checkChangeable(to);
+    var only = fields.text("topic", "");
+    node.readAsLeader(
+        exchange,
+        () -> {
+          var offsets =
+              node.replica().consumerOffsets().stream()
+                  .filter(each -> each.group().equals(from))
+                  .filter(each -> only.isEmpty() || each.topic().equals(only))
+                  .map(each -> new ConsumerOffset(to, each.topic(), each.queueId(), each.offset()))
+                  .toList();
+          if (offsets.isEmpty()) {
+            return Command.success();
+          }
+          AppendResponses.reply(exchange, node.replica().commitOffsets(offsets));
+          return null;
+        });
+  }
+
+  /** The offsets that the group's clients have reached: asked of each of them (223). */
+  void clientOffsets(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var topic = fields.required("topic");
+    var group = fields.required("group");
+    var only = fields.text("clientAddr", "");
+    var members = node.clients().consumers(group);
+    if (members.isEmpty()) {
+      exchange.reply(
+          ResponseCode.SYSTEM_ERROR,
+          "No Any Consumer online in the consumer group: [" + group + "]");
+      return;
+    }
+    var request =
+        Command.request(
+            RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT, Map.of("topic", topic, "group", group));
+    var asked = new LinkedHashMap<String, CompletableFuture<Command>>();
+    for (var each : members) {
+      if (only.isEmpty() || each.id().equals(only)) {
+        asked.put(each.id(), each.peer().ask(request, CLIENT_TIME));
+      }
+    }
+    var _ =
+        CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+            .whenComplete((_, _) -> exchange.reply(consumerStatus(asked)));
+  }
+
+  /** Gathers the answers of clients, leaving out those that did not answer. */
+  private static Command consumerStatus(Map<String, CompletableFuture<Command>> asked) {
+    var body = Bodies.object();
+    var consumers = body.putObject("consumerTable");
+    asked.forEach(
+        (id, answer) -> {
+          var json = answer.isCompletedExceptionally() ? null : answer.join().body();
+          if (json != null) {
+            consumers.putRawValue(
+                id, new RawValue(table(new String(json, StandardCharsets.UTF_8))));
+          }
+        });
+    body.putObject("messageQueueTable");
+    return Command.success(Bodies.write(body));
+  }
+
+  /** The value of messageQueueTable in a client's answer, whose keys are objects. */
+  private static String table(String json) {
+    int name = json.indexOf("\"messageQueueTable\"");
+    int at = name < 0 ? -1 : json.indexOf('{', name);
+    int depth = 0;
+    for (int i = at; i >= 0 && i < json.length(); i++) {
+      if (json.charAt(i) == '{') {
+        depth++;
+      } else if (json.charAt(i) == '}' && --depth == 0) {
+        return json.substring(at, i + 1);
+      }
+    }
+    return "{}";
+  }
+
+  /**
+   * Answers with the lowest offset of each queue among a topic's groups but {@code filterGroups}
+   * (308); with {@link Long#MAX_VALUE} where {@code compareGroup} is behind all of them.
+   */
+  void correction(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var topic = fields.required("topic");
+    var compare = fields.required("compareGroup");
+    var excluded = List.of(fields.text("filterGroups", "").split(","));
+    node.read(
+        exchange,
+        () -> {
+          var lowest = new TreeMap<Integer, Long>();
+          for (var each : node.replica().consumerOffsets()) {
+            if (each.topic().equals(topic)
+                && !excluded.contains(each.group())
+                && each.offset() >= node.replica().minOffset(topic, each.queueId())) {
+              lowest.merge(each.queueId(), each.offset(), Math::min);
+            }
+          }
+          var body = Bodies.object();
+          var corrected = body.putObject("correctionOffsets");
+          lowest.forEach(
+              (queueId, offset) -> {
+                long compared = node.replica().consumerOffset(compare, topic, queueId);
+                corrected.put(
+                    queueId.toString(),
+                    compared >= 0 && compared < offset ? Long.MAX_VALUE : offset);
+              });
+          return Command.success(Bodies.write(body));
+        });
+  }
+}

@@ -1,0 +1,302 @@
+package org.ordeal.broker.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.ordeal.broker.node.AppendResponses;
+import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.SubscriptionGroups;
+import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.Exchange;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.Fields;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.SubscriptionGroup;
+import org.ordeal.replication.api.TopicConfig;
+
+/**
+ * Creates, deletes and shows topics (17, 18, 21, 215, 305, 351) and groups (200, 201, 207, 352).
+ */
+final class TopicHandler {
+  private static final int MAX_QUEUES = 65_536;
+
+  /** Attributes that a topic can have. */
+  private static final List<String> ATTRIBUTES =
+      List.of("cleanup.policy", "message.type", "queue.type");
+
+  private final BrokerContext node;
+  private final Supplier<CompletableFuture<Void>> publish;
+  private final LeaderForwarding leader;
+
+  /**
+   * @param publish tells the NameServers of the topics; completes when they know
+   */
+  TopicHandler(
+      BrokerContext node, Supplier<CompletableFuture<Void>> publish, LeaderForwarding leader) {
+    this.node = node;
+    this.publish = publish;
+    this.leader = leader;
+  }
+
+  void put(Exchange exchange) throws BadRequestException {
+    putAll(exchange, List.of(topic(exchange.fields())));
+  }
+
+  /** Several topics at once: {"topicConfigList":[..]}. */
+  void putList(Exchange exchange) throws BadRequestException {
+    var topics = new ArrayList<TopicConfig>();
+    for (var each : Bodies.read(exchange.request().body()).path("topicConfigList")) {
+      var fields = new HashMap<>(defaults());
+      each.properties().forEach(field -> fields.put(field.getKey(), field.getValue().asText()));
+      fields.put("topic", each.path("topicName").asText());
+      fields.put(
+          "attributes",
+          each.path("attributes").properties().stream()
+              .map(attribute -> attribute.getKey() + "=" + attribute.getValue().asText())
+              .collect(Collectors.joining(",")));
+      topics.add(topic(new Fields(fields)));
+    }
+    putAll(exchange, topics);
+  }
+
+  /** Returns what a topic of a list has unless it says otherwise. */
+  private Map<String, String> defaults() {
+    var queues = Integer.toString(node.settings().defaultQueues());
+    return Map.of(
+        "readQueueNums",
+        queues,
+        "writeQueueNums",
+        queues,
+        "perm",
+        Integer.toString(Topics.PERM_READ | Topics.PERM_WRITE),
+        "topicFilterType",
+        "SINGLE_TAG");
+  }
+
+  private void putAll(Exchange exchange, List<TopicConfig> topics) throws BadRequestException {
+    node.requireLeader();
+    answerPublished(exchange, inTurn(topics, node.replica()::putTopic));
+  }
+
+  /** Makes changes one after another, until one is not done. */
+  private static <T> CompletableFuture<CommandOutcome> inTurn(
+      List<T> each, Function<T, CompletableFuture<CommandOutcome>> change) {
+    var all = CompletableFuture.<CommandOutcome>completedFuture(new CommandOutcome.Done());
+    for (var one : each) {
+      all =
+          all.thenCompose(
+              before ->
+                  before instanceof CommandOutcome.Done
+                      ? change.apply(one)
+                      : CompletableFuture.completedFuture(before));
+    }
+    return all;
+  }
+
+  /** Reads a topic that is to be created or changed. */
+  private TopicConfig topic(Fields fields) throws BadRequestException {
+    var name = fields.required("topic");
+    var objection = node.topics().objection(name);
+    if (objection != null) {
+      throw AppendResponses.refusal(ResponseCode.INVALID_PARAMETER, objection);
+    }
+    if (node.topics().isBuiltIn(name)) {
+      throw AppendResponses.refusal(
+          ResponseCode.INVALID_PARAMETER, "The topic[" + name + "] is conflict with system topic.");
+    }
+    int read = fields.number("readQueueNums");
+    int write = fields.number("writeQueueNums");
+    int perm = fields.number("perm");
+    if (read < 1 || write < 1 || read > MAX_QUEUES || write > MAX_QUEUES || perm < 0 || perm > 7) {
+      throw AppendResponses.refusal(
+          ResponseCode.INVALID_PARAMETER,
+          "A topic has 1 to " + MAX_QUEUES + " queues and a permission from 0 to 7.");
+    }
+    return new TopicConfig(
+        name,
+        read,
+        write,
+        perm,
+        fields.required("topicFilterType"),
+        fields.number("topicSysFlag", 0),
+        fields.flag("order"),
+        attributes(name, fields.text("attributes", "")));
+  }
+
+  /** Answers once the NameServers know, since who has the answer asks for the route next. */
+  private void answerPublished(Exchange exchange, CompletableFuture<CommandOutcome> change) {
+    var _ =
+        change.thenAccept(
+            outcome -> {
+              var told =
+                  outcome instanceof CommandOutcome.Refused
+                      ? CompletableFuture.<Void>completedFuture(null)
+                      : publish.get();
+              var _ = told.thenRun(() -> exchange.reply(AppendResponses.answer(outcome)));
+            });
+  }
+
+  /** {@code +key=value,-key} on top of what the topic has. */
+  private Map<String, String> attributes(String name, String text) throws BadRequestException {
+    var known = node.topics().find(name);
+    var attributes = new HashMap<>(known == null ? Map.<String, String>of() : known.attributes());
+    for (var each : text.split(",")) {
+      if (each.isBlank()) {
+        continue;
+      }
+      int equals = each.indexOf('=');
+      var attribute = each.substring(1, equals < 1 ? each.length() : equals);
+      if (each.matches("[+-].*") && !ATTRIBUTES.contains(attribute)) {
+        throw AppendResponses.refusal(
+            ResponseCode.SYSTEM_ERROR,
+            "unsupported key: "
+                + attribute
+                + "; a topic has the attributes "
+                + String.join(", ", ATTRIBUTES)
+                + ".");
+      }
+      if (each.startsWith("+") && equals > 1) {
+        attributes.put(each.substring(1, equals), each.substring(equals + 1));
+      } else if (each.startsWith("-") && equals < 0) {
+        attributes.remove(each.substring(1));
+      } else {
+        throw AppendResponses.refusal(
+            ResponseCode.SYSTEM_ERROR,
+            "The attribute \"" + each + "\" is neither +key=value nor -key.");
+      }
+    }
+    var type = attributes.getOrDefault("message.type", "NORMAL");
+    if (!"SimpleCQ".equals(attributes.getOrDefault("queue.type", "SimpleCQ"))
+        || "COMPACTION".equals(attributes.get("cleanup.policy"))
+        || !Set.of("UNSPECIFIED", "NORMAL", "FIFO", "DELAY", "TRANSACTION", "MIXED")
+            .contains(type)) {
+      throw AppendResponses.refusal(
+          ResponseCode.SYSTEM_ERROR, "Batch queues and compaction are not served here.");
+    }
+    return attributes;
+  }
+
+  void delete(Exchange exchange) throws BadRequestException {
+    var name = exchange.fields().required("topic");
+    if (node.topics().isBuiltIn(name) || !node.topics().forClients(name)) {
+      throw AppendResponses.refusal(
+          ResponseCode.INVALID_PARAMETER, "The topic[" + name + "] is conflict with system topic.");
+    }
+    if (!node.leads()) {
+      leader.forward(exchange);
+      return;
+    }
+    answerPublished(exchange, node.replica().deleteTopic(name));
+  }
+
+  /** One topic: TopicConfigAndQueueMapping. */
+  void show(Exchange exchange) throws BadRequestException {
+    var name = exchange.fields().required("topic");
+    var topic = node.topics().find(name);
+    if (topic == null) {
+      exchange.reply(ResponseCode.TOPIC_NOT_EXIST, "No topic in this broker. topic: " + name);
+      return;
+    }
+    exchange.reply(Command.success(Bodies.write(Topics.json(topic))));
+  }
+
+  /** All topics: TopicConfigSerializeWrapper. */
+  void showAll(Exchange exchange) {
+    var body = Bodies.object();
+    body.set("dataVersion", node.version(node.replica().topicVersion()));
+    var table = body.putObject("topicConfigTable");
+    node.topics().all().forEach((name, topic) -> table.set(name, Topics.json(topic)));
+    exchange.reply(Command.success(Bodies.write(body)));
+  }
+
+  /** The topics that every broker has. */
+  void systemTopics(Exchange exchange) {
+    var body = Bodies.object();
+    var list = body.putArray("topicList");
+    node.topics().builtInNames().forEach(list::add);
+    exchange.reply(Command.success(Bodies.write(body)));
+  }
+
+  void putGroup(Exchange exchange) throws BadRequestException {
+    var body = Bodies.read(exchange.request().body());
+    putGroups(exchange, List.of(group(body)));
+  }
+
+  /** Several groups at once: {"groupConfigList":[..]}. */
+  void putGroupList(Exchange exchange) throws BadRequestException {
+    var groups = new ArrayList<SubscriptionGroup>();
+    for (var each : Bodies.read(exchange.request().body()).path("groupConfigList")) {
+      groups.add(group(each));
+    }
+    putGroups(exchange, groups);
+  }
+
+  private static SubscriptionGroup group(JsonNode body) throws BadRequestException {
+    var name = body.path("groupName").asText("");
+    if (name.isBlank() || name.length() > 255) {
+      throw AppendResponses.refusal(
+          ResponseCode.INVALID_PARAMETER, "A group's name has 1 to 255 characters.");
+    }
+    var settings = SubscriptionGroups.json(name);
+    body.properties().forEach(setting -> settings.set(setting.getKey(), setting.getValue()));
+    return new SubscriptionGroup(name, Bodies.text(settings));
+  }
+
+  private void putGroups(Exchange exchange, List<SubscriptionGroup> groups)
+      throws BadRequestException {
+    node.requireLeader();
+    AppendResponses.reply(exchange, inTurn(groups, node.replica()::putSubscriptionGroup));
+  }
+
+  void deleteGroup(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var name = fields.required("groupName");
+    SubscriptionGroups.checkChangeable(name);
+    if (!node.leads()) {
+      leader.forward(exchange);
+      return;
+    }
+    AppendResponses.reply(
+        exchange, node.replica().deleteSubscriptionGroup(name, fields.flag("cleanOffset")));
+  }
+
+  void showGroup(Exchange exchange) throws BadRequestException {
+    var name = exchange.fields().required("group");
+    var stored = node.replica().subscriptionGroups().get(name);
+    if (stored != null) {
+      exchange.reply(Command.success(stored.json().getBytes(StandardCharsets.UTF_8)));
+    } else if (node.groups().find(name) != null) {
+      exchange.reply(Command.success(Bodies.write(SubscriptionGroups.json(name))));
+    } else {
+      exchange.reply(
+          ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "No group in this broker. group: " + name);
+    }
+  }
+
+  /** All groups: SubscriptionGroupWrapper. */
+  void showAllGroups(Exchange exchange) throws BadRequestException {
+    var body = Bodies.object();
+    body.set("dataVersion", node.version(node.replica().subscriptionGroupVersion()));
+    body.putObject("forbiddenTable");
+    var table = body.putObject("subscriptionGroupTable");
+    SubscriptionGroups.BUILT_IN.forEach(group -> table.set(group, SubscriptionGroups.json(group)));
+    for (var each : new TreeMap<>(node.replica().subscriptionGroups()).values()) {
+      table.set(each.groupName(), Bodies.readAny(each.json().getBytes(StandardCharsets.UTF_8)));
+    }
+    exchange.reply(
+        Command.success(Bodies.write(body))
+            .withField("totalGroupNum", Integer.toString(table.size())));
+  }
+}

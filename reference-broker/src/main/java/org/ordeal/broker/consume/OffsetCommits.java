@@ -1,0 +1,84 @@
+package org.ordeal.broker.consume;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.Replica;
+
+/**
+ * Commits consumer offsets, several in one entry of the log: while one entry is on its way, what
+ * comes meanwhile is gathered for the next. A later offset for the same queue replaces one that
+ * still waits. Thread-safe.
+ */
+final class OffsetCommits {
+  private record Key(String group, String topic, int queueId) {}
+
+  private static final int MAX_OFFSETS = 1000;
+
+  private final Replica replica;
+  private final Map<Key, ConsumerOffset> waiting = new LinkedHashMap<>();
+  private CompletableFuture<CommandOutcome> next = new CompletableFuture<>();
+  private boolean running;
+
+  OffsetCommits(Replica replica) {
+    this.replica = replica;
+  }
+
+  /** Commits an offset; the future tells what became of the entry that carries it. */
+  CompletableFuture<CommandOutcome> commit(ConsumerOffset offset) {
+    CompletableFuture<CommandOutcome> mine;
+    synchronized (this) {
+      var key = new Key(offset.group(), offset.topic(), offset.queueId());
+      waiting.remove(key);
+      waiting.put(key, offset);
+      mine = next;
+      if (running) {
+        return mine;
+      }
+      running = true;
+    }
+    flush();
+    return mine;
+  }
+
+  private void flush() {
+    List<ConsumerOffset> batch;
+    CompletableFuture<CommandOutcome> told;
+    synchronized (this) {
+      if (waiting.isEmpty()) {
+        running = false;
+        return;
+      }
+      batch = List.copyOf(waiting.values());
+      waiting.clear();
+      told = next;
+      next = new CompletableFuture<>();
+    }
+    var _ =
+        commitAll(batch)
+            .whenCompleteAsync(
+                (outcome, failure) -> {
+                  told.complete(
+                      failure == null ? outcome : new CommandOutcome.Unknown(failure.toString()));
+                  flush();
+                });
+  }
+
+  /** Commits in entries of a limited size; the outcome is that of the first one that failed. */
+  private CompletableFuture<CommandOutcome> commitAll(List<ConsumerOffset> batch) {
+    if (batch.size() <= MAX_OFFSETS) {
+      return replica.commitOffsets(batch);
+    }
+    var rest = batch.subList(MAX_OFFSETS, batch.size());
+    return replica
+        .commitOffsets(batch.subList(0, MAX_OFFSETS))
+        .thenCompose(
+            outcome ->
+                outcome instanceof CommandOutcome.Done
+                    ? commitAll(rest)
+                    : CompletableFuture.completedFuture(outcome));
+  }
+}

@@ -1,0 +1,170 @@
+package org.ordeal.broker.consume;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.ordeal.broker.node.AppendResponses;
+import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.SubscriptionGroups;
+import org.ordeal.remoting.Exchange;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.ConsumerOffset;
+
+/** Serves offsets: of consumers (14, 15, 43), and of queues (29, 30, 31, 32). */
+final class OffsetHandler {
+  private final BrokerContext node;
+  private final OffsetCommits commits;
+
+  OffsetHandler(BrokerContext node, OffsetCommits commits) {
+    this.node = node;
+    this.commits = commits;
+  }
+
+  void queryConsumer(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var group = fields.required("consumerGroup");
+    var topic = fields.required("topic");
+    int queueId = fields.number("queueId");
+    boolean zero = !"false".equals(fields.text("setZeroIfNotFound"));
+    node.readAsLeader(
+        exchange,
+        () -> {
+          long offset = node.replica().consumerOffset(group, topic, queueId);
+          if (offset >= 0) {
+            return offset(offset);
+          }
+          // As Apache's: a new group whose queue still has its first message starts there,
+          // wherever it says that it wants to start.
+          if (zero
+              && node.replica().minOffset(topic, queueId) == 0
+              && node.replica().maxOffset(topic, queueId) > 0) {
+            return offset(0);
+          }
+          return Command.answer(
+              ResponseCode.QUERY_NOT_FOUND, "Not found, maybe this group consumer boot first");
+        });
+  }
+
+  void updateConsumer(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var group = fields.required("consumerGroup");
+    var topic = fields.required("topic");
+    int queueId = fields.number("queueId");
+    long offset = fields.large("commitOffset");
+    SubscriptionGroups.checkChangeable(group);
+    node.requireLeader();
+    if (offset < 0 || queueId < 0) {
+      throw AppendResponses.refusal(ResponseCode.INVALID_PARAMETER, "An offset or queue below 0.");
+    }
+    if (node.topics().find(topic) == null) {
+      throw AppendResponses.refusal(ResponseCode.TOPIC_NOT_EXIST, "Topic " + topic + " not exist!");
+    }
+    var committed = new ConsumerOffset(group, topic, queueId, offset);
+    if (holds(committed)) {
+      // By what this member has: a deposed leader must not take for done what others have undone.
+      node.confirm(
+          exchange,
+          () -> {
+            if (holds(committed)) {
+              exchange.reply(Command.success());
+            } else {
+              AppendResponses.reply(exchange, commits.commit(committed));
+            }
+          });
+    } else {
+      AppendResponses.reply(exchange, commits.commit(committed));
+    }
+  }
+
+  private boolean holds(ConsumerOffset offset) {
+    return node.replica().consumerOffset(offset.group(), offset.topic(), offset.queueId())
+        == offset.offset();
+  }
+
+  void maxOffset(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var topic = fields.required("topic");
+    int queueId = fields.number("queueId");
+    node.readCaughtUp(
+        exchange,
+        () ->
+            BrokerContext.vouched(
+                exchange, offset(node.replica().maxOffset(topic, queueId)), true));
+  }
+
+  void minOffset(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var topic = fields.required("topic");
+    int queueId = fields.number("queueId");
+    node.read(exchange, () -> offset(node.replica().minOffset(topic, queueId)));
+  }
+
+  void searchOffset(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var topic = fields.required("topic");
+    int queueId = fields.number("queueId");
+    long time = fields.large("timestamp");
+    boolean upper = "upper".equalsIgnoreCase(fields.text("boundaryType"));
+    node.readCaughtUp(
+        exchange,
+        () ->
+            offset(
+                upper
+                    ? lastUntil(topic, queueId, time)
+                    : node.replica().offsetByTime(topic, queueId, time)));
+  }
+
+  /** Returns the offset of the last message that was stored at that time or before. */
+  private long lastUntil(String topic, int queueId, long time) {
+    return Math.max(
+        node.replica().minOffset(topic, queueId),
+        node.replica().offsetByTime(topic, queueId, Math.min(time, Long.MAX_VALUE - 1) + 1) - 1);
+  }
+
+  void earliestStoreTime(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var topic = fields.required("topic");
+    int queueId = fields.number("queueId");
+    node.read(
+        exchange,
+        () -> {
+          long min = node.replica().minOffset(topic, queueId);
+          return Command.success(
+              Map.of("timestamp", Long.toString(node.replica().storeTimeAt(topic, queueId, min))));
+        });
+  }
+
+  /**
+   * ConsumerOffsetSerializeWrapper: {"offsetTable":{"topic@group":{"0":12}},
+   * "groupTopicMap":{"group":["topic"]}}.
+   */
+  void allConsumerOffsets(Exchange exchange) {
+    node.read(
+        exchange,
+        () -> {
+          var body = Bodies.object();
+          body.set("dataVersion", node.version(node.replica().consumerOffsetVersion()));
+          var table = body.putObject("offsetTable");
+          var topics = new TreeMap<String, Set<String>>();
+          for (var each : node.replica().consumerOffsets()) {
+            if (!SubscriptionGroups.isLock(each.group())) {
+              table
+                  .withObjectProperty(each.topic() + "@" + each.group())
+                  .put(Integer.toString(each.queueId()), each.offset());
+              topics.computeIfAbsent(each.group(), _ -> new TreeSet<>()).add(each.topic());
+            }
+          }
+          var groups = body.putObject("groupTopicMap");
+          topics.forEach((group, names) -> names.forEach(groups.withArrayProperty(group)::add));
+          return Command.success(Bodies.write(body));
+        });
+  }
+
+  private static Command offset(long offset) {
+    return Command.success(Map.of("offset", Long.toString(offset)));
+  }
+}

@@ -1,0 +1,358 @@
+package org.ordeal.broker.consume;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.broker.delay.PopReceipt;
+import org.ordeal.broker.message.MessageFilter;
+import org.ordeal.broker.message.StoredMessage;
+import org.ordeal.broker.node.AppendResponses;
+import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.Exchange;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.timing.Worker;
+
+/**
+ * Serves pops (200050): messages of any queue of a topic, for a time invisible to the group's other
+ * consumers.
+ *
+ * <p>What is popped gets a {@link PopReceipt} in the log first; then the group's offset moves past
+ * it; then it is given out. A leader that dies in between leaves messages to be popped again, never
+ * skipped ones.
+ */
+final class PopHandler {
+  private static final int MAX_MESSAGES = 32;
+  private static final int MAX_BYTES = 4 << 20;
+  private static final long LATE_MILLIS = 500;
+  private static final int FROM_FIRST = 0;
+
+  /** One pop, as long as it is not answered. */
+  record Pop(
+      Exchange exchange,
+      String group,
+      String topic,
+      int queueId,
+      int maxMessages,
+      long invisibleMillis,
+      int initMode,
+      MessageFilter filter,
+      long untilNanos)
+      implements LongPolls.Poll {
+    String retryTopic() {
+      return PopReceipt.retryTopic(group, topic);
+    }
+  }
+
+  private record Queue(String group, String topic, int queueId) {}
+
+  private final BrokerContext node;
+  private final LongPolls<String, Pop> held;
+
+  /** Queues that a pop takes from now; others pass them by. */
+  private final Set<Queue> taking = ConcurrentHashMap.newKeySet();
+
+  PopHandler(BrokerContext node, Worker deadlines) {
+    this.node = node;
+    this.held = new LongPolls<>(node.clock(), deadlines, this::serve);
+    node.replica().onArrival((topic, _, _) -> arrived(topic));
+  }
+
+  LongPolls<String, Pop> held() {
+    return held;
+  }
+
+  void pop(Exchange exchange) {
+    try {
+      begin(exchange);
+    } catch (BadRequestException e) {
+      exchange.reply(Command.answer(e.code(), e.sentence()).withFields(place(0, 0, 0)));
+    }
+  }
+
+  /** Returns the fields that every answer to a pop has. */
+  private static Map<String, String> place(long popMillis, long invisibleMillis, long rest) {
+    return new TreeMap<>(
+        Map.of(
+            "popTime",
+            Long.toString(popMillis),
+            "invisibleTime",
+            Long.toString(invisibleMillis),
+            "reviveQid",
+            "0",
+            "restNum",
+            Long.toString(rest)));
+  }
+
+  private void begin(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var group = fields.required("consumerGroup");
+    var topic = fields.required("topic");
+    int queueId = fields.number("queueId", -1);
+    int most = fields.number("maxMsgNums");
+    long poll = fields.large("pollTime", 0);
+    long born = fields.large("bornTime", 0);
+    if (born > 0 && node.clock().millis() - born - poll > LATE_MILLIS) {
+      throw node.forbidden(ResponseCode.POLLING_TIMEOUT, "pop message is timeout too much");
+    }
+    if (most > MAX_MESSAGES) {
+      throw node.forbidden(ResponseCode.INVALID_PARAMETER, "pop message's num is greater than 32");
+    }
+    if (!node.settings().timers().enabled()) {
+      throw node.forbidden(
+          ResponseCode.SYSTEM_ERROR, "pop message is forbidden because timerWheelEnable is false");
+    }
+    if (fields.flag("order")) {
+      throw new BadRequestException(
+          ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "Pops in order are not served here.");
+    }
+    PullHandler.check(node, group, topic, Math.max(0, queueId));
+    Topics.checkStorable(PopReceipt.retryTopic(group, topic));
+    node.requireLeader();
+    var pop =
+        new Pop(
+            exchange,
+            group,
+            topic,
+            queueId,
+            Math.max(1, most),
+            Math.max(1, fields.large("invisibleTime")),
+            fields.number("initMode", FROM_FIRST),
+            MessageFilter.parse(
+                fields.text("exp"), fields.text("expType"), node.settings().polling().selectors()),
+            node.clock().nanos() + Math.clamp(poll, 0, 60_000L) * 1_000_000L);
+    var _ =
+        node.topics()
+            .ensure(pop.retryTopic(), 1)
+            .thenAccept(
+                made -> {
+                  if (made instanceof CommandOutcome.Done) {
+                    serve(pop);
+                  } else {
+                    exchange.reply(AppendResponses.answer(made));
+                  }
+                });
+  }
+
+  private void arrived(String topic) {
+    held.resume(topic, _ -> true);
+  }
+
+  private void serve(Pop pop) {
+    node.read(pop.exchange(), () -> take(pop));
+  }
+
+  /** Messages that one pop has taken from its queues so far. */
+  private final class Taken {
+    final long popMillis = node.clock().millis();
+    final List<byte[]> messages = new ArrayList<>();
+    final List<MessageDraft> pointers = new ArrayList<>();
+    final List<ConsumerOffset> offsets = new ArrayList<>();
+    final List<Queue> queues = new ArrayList<>();
+    final List<String> starts = new ArrayList<>();
+    final List<String> popped = new ArrayList<>();
+    int bytes;
+    long rest;
+  }
+
+  private @Nullable Command take(Pop pop) throws BadRequestException {
+    var taken = new Taken();
+    try {
+      for (var queue : queues(pop)) {
+        if (taken.messages.size() < pop.maxMessages()
+            && taken.bytes < MAX_BYTES
+            && taking.add(queue)) {
+          taken.queues.add(queue);
+          take(pop, queue, taken);
+        }
+      }
+    } catch (BadRequestException | RuntimeException e) {
+      release(taken, false);
+      throw e;
+    }
+    if (taken.offsets.isEmpty()) {
+      release(taken, false);
+      nothing(pop);
+      return null;
+    }
+    if (taken.pointers.isEmpty()) {
+      commit(pop, taken);
+      return null;
+    }
+    var _ =
+        node.replica()
+            .append(taken.pointers)
+            .thenAccept(
+                outcome -> {
+                  if (outcome instanceof AppendOutcome.Appended) {
+                    commit(pop, taken);
+                  } else {
+                    release(taken, true);
+                    pop.exchange().reply(AppendResponses.answer(outcome));
+                  }
+                });
+    return null;
+  }
+
+  /** The retry topic's queue first at one pop of five, last otherwise, as with Apache's broker. */
+  private List<Queue> queues(Pop pop) {
+    var queues = new ArrayList<Queue>();
+    var topic = node.topics().find(pop.topic());
+    int count = topic == null ? 0 : topic.readQueueNums();
+    int first = ThreadLocalRandom.current().nextInt(100);
+    for (int i = 0; i < count; i++) {
+      int queueId = (first + i) % count;
+      if (pop.queueId() < 0 || pop.queueId() == queueId) {
+        queues.add(new Queue(pop.group(), pop.topic(), queueId));
+      }
+    }
+    queues.add(first < 20 ? 0 : queues.size(), new Queue(pop.group(), pop.retryTopic(), 0));
+    return queues;
+  }
+
+  private long start(Pop pop, Queue queue) {
+    var replica = node.replica();
+    long committed = replica.consumerOffset(queue.group(), queue.topic(), queue.queueId());
+    long min = replica.minOffset(queue.topic(), queue.queueId());
+    if (committed >= 0) {
+      return committed;
+    }
+    // As with Apache's: a queue that still has its first message is read from there in any case.
+    return pop.initMode() == FROM_FIRST || min == 0 || !queue.topic().equals(pop.topic())
+        ? min
+        : Math.max(min, replica.maxOffset(queue.topic(), queue.queueId()) - 1);
+  }
+
+  private void take(Pop pop, Queue queue, Taken taken) throws BadRequestException {
+    long start = start(pop, queue);
+    boolean retry = !queue.topic().equals(pop.topic());
+    var found =
+        (retry ? MessageFilter.ALL : pop.filter())
+            .fetch(
+                node.replica(),
+                queue.topic(),
+                queue.queueId(),
+                start,
+                pop.maxMessages() - taken.messages.size(),
+                MAX_BYTES - taken.bytes);
+    if (found.nextOffset() != start) {
+      taken.offsets.add(
+          new ConsumerOffset(queue.group(), queue.topic(), queue.queueId(), found.nextOffset()));
+      taken.rest += found.maxOffset() - found.nextOffset();
+    }
+    if (found.count() == 0) {
+      return;
+    }
+    var offsets = new ArrayList<String>();
+    for (var bytes : StoredMessage.split(found.messages())) {
+      long offset = StoredMessage.queueOffset(bytes);
+      var receipt =
+          new PopReceipt(queue.group(), queue.topic(), queue.queueId(), offset, taken.popMillis);
+      taken.pointers.add(
+          receipt.pointer(StoredMessage.commitLogOffset(bytes), pop.invisibleMillis(), node));
+      offsets.add(Long.toString(offset));
+      taken.messages.add(retry ? retried(bytes, pop.topic(), proof(pop, start, receipt)) : bytes);
+      taken.bytes += bytes.length;
+    }
+    var mark = (retry ? "1 " : "0 ") + queue.queueId() + " ";
+    taken.starts.add(mark + start);
+    taken.popped.add(mark + String.join(",", offsets));
+  }
+
+  /**
+   * Returns a message of the retry topic under its original topic. One without room for the proof
+   * keeps the retry topic's name, from which Apache's clients derive the proof themselves.
+   */
+  private static byte[] retried(byte[] encoded, String topic, Map<String, String> proof) {
+    return StoredMessage.hasRoom(encoded, proof)
+        ? StoredMessage.withPlace(encoded, topic, 0, proof)
+        : encoded;
+  }
+
+  /** The property by which a client acknowledges a message that came from the retry topic. */
+  private Map<String, String> proof(Pop pop, long start, PopReceipt receipt) {
+    return Map.of(
+        "POP_CK",
+        "%d %d %d 0 1 %s 0 %d"
+            .formatted(
+                start,
+                receipt.popMillis(),
+                pop.invisibleMillis(),
+                node.settings().brokerName(),
+                receipt.offset()));
+  }
+
+  private void commit(Pop pop, Taken taken) {
+    var _ =
+        node.replica()
+            .commitOffsets(taken.offsets)
+            .thenAccept(
+                outcome -> {
+                  release(taken, taken.rest > 0);
+                  if (!(outcome instanceof CommandOutcome.Done)) {
+                    pop.exchange().reply(AppendResponses.answer(outcome));
+                  } else if (taken.messages.isEmpty()) {
+                    serve(pop); // Nothing matched so far; perhaps behind it.
+                  } else {
+                    pop.exchange().reply(answer(pop, taken));
+                  }
+                });
+  }
+
+  private Command answer(Pop pop, Taken taken) {
+    node.counters().given(pop.topic(), pop.group(), taken.messages.size(), taken.bytes);
+    var fields = place(taken.popMillis, pop.invisibleMillis(), taken.rest);
+    fields.put("startOffsetInfo", String.join(";", taken.starts));
+    fields.put("msgOffsetInfo", String.join(";", taken.popped));
+    return Command.success(fields).withBody(StoredMessage.join(taken.messages));
+  }
+
+  private void release(Taken taken, boolean more) {
+    taken.queues.forEach(taking::remove);
+    if (more) {
+      taken.queues.stream().map(Queue::topic).distinct().forEach(this::arrived);
+    }
+  }
+
+  /** Says that there is nothing, or waits, once it is certain that this member leads. */
+  private void nothing(Pop pop) {
+    node.confirm(
+        pop.exchange(),
+        () -> {
+          boolean waits = pop.mayWait(node.clock());
+          if (waits && held.hold(pop, List.of(pop.topic(), pop.retryTopic()))) {
+            if (mayFind(pop) && held.release(pop)) {
+              serve(pop); // It came between the look and the hold.
+            }
+            return;
+          }
+          var fields = place(node.clock().millis(), pop.invisibleMillis(), 0);
+          fields.put("startOffsetInfo", "");
+          fields.put("msgOffsetInfo", "");
+          pop.exchange()
+              .reply(
+                  Command.success(fields)
+                      .withCode(waits ? ResponseCode.POLLING_FULL : ResponseCode.POLLING_TIMEOUT));
+        });
+  }
+
+  private boolean mayFind(Pop pop) {
+    return queues(pop).stream()
+        .anyMatch(
+            queue ->
+                !taking.contains(queue)
+                    && node.replica().maxOffset(queue.topic(), queue.queueId())
+                        > start(pop, queue));
+  }
+}

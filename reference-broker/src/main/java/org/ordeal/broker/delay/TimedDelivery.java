@@ -1,0 +1,340 @@
+package org.ordeal.broker.delay;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.broker.message.MessageProperties;
+import org.ordeal.broker.message.StoredMessage;
+import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.BrokerSettings;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.AppendOutcome.Cause;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.timing.Worker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds messages back until an exact time, and recalls them.
+ *
+ * <p>The leader appends what is due to the true topic <em>and</em> its mark in one atomic append
+ * ({@link TimerQueue}), so a message is delivered exactly once, whoever leads. A recall appends the
+ * mark alone. Popped messages come back in the same way ({@link PopReceipt}).
+ *
+ * <p>Times have RocketMQ's precision: a message is never early and at most a second late.
+ */
+public final class TimedDelivery implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(TimedDelivery.class);
+
+  /** RocketMQ's timerPrecisionMs. */
+  private static final long PRECISION_MILLIS = 1000;
+
+  private static final Duration TICK = Duration.ofMillis(50);
+  private static final int MOST_WAITING = 1_000_000;
+  private static final int MAX_ENDINGS = 1000;
+
+  /**
+   * Bytes of bodies that complete a batch, counted after pop pointers are resolved. With one more
+   * message (12 MiB) and all properties (2 MiB), a batch fits into an entry of the log (32 MiB).
+   */
+  private static final int BATCH_BODY_BYTES = 1 << 20;
+
+  /** Ended messages among those that wait, past which the oldest that wait are moved. */
+  private static final int MANY_ENDED = 10_000;
+
+  private final BrokerContext node;
+  private final Replica replica;
+  private final BrokerSettings.Timers settings;
+  private final int manyEnded;
+  private final Worker worker;
+
+  private final Queue<Ending> endings = new ConcurrentLinkedQueue<>();
+  private @Nullable TimerQueue queue;
+  private volatile int waiting;
+
+  public TimedDelivery(BrokerContext node) {
+    this(node, MANY_ENDED);
+  }
+
+  /** For tests, which cannot wait for many. */
+  TimedDelivery(BrokerContext node, int manyEnded) {
+    this.manyEnded = manyEnded;
+    this.node = node;
+    this.worker = new Worker("timed-delivery", node.clock());
+    this.replica = node.replica();
+    this.settings = node.settings().timers();
+  }
+
+  public void start() {
+    worker.repeat(TICK, this::tick);
+  }
+
+  /**
+   * Returns the place of a message until its time; null where it names none, or one that has come.
+   * Its true place is added to the properties.
+   */
+  DelayedDelivery.@Nullable Place divert(String topic, int queueId, Map<String, String> properties)
+      throws BadRequestException {
+    long now = node.clock().millis();
+    long time = time(properties, now);
+    if (time <= now) {
+      return null;
+    }
+    if (!settings.enabled()) {
+      throw new BadRequestException(
+          ResponseCode.SYSTEM_ERROR,
+          "accurate timer message is not enabled, timerWheelEnable is false");
+    }
+    if (time - now > settings.maxDelay().toMillis()) {
+      throw illegal();
+    }
+    if (waiting > MOST_WAITING) {
+      throw new BadRequestException(
+          ResponseCode.SYSTEM_BUSY,
+          "timer message is under flow control: " + waiting + " messages wait for their time");
+    }
+    properties.put(MessageProperties.TIMER_OUT, Long.toString(outMillis(time)));
+    properties.put(MessageProperties.REAL_TOPIC, topic);
+    properties.put(MessageProperties.REAL_QUEUE_ID, Integer.toString(queueId));
+    return new DelayedDelivery.Place(Replica.TIMER_TOPIC, 0);
+  }
+
+  /** Returns what {@code TIMER_OUT_MS} says for a time: the last whole second before it. */
+  public static long outMillis(long timeMillis) {
+    return (timeMillis - 1) / PRECISION_MILLIS * PRECISION_MILLIS;
+  }
+
+  /** Returns when a message with this {@code TIMER_OUT_MS} is delivered. */
+  static long dueMillis(long outMillis) {
+    return outMillis + PRECISION_MILLIS;
+  }
+
+  /** The time at which a message is wanted, -1 where it names none. */
+  private long time(Map<String, String> properties, long now) throws BadRequestException {
+    if (properties.containsKey(MessageProperties.TIMER_OUT)) {
+      return -1; // It has waited already.
+    }
+    var seconds = properties.get(MessageProperties.TIMER_DELAY_SECONDS);
+    var millis = properties.get(MessageProperties.TIMER_DELAY_MILLIS);
+    var time = properties.get(MessageProperties.TIMER_DELIVER_MILLIS);
+    try {
+      if (seconds != null) {
+        return Math.addExact(now, Math.multiplyExact(Long.parseLong(seconds), 1000L));
+      }
+      if (millis != null) {
+        return Math.addExact(now, Long.parseLong(millis));
+      }
+      return time == null ? -1 : Long.parseLong(time);
+    } catch (NumberFormatException | ArithmeticException e) {
+      throw illegal();
+    }
+  }
+
+  private BadRequestException illegal() {
+    return new BadRequestException(
+        ResponseCode.MESSAGE_ILLEGAL,
+        "timer message illegal, the delay time should not be bigger than the max delay "
+            + settings.maxDelay().toMillis()
+            + "ms; or if set del msg, the delay time should be bigger than the current time");
+  }
+
+  // --- on the worker's thread
+
+  private void tick() throws BadRequestException, InterruptedException {
+    var now = current();
+    if (now != null) {
+      deliver(now);
+      now.advance();
+    }
+  }
+
+  /** Returns the queue as the leader knows it, up to date; null where this member does not lead. */
+  private @Nullable TimerQueue current() throws BadRequestException, InterruptedException {
+    var role = replica.role();
+    if (!role.leads()) {
+      queue = null;
+      waiting = 0;
+      return null;
+    }
+    var known = queue;
+    if (known == null || !known.isOf(role.term())) {
+      known = TimerQueue.open(node, role.term(), manyEnded);
+      queue = known;
+    }
+    if (known != null) {
+      known.update();
+      waiting = known.size();
+    }
+    return known;
+  }
+
+  private void deliver(TimerQueue now) throws BadRequestException, InterruptedException {
+    for (var due = now.takeDue(); !due.isEmpty(); due = now.takeDue()) {
+      try {
+        var messages = now.read(due.stream().map(PendingTimers.Timer::offset).toList());
+        var drafts = new ArrayList<MessageDraft>();
+        var ended = new ArrayList<Long>();
+        int bytes = 0;
+        for (var message : messages) {
+          ended.add(message.queueOffset());
+          var draft = deliverable(message);
+          if (draft != null) {
+            drafts.add(draft);
+            bytes += draft.body().length;
+          }
+          if (bytes >= BATCH_BODY_BYTES) {
+            break;
+          }
+        }
+        if (!ended.isEmpty() && !(now.end(ended, drafts) instanceof AppendOutcome.Appended)) {
+          return;
+        }
+      } finally {
+        now.putBack(due);
+      }
+    }
+  }
+
+  private @Nullable MessageDraft deliverable(StoredMessage message) throws BadRequestException {
+    long source = PopReceipt.source(message);
+    if (source < 0) {
+      return Undeliverable.draftOrSetAside(node.topics(), message, message::toTruePlace);
+    }
+    var bytes = replica.messageAt(source);
+    if (bytes == null) {
+      log.warn("An unacknowledged message of {} was deleted by age.", message.realTopic());
+      return null;
+    }
+    var popped = StoredMessage.decode(bytes);
+    return Undeliverable.draftOrSetAside(
+        node.topics(), popped, () -> PopReceipt.comeBack(message, popped));
+  }
+
+  // --- ending before the time
+
+  /** Makes what takes the place of a message that waits no more; null for nothing. */
+  @FunctionalInterface
+  public interface Successor {
+    @Nullable MessageDraft of(StoredMessage waiting);
+  }
+
+  /** A message that somebody wants to wait no more. */
+  private record Ending(
+      String topic,
+      String id,
+      Predicate<StoredMessage> meant,
+      Successor successor,
+      CompletableFuture<AppendOutcome> outcome) {}
+
+  /** Ends the waiting of a message, so that it is never delivered. */
+  public CompletableFuture<AppendOutcome> recall(String topic, String id) {
+    return replace(topic, id, _ -> null);
+  }
+
+  /** Recalls the message with this {@code TIMER_OUT_MS}: one id may be sent for several times. */
+  public CompletableFuture<AppendOutcome> recall(String topic, String id, long outMillis) {
+    var out = Long.toString(outMillis);
+    return submit(
+        topic,
+        id,
+        waiting -> out.equals(waiting.properties().get(MessageProperties.TIMER_OUT)),
+        _ -> null);
+  }
+
+  /**
+   * Ends the waiting of a message; those that come together are ended together.
+   *
+   * @param topic the topic that it would go to
+   * @param id its UNIQ_KEY
+   * @param successor appended in the same entry of the log
+   * @return appended also where there is none that waits; then nothing of it will be delivered
+   */
+  public CompletableFuture<AppendOutcome> replace(String topic, String id, Successor successor) {
+    return submit(topic, id, _ -> true, successor);
+  }
+
+  private CompletableFuture<AppendOutcome> submit(
+      String topic, String id, Predicate<StoredMessage> meant, Successor successor) {
+    var ending = new Ending(topic, id, meant, successor, new CompletableFuture<>());
+    endings.add(ending);
+    if (!worker.offer(this::endAll)) {
+      ending.outcome.complete(
+          new AppendOutcome.NotStored(Cause.UNAVAILABLE, "This member is shutting down."));
+    }
+    return ending.outcome;
+  }
+
+  private void endAll() {
+    var taken = new ArrayList<Ending>();
+    for (var next = endings.poll(); next != null; next = endings.poll()) {
+      taken.add(next);
+      if (taken.size() >= MAX_ENDINGS) {
+        break;
+      }
+    }
+    if (taken.isEmpty()) {
+      return;
+    }
+    AppendOutcome outcome;
+    try {
+      outcome = end(taken);
+    } catch (BadRequestException e) {
+      outcome = new AppendOutcome.Unknown(e.sentence());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      outcome = new AppendOutcome.Unknown("This member is shutting down.");
+    } catch (RuntimeException e) {
+      log.error("Messages that wait for their time could not be ended.", e);
+      outcome = new AppendOutcome.Unknown(e.toString());
+    }
+    for (var each : taken) {
+      each.outcome.complete(outcome);
+    }
+  }
+
+  private AppendOutcome end(List<Ending> endings) throws BadRequestException, InterruptedException {
+    var now = current();
+    if (now == null) {
+      return new AppendOutcome.NotStored(Cause.NOT_LEADER, "This member does not lead.");
+    }
+    var offsets = new LinkedHashSet<Long>();
+    var drafts = new ArrayList<MessageDraft>();
+    for (var ending : endings) {
+      for (var each :
+          replica.messagesByKey(Replica.TIMER_TOPIC, ending.id, 64, 0, Long.MAX_VALUE)) {
+        var message = StoredMessage.decode(each);
+        if (now.waits(message.queueOffset())
+            && ending.id.equals(message.properties().get(MessageProperties.UNIQ_KEY))
+            && ending.topic.equals(message.realTopic())
+            && ending.meant.test(message)
+            && offsets.add(message.queueOffset())) {
+          var draft = ending.successor.of(message);
+          if (draft != null) {
+            drafts.add(draft);
+          }
+        }
+      }
+    }
+    if (!offsets.isEmpty()) {
+      return now.end(offsets, drafts);
+    }
+    return now.isComplete()
+        ? new AppendOutcome.Appended(List.of(), 0)
+        : new AppendOutcome.NotStored(Cause.NOT_LEADER, "Leadership could not be confirmed.");
+  }
+
+  @Override
+  public void close() {
+    worker.close();
+  }
+}

@@ -1,0 +1,132 @@
+package org.ordeal.broker.node;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.HeldBack;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.SubscriptionGroup;
+
+/** The subscription groups: created by an operator, or by the first consumer. Thread-safe. */
+public final class SubscriptionGroups {
+  /** Settings of a group that the broker itself uses. */
+  public record Settings(
+      boolean consumeEnable,
+      boolean broadcastEnable,
+      boolean membersTold,
+      int retryQueues,
+      int retryMaxTimes) {
+    static final Settings DEFAULT = new Settings(true, true, true, 1, 16);
+  }
+
+  /** SubscriptionGroups of RocketMQ's own tools, which exist from the start. */
+  public static final List<String> BUILT_IN = List.of("SELF_TEST_C_GROUP", "TOOLS_CONSUMER");
+
+  public static final String LOCK_PREFIX = "CID_RMQ_SYS_LOCK_";
+
+  private record Read(String json, Settings settings) {}
+
+  private final Replica replica;
+  private final boolean autoCreate;
+  private final Map<String, Read> read = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<CommandOutcome>> creating = new ConcurrentHashMap<>();
+
+  public SubscriptionGroups(Replica replica, boolean autoCreate) {
+    this.replica = replica;
+    this.autoCreate = autoCreate;
+  }
+
+  /** Settings of a group; null where it does not exist and may not come by itself. */
+  public @Nullable Settings find(String group) {
+    var stored = replica.subscriptionGroups().get(group);
+    if (stored == null) {
+      return autoCreate || isSystem(group) ? Settings.DEFAULT : null;
+    }
+    var known = read.get(group);
+    if (known == null || !known.json().equals(stored.json())) {
+      known = new Read(stored.json(), parse(stored.json()));
+      read.put(group, known);
+    }
+    return known.settings();
+  }
+
+  /** Refuses a group whose offsets are the broker's own state: its progress, or its locks. */
+  public static void checkChangeable(String group) throws BadRequestException {
+    if (isLock(group)
+        || Arrays.stream(HeldBack.values()).anyMatch(each -> each.group().equals(group))) {
+      throw AppendResponses.refusal(
+          ResponseCode.NO_PERMISSION,
+          "The offsets of the group %s belong to the broker. Use another group.".formatted(group));
+    }
+  }
+
+  /** Returns whether the offsets of a group stand for the locks of another group. */
+  public static boolean isLock(String group) {
+    return group.startsWith(LOCK_PREFIX);
+  }
+
+  private static boolean isSystem(String group) {
+    return group.startsWith("CID_RMQ_SYS_") || BUILT_IN.contains(group);
+  }
+
+  private static Settings parse(String json) {
+    try {
+      var tree = Bodies.read(json.getBytes(StandardCharsets.UTF_8));
+      return new Settings(
+          tree.path("consumeEnable").asBoolean(true),
+          tree.path("consumeBroadcastEnable").asBoolean(true),
+          tree.path("notifyConsumerIdsChangedEnable").asBoolean(true),
+          tree.path("retryQueueNums").asInt(1),
+          tree.path("retryMaxTimes").asInt(16));
+    } catch (BadRequestException e) {
+      return Settings.DEFAULT;
+    }
+  }
+
+  /**
+   * Makes a group known that a consumer has brought, where that is allowed.
+   *
+   * @return completes when that has been tried
+   */
+  public CompletableFuture<CommandOutcome> ensure(String group) {
+    if (!autoCreate || replica.subscriptionGroups().containsKey(group) || !replica.role().leads()) {
+      return CompletableFuture.completedFuture(new CommandOutcome.Done());
+    }
+    return creating.computeIfAbsent(
+        group,
+        name -> {
+          var future =
+              replica.putSubscriptionGroup(new SubscriptionGroup(name, Bodies.text(json(name))));
+          var _ = future.whenCompleteAsync((_, _) -> creating.remove(name));
+          return future;
+        });
+  }
+
+  /** SubscriptionGroupConfig with RocketMQ's defaults. */
+  public static ObjectNode json(String group) {
+    var node = Bodies.object();
+    node.putObject("attributes");
+    node.putObject("groupRetryPolicy").put("type", "CUSTOMIZED");
+    return node.put("brokerId", 0)
+        .put("consumeBroadcastEnable", true)
+        .put("consumeEnable", true)
+        .put("consumeFromMinEnable", true)
+        .put("consumeMessageOrderly", false)
+        .put("consumeTimeoutMinute", 15)
+        .put("groupName", group)
+        .put("groupSysFlag", 0)
+        .put("notifyConsumerIdsChangedEnable", true)
+        .put("retryMaxTimes", 16)
+        .put("retryQueueNums", 1)
+        .put("whichBrokerWhenConsumeSlowly", 1);
+  }
+}

@@ -1,0 +1,116 @@
+package org.ordeal.broker.send;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.broker.delay.DelayedDelivery;
+import org.ordeal.broker.message.MessageProperties;
+import org.ordeal.broker.message.StoredMessage;
+import org.ordeal.broker.node.AppendResponses;
+import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.Exchange;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.TopicConfig;
+
+/** Takes back messages that a consumer could not use (36): to be tried later, or never again. */
+final class SendBackHandler {
+  /** The first retry waits as long as this level. */
+  private static final int FIRST_DELAY_LEVEL = 3;
+
+  private final BrokerContext node;
+  private final DelayedDelivery delayed;
+
+  SendBackHandler(BrokerContext node, DelayedDelivery delayed) {
+    this.node = node;
+    this.delayed = delayed;
+  }
+
+  void takeBack(Exchange exchange) throws BadRequestException {
+    var fields = exchange.fields();
+    var group = fields.required("group");
+    long offset = fields.large("offset");
+    int level = fields.number("delayLevel");
+    node.requireLeader();
+    var settings = node.groups().find(group);
+    if (settings == null) {
+      throw AppendResponses.refusal(
+          ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group not exist, " + group);
+    }
+    if (settings.retryQueues() <= 0) {
+      exchange.reply(Command.success());
+      return;
+    }
+    int limit = fields.number("maxReconsumeTimes", settings.retryMaxTimes());
+    node.read(
+        exchange,
+        () -> {
+          var bytes = node.replica().messageAt(offset);
+          if (bytes == null) {
+            return AppendResponses.refused(
+                ResponseCode.SYSTEM_ERROR, "look message by offset failed, " + offset);
+          }
+          var message = StoredMessage.decode(bytes);
+          node.counters().traffic().givenBack(message.topic(), group);
+          boolean dead = message.reconsumeTimes() >= limit || level < 0;
+          var target = (dead ? Topics.DEAD_LETTER_PREFIX : Topics.RETRY_PREFIX) + group;
+          Topics.checkStorable(target);
+          int queues = dead ? 1 : settings.retryQueues();
+          var _ =
+              node.topics()
+                  .ensure(target, queues)
+                  .thenAccept(
+                      outcome ->
+                          BrokerContext.answer(
+                              exchange, () -> append(exchange, outcome, message, target, level)));
+          return null;
+        });
+  }
+
+  private MessageDraft draft(StoredMessage message, TopicConfig retryTopic, int level)
+      throws BadRequestException {
+    var target = retryTopic.topicName();
+    // The group's retryQueueNums may have been raised since the topic was made.
+    int queues = Math.min(retryTopic.readQueueNums(), retryTopic.writeQueueNums());
+    var properties = new LinkedHashMap<>(message.properties());
+    properties.putIfAbsent(MessageProperties.RETRY_TOPIC, message.topic());
+    properties.putIfAbsent(MessageProperties.ORIGIN_MESSAGE_ID, message.messageId());
+    properties.remove(MessageProperties.DELAY);
+    properties.put(MessageProperties.WAIT, "false");
+    var topic = target;
+    int queueId = ThreadLocalRandom.current().nextInt(queues);
+    if (target.startsWith(Topics.DEAD_LETTER_PREFIX)) {
+      properties.putIfAbsent(MessageProperties.DLQ_ORIGIN_TOPIC, message.topic());
+      properties.putIfAbsent(MessageProperties.DLQ_ORIGIN_MESSAGE_ID, message.messageId());
+    } else {
+      int wait = level > 0 ? level : FIRST_DELAY_LEVEL + message.reconsumeTimes();
+      properties.put(MessageProperties.DELAY, Integer.toString(wait));
+      var place = delayed.divert(target, queueId, properties);
+      if (place != null) {
+        topic = place.topic();
+        queueId = place.queueId();
+      }
+    }
+    return message.movedTo(
+        topic, queueId, properties, message.sysFlag(), message.reconsumeTimes() + 1, 0);
+  }
+
+  private @Nullable Command append(
+      Exchange exchange, CommandOutcome made, StoredMessage message, String target, int level)
+      throws BadRequestException {
+    var topic = node.topics().find(target);
+    if (!(made instanceof CommandOutcome.Done) || topic == null) {
+      return AppendResponses.refused(
+          ResponseCode.SYSTEM_BUSY, "The topic " + target + " could not be created: " + made);
+    }
+    var _ =
+        node.append(List.of(draft(message, topic, level)))
+            .thenAccept(outcome -> exchange.reply(AppendResponses.answer(outcome)));
+    return null;
+  }
+}

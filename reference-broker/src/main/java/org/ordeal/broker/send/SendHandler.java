@@ -1,0 +1,386 @@
+package org.ordeal.broker.send;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import org.ordeal.broker.delay.DelayedDelivery;
+import org.ordeal.broker.message.MessageProperties;
+import org.ordeal.broker.node.AppendResponses;
+import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.BrokerSettings;
+import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.Exchange;
+import org.ordeal.remoting.protocol.BadRequestException;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.Fields;
+import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.TopicConfig;
+
+/** Takes messages: 10, 310 and 320. */
+final class SendHandler {
+  private static final int COMPRESSED = 1;
+  private static final int MULTI_TAGS = 2;
+  private static final int TRANSACTION_BITS = 12;
+
+  private final BrokerContext node;
+  private final DelayedDelivery delayed;
+
+  SendHandler(BrokerContext node, DelayedDelivery delayed) {
+    this.node = node;
+    this.delayed = delayed;
+  }
+
+  /** The header of a send, whichever of its two spellings came. */
+  private record Header(
+      String group,
+      String topic,
+      String defaultTopic,
+      int defaultQueues,
+      int queueId,
+      int sysFlag,
+      long bornTimestamp,
+      int flag,
+      String properties,
+      int reconsumeTimes,
+      int maxReconsumeTimes,
+      boolean batch) {
+
+    static Header read(Command request) throws BadRequestException {
+      var fields = Fields.of(request);
+      boolean brief = request.code() != RequestCode.SEND_MESSAGE;
+      return new Header(
+          fields.text(brief ? "a" : "producerGroup", ""),
+          fields.required(brief ? "b" : "topic"),
+          fields.text(brief ? "c" : "defaultTopic", Topics.AUTO_CREATE_KEY),
+          fields.number(brief ? "d" : "defaultTopicQueueNums", 4),
+          fields.number(brief ? "e" : "queueId"),
+          fields.number(brief ? "f" : "sysFlag"),
+          fields.large(brief ? "g" : "bornTimestamp"),
+          fields.number(brief ? "h" : "flag"),
+          fields.text(brief ? "i" : "properties", ""),
+          fields.number(brief ? "j" : "reconsumeTimes", 0),
+          fields.number(brief ? "l" : "maxReconsumeTimes", -1),
+          fields.flag(brief ? "m" : "batch") || request.code() == RequestCode.SEND_BATCH_MESSAGE);
+    }
+  }
+
+  /** Takes the messages of a request. Refusals prove that nothing was stored. */
+  void send(Exchange exchange) {
+    Header header;
+    try {
+      header = Header.read(exchange.request());
+    } catch (BadRequestException e) {
+      node.counters().putRefused.increment();
+      exchange.reply(AppendResponses.refused(e.code(), e.sentence()));
+      return;
+    }
+    try {
+      if (!node.leads()) {
+        refuse(exchange, node.notLeader());
+        return;
+      }
+      if ((node.settings().permission() & Topics.PERM_WRITE) == 0) {
+        throw node.forbidden(ResponseCode.NO_PERMISSION, "sending message is forbidden");
+      }
+      node.topics().checkSendable(header.topic());
+      var topic = node.topics().find(header.topic());
+      if (topic != null) {
+        append(exchange, header, topic);
+      } else {
+        create(exchange, header);
+      }
+    } catch (BadRequestException e) {
+      refuse(exchange, AppendResponses.refused(e.code(), e.sentence()));
+    }
+  }
+
+  private void refuse(Exchange exchange, Command answer) {
+    node.counters().putRefused.increment();
+    exchange.reply(answer.withFields(MessageProperties.REGION_AND_TRACE));
+  }
+
+  private void create(Exchange exchange, Header header) throws BadRequestException {
+    var config =
+        node.topics().forMessage(header.topic(), header.defaultTopic(), header.defaultQueues());
+    var _ =
+        node.topics()
+            .ensure(config)
+            .thenAccept(
+                outcome -> {
+                  if (!(outcome instanceof CommandOutcome.Done)) {
+                    // Nothing of the message itself was tried, whatever became of the topic.
+                    refuse(
+                        exchange,
+                        AppendResponses.refused(
+                            ResponseCode.SYSTEM_BUSY,
+                            "The topic " + header.topic() + " could not be created: " + outcome));
+                    return;
+                  }
+                  try {
+                    var topic = node.topics().find(header.topic());
+                    append(exchange, header, topic == null ? config : topic);
+                  } catch (BadRequestException e) {
+                    refuse(exchange, AppendResponses.refused(e.code(), e.sentence()));
+                  }
+                });
+  }
+
+  private void append(Exchange exchange, Header header, TopicConfig topic)
+      throws BadRequestException {
+    if ((topic.perm() & Topics.PERM_WRITE) == 0) {
+      throw new BadRequestException(
+          ResponseCode.NO_PERMISSION,
+          "the topic[" + header.topic() + "] sending message is forbidden");
+    }
+    if (header.queueId() >= Math.max(topic.writeQueueNums(), topic.readQueueNums())) {
+      throw new BadRequestException(
+          ResponseCode.SYSTEM_ERROR,
+          "request queueId[%d] is illegal, topic %s has %d queues to write"
+              .formatted(header.queueId(), header.topic(), topic.writeQueueNums()));
+    }
+    var request = exchange.request();
+    var body = request.body() == null ? new byte[0] : request.body();
+    int queueId =
+        header.queueId() >= 0
+            ? header.queueId()
+            : ThreadLocalRandom.current().nextInt(topic.writeQueueNums());
+    var properties = MessageProperties.decode(header.properties());
+    var drafts =
+        header.batch()
+            ? batch(exchange, header, topic, queueId, body, properties)
+            : List.of(draft(exchange, header, topic, queueId, body, properties));
+    long begun = node.clock().nanos();
+    var _ =
+        node.append(drafts)
+            .thenAccept(
+                outcome -> {
+                  if (outcome instanceof AppendOutcome.Appended) {
+                    node.counters().putLatencies.record(node.clock().nanos() - begun);
+                  }
+                  answer(exchange, outcome, queueId, properties, body.length);
+                });
+  }
+
+  private MessageDraft draft(
+      Exchange exchange,
+      Header header,
+      TopicConfig topic,
+      int queueId,
+      byte[] body,
+      Map<String, String> properties)
+      throws BadRequestException {
+    checkBody(body, header.sysFlag());
+    stamp(properties);
+    // Consumers know a message by this id; clients that are not Apache's may send none.
+    properties.computeIfAbsent(MessageProperties.UNIQ_KEY, _ -> newId());
+    var target = topic.topicName();
+    int targetQueue = queueId;
+    if (target.startsWith(Topics.RETRY_PREFIX)) {
+      var group = target.substring(Topics.RETRY_PREFIX.length());
+      var settings = node.groups().find(group);
+      if (settings == null) {
+        throw new BadRequestException(
+            ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group not exist, " + group);
+      }
+      int most =
+          header.maxReconsumeTimes() >= 0 ? header.maxReconsumeTimes() : settings.retryMaxTimes();
+      if (header.reconsumeTimes() > most) {
+        target = Topics.DEAD_LETTER_PREFIX + group;
+        targetQueue = 0;
+        properties.remove(MessageProperties.DELAY);
+        // The dead-letter topic is created on the way, and needs no permission of its own.
+        var _ = node.topics().ensure(target, 1);
+      }
+    }
+    int sysFlag = sysFlag(header, topic);
+    boolean half = Boolean.parseBoolean(properties.get(MessageProperties.TRANSACTION_PREPARED));
+    if (half && !(header.reconsumeTimes() > 0 && properties.containsKey(MessageProperties.DELAY))) {
+      if (node.settings().transactions().refused()) {
+        throw node.forbidden(
+            ResponseCode.NO_PERMISSION, "sending transaction message is forbidden");
+      }
+      properties.remove(MessageProperties.DELAY);
+      properties.put(
+          MessageProperties.TRANSACTION_ID,
+          properties.getOrDefault(MessageProperties.UNIQ_KEY, ""));
+      properties.put(MessageProperties.REAL_TOPIC, target);
+      properties.put(MessageProperties.REAL_QUEUE_ID, Integer.toString(targetQueue));
+      checkCommittable(target, targetQueue, properties);
+      target = Topics.HALF;
+      targetQueue = 0;
+      sysFlag &= ~TRANSACTION_BITS;
+    } else {
+      if (properties.containsKey(MessageProperties.TIMER_DELETE)) {
+        throw new BadRequestException(
+            ResponseCode.MESSAGE_ILLEGAL,
+            "A message that recalls another ("
+                + MessageProperties.TIMER_DELETE
+                + ") is not served here; the request to recall one (370) is.");
+      }
+      var diverted = delayed.divert(target, targetQueue, properties);
+      if (diverted != null) {
+        target = diverted.topic();
+        targetQueue = diverted.queueId();
+      }
+    }
+    return new MessageDraft(
+        target,
+        targetQueue,
+        header.flag(),
+        sysFlag,
+        header.bornTimestamp(),
+        exchange.peer().address(),
+        header.reconsumeTimes(),
+        0,
+        body,
+        encode(properties));
+  }
+
+  /** Refuses a half message whose commit would be refused: producers never see that answer. */
+  private void checkCommittable(String topic, int queueId, Map<String, String> properties)
+      throws BadRequestException {
+    var committed = new HashMap<>(properties);
+    if (delayed.divert(topic, queueId, committed) != null) {
+      var _ = encode(committed);
+    }
+  }
+
+  private static int sysFlag(Header header, TopicConfig topic) {
+    return "MULTI_TAG".equals(topic.topicFilterType())
+        ? header.sysFlag() | MULTI_TAGS
+        : header.sysFlag();
+  }
+
+  private void checkBody(byte[] body, int sysFlag) throws BadRequestException {
+    if (body.length == 0) {
+      throw new BadRequestException(
+          ResponseCode.MESSAGE_ILLEGAL, "the message is illegal: it has no body");
+    }
+    // The client checks the size before it compresses, which makes random bytes a little larger.
+    int most =
+        node.settings().maxMessageBytes()
+            + ((sysFlag & COMPRESSED) == 0 ? 0 : BrokerSettings.COMPRESSION_SLACK_BYTES);
+    if (body.length > most) {
+      throw new BadRequestException(
+          ResponseCode.MESSAGE_ILLEGAL,
+          "the message is illegal: its body has %d bytes, at most %d are taken (maxMessageSize)"
+              .formatted(body.length, most));
+    }
+  }
+
+  private static String encode(Map<String, String> properties) throws BadRequestException {
+    var text = MessageProperties.encode(properties);
+    int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > MessageDraft.MAX_PROPERTIES_BYTES) {
+      throw new BadRequestException(
+          ResponseCode.MESSAGE_ILLEGAL,
+          "the message is illegal: its properties have %d bytes, at most %d are taken"
+              .formatted(bytes, MessageDraft.MAX_PROPERTIES_BYTES));
+    }
+    return text;
+  }
+
+  /** Returns an id in the form that Apache's clients give: 32 hexadecimal digits. */
+  private static String newId() {
+    var random = ThreadLocalRandom.current();
+    return "%016X%016X".formatted(random.nextLong(), random.nextLong());
+  }
+
+  private void stamp(Map<String, String> properties) {
+    properties.putAll(MessageProperties.REGION_AND_TRACE);
+    properties.put(MessageProperties.CLUSTER, node.settings().cluster());
+  }
+
+  private List<MessageDraft> batch(
+      Exchange exchange,
+      Header header,
+      TopicConfig topic,
+      int queueId,
+      byte[] body,
+      Map<String, String> common)
+      throws BadRequestException {
+    if (topic.topicName().startsWith(Topics.RETRY_PREFIX)) {
+      throw new BadRequestException(
+          ResponseCode.MESSAGE_ILLEGAL,
+          "batch request does not support retry group " + topic.topicName());
+    }
+    checkBody(body, header.sysFlag());
+    stamp(common);
+    var inner = MessageBatch.read(body);
+    var drafts = new ArrayList<MessageDraft>(inner.size());
+    for (var each : inner) {
+      var properties = MessageProperties.decode(each.properties());
+      common.forEach(
+          (name, value) -> {
+            if (!name.equals(MessageProperties.UNIQ_KEY)) {
+              properties.putIfAbsent(name, value);
+            }
+          });
+      if (DelayedDelivery.isWanted(properties)
+          || Boolean.parseBoolean(properties.get(MessageProperties.TRANSACTION_PREPARED))) {
+        throw new BadRequestException(
+            ResponseCode.MESSAGE_ILLEGAL,
+            "A batch takes no delayed and no transactional messages.");
+      }
+      drafts.add(
+          new MessageDraft(
+              topic.topicName(),
+              queueId,
+              each.flag(),
+              sysFlag(header, topic),
+              header.bornTimestamp(),
+              exchange.peer().address(),
+              header.reconsumeTimes(),
+              0,
+              each.body(),
+              encode(properties)));
+    }
+    return drafts;
+  }
+
+  private void answer(
+      Exchange exchange,
+      AppendOutcome outcome,
+      int queueId,
+      Map<String, String> properties,
+      int bytes) {
+    switch (outcome) {
+      case AppendOutcome.Appended(var positions, _) -> {
+        node.counters().putMessages.add(positions.size());
+        node.counters().putBytes.add(bytes);
+        var fields = new TreeMap<String, String>();
+        fields.put(
+            "msgId",
+            positions.stream()
+                .map(each -> node.messageId(each.commitLogOffset()))
+                .collect(Collectors.joining(",")));
+        fields.put("queueId", Integer.toString(queueId));
+        fields.put("queueOffset", Long.toString(positions.get(0).queueOffset()));
+        var unique = properties.get(MessageProperties.UNIQ_KEY);
+        if (unique != null) {
+          fields.put("transactionId", unique);
+        }
+        var handle = RecallHandler.handle(node.settings().brokerName(), properties);
+        if (handle != null && positions.size() == 1) {
+          fields.put("recallHandle", handle);
+        }
+        fields.putAll(MessageProperties.REGION_AND_TRACE);
+        exchange.reply(Command.success(fields));
+      }
+      case AppendOutcome.NotStored not -> refuse(exchange, AppendResponses.answer(not));
+      case AppendOutcome.Unknown unknown -> {
+        node.counters().putUnknown.increment();
+        exchange.reply(AppendResponses.answer(unknown));
+      }
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package org.ordeal.broker.statistics;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.timing.ServerClock;
+
+/**
+ * Messages and bytes by topic and by group, under the names that Apache's broker gives them.
+ * Counted by the member that served them, since its start. Thread-safe.
+ */
+public final class TrafficStatistics {
+  /** Statistics that are kept, by Apache's names. */
+  public enum Name {
+    /** Messages stored, by topic. */
+    TOPIC_PUT_NUMS,
+    /** Bytes of their bodies, by topic. */
+    TOPIC_PUT_SIZE,
+    /** Messages given out, by {@code topic@group}. */
+    GROUP_GET_NUMS,
+    /** Bytes given out, by {@code topic@group}. */
+    GROUP_GET_SIZE,
+    /** Messages given back, by {@code topic@group}. */
+    SNDBCK_PUT_NUMS,
+    /** All messages stored, by cluster. */
+    BROKER_PUT_NUMS,
+    /** All messages given out, by cluster. */
+    BROKER_GET_NUMS
+  }
+
+  private final String cluster;
+  private final ServerClock clock;
+  private final Map<Name, Map<String, TrafficMeter>> meters = new EnumMap<>(Name.class);
+
+  TrafficStatistics(String cluster, ServerClock clock) {
+    this.clock = clock;
+    this.cluster = cluster;
+    for (var name : Name.values()) {
+      meters.put(name, new ConcurrentHashMap<>());
+    }
+  }
+
+  /** Returns the key of a group's statistics. */
+  public static String key(String topic, String group) {
+    return topic + "@" + group;
+  }
+
+  private Map<String, TrafficMeter> of(Name name) {
+    return meters.getOrDefault(name, Map.of());
+  }
+
+  private void add(Name name, String key, long amount) {
+    of(name).computeIfAbsent(key, _ -> new TrafficMeter(clock.nanos())).add(amount);
+  }
+
+  /** Counts messages that were stored, all of one request. */
+  public void stored(List<MessageDraft> messages) {
+    for (var message : messages) {
+      add(Name.TOPIC_PUT_NUMS, message.topic(), 1);
+      add(Name.TOPIC_PUT_SIZE, message.topic(), message.body().length);
+    }
+    add(Name.BROKER_PUT_NUMS, cluster, messages.size());
+  }
+
+  /** Counts messages that a group was given. */
+  void given(String topic, String group, int messages, int bytes) {
+    var key = key(topic, group);
+    add(Name.GROUP_GET_NUMS, key, messages);
+    add(Name.GROUP_GET_SIZE, key, bytes);
+    add(Name.BROKER_GET_NUMS, cluster, messages);
+  }
+
+  /** Counts a message that a consumer gave back. */
+  public void givenBack(String topic, String group) {
+    add(Name.SNDBCK_PUT_NUMS, key(topic, group), 1);
+  }
+
+  /** Returns the meter of a statistic; null where nothing was counted. */
+  public @Nullable TrafficMeter find(String name, String key) {
+    for (var known : Name.values()) {
+      if (known.name().equals(name)) {
+        return of(known).get(key);
+      }
+    }
+    return null;
+  }
+
+  /** Returns how many a second there were in the last minute. */
+  public double perSecond(Name name, String key) {
+    var meter = of(name).get(key);
+    return meter == null ? 0 : meter.lastMinute(clock.nanos()).perSecond();
+  }
+
+  /** Takes samples, and forgets what has not moved for a day; called about once a second. */
+  void sample() {
+    long now = clock.nanos();
+    for (var each : meters.values()) {
+      each.values().removeIf(meter -> !meter.sample(now));
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Counters, rates and latencies of a broker since its start. */
+@NullMarked
+package org.ordeal.broker.statistics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package org.ordeal.replication;
-
-/** Offset of a group in a queue: {@code offset} is the next one that it wants. */
-public record ConsumerOffset(String group, String topic, int queueId, long offset) {}

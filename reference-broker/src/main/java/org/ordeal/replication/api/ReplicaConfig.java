@@ -1,0 +1,69 @@
+package org.ordeal.replication.api;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.ordeal.timing.ServerClock;
+
+/**
+ * Settings of a replica.
+ *
+ * @param group the broker group's name
+ * @param self this member's id, one of {@code members} or a member that will be added
+ * @param members the group's first members; one member is {@code single} mode. An existing log
+ *     overrides them
+ * @param directory for everything but the commit log ({@code storePathRootDir})
+ * @param commitLogDirectory ({@code storePathCommitLog})
+ * @param storeHost the store host of messages: this broker's client address
+ * @param electionTimeout a follower that hears nothing for so long, and up to twice that, stands
+ *     for election
+ * @param clock gives store timestamps, and drives checkpoints, flushing and retention
+ */
+public record ReplicaConfig(
+    String group,
+    String self,
+    List<Member> members,
+    Path directory,
+    Path commitLogDirectory,
+    InetSocketAddress storeHost,
+    Storage storage,
+    Duration electionTimeout,
+    ServerClock clock) {
+
+  /** RocketMQ's {@code flushDiskType}. */
+  public enum Flush {
+    /** fsynced on a majority before the acknowledgement. */
+    SYNC,
+    /**
+     * In the page cache of a majority before the acknowledgement; forced by interval and by amount.
+     */
+    ASYNC
+  }
+
+  /**
+   * Flushing and retention of the commit log.
+   *
+   * @param flushInterval for {@code ASYNC}: at least so often is the log forced ({@code
+   *     flushIntervalCommitLog})
+   * @param flushBytes for {@code ASYNC}: at an interval fewer unforced bytes than this may wait, at
+   *     most 10 s
+   * @param segmentBytes size at which a segment is closed ({@code mappedFileSizeCommitLog})
+   * @param retention segments older than this are deleted ({@code fileReservedTime})
+   * @param forcedDeletionRatio above this share of the disk in use the oldest segments are deleted
+   *     also before their time ({@code diskSpaceCleanForciblyRatio}), 0 to 1; more than 1 for never
+   * @param diskRefuseRatio above this appends are refused, 0 to 1
+   */
+  public record Storage(
+      Flush flush,
+      Duration flushInterval,
+      long flushBytes,
+      long segmentBytes,
+      Duration retention,
+      double forcedDeletionRatio,
+      double diskRefuseRatio) {}
+
+  public ReplicaConfig {
+    members = List.copyOf(members);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.ordeal.broker.consume;
+
+import org.jspecify.annotations.NullMarked;

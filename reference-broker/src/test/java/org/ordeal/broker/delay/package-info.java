@@ -1,0 +1,4 @@
+@NullMarked
+package org.ordeal.broker.delay;
+
+import org.jspecify.annotations.NullMarked;

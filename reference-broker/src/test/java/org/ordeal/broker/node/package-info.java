@@ -1,0 +1,4 @@
+@NullMarked
+package org.ordeal.broker.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package org.ordeal.broker.statistics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,258 @@
+package org.ordeal.replication.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.replication.Drafts;
+import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.replication.api.ReplicaConfig.Flush;
+import org.ordeal.replication.state.MessageCodec.IllegalDraftException;
+import org.ordeal.store.DamagedLogException;
+import org.ordeal.store.KeyIndex;
+import org.ordeal.store.LogRecord;
+import org.ordeal.store.SimulatedDisk;
+
+class CheckpointsTest {
+  @TempDir Path root;
+  private ReplicaConfig config;
+
+  @SuppressWarnings("NullAway.Init") // JUnit sets the directory, then calls prepare
+  CheckpointsTest() {}
+
+  @BeforeEach
+  void prepare() throws IOException {
+    config = Drafts.config(root, Drafts.members(3), "n0", Flush.SYNC, 4096);
+  }
+
+  private ReplicaStore open(SimulatedDisk disk) throws IOException {
+    return new ReplicaStore(disk, config, List.of(), _ -> {});
+  }
+
+  /** Writes and applies the messages from one index to another. */
+  private static void apply(ReplicaStore store, int from, int to)
+      throws IOException, IllegalDraftException, InterruptedException {
+    for (var index = from; index <= to; index++) {
+      store.apply(index, 1, write(store, index), Runnable::run);
+    }
+  }
+
+  private static ByteBuffer write(ReplicaStore store, int index)
+      throws IOException, IllegalDraftException {
+    var draft = Drafts.draft("T", 0, "m" + index, "KEYS\u0001k" + index + "\u0002");
+    var entry = MessageCodec.encode(List.of(draft), Drafts.HOST, index);
+    store
+        .log()
+        .append(List.of(new LogRecord(EntryType.ENTRY_TYPE_DATA_VALUE, index, 1, entry)), true);
+    return entry;
+  }
+
+  private static boolean checkpoint(ReplicaStore store) {
+    return store.checkpoint(store.files(), store.applied().image());
+  }
+
+  @Test
+  void shouldGoOnAfterAFailedWriteAndKeepNothingInMemory() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      apply(store, 1, 50);
+      for (var failures = 1; failures <= 3; failures++) {
+        disk.failForces(1); // Of the queue's file, then of files that are replaced.
+        assertThat(checkpoint(store)).isFalse();
+        assertThat(store.checkpoints().failing()).isTrue();
+        apply(store, 50 * failures + 1, 50 * failures + 50);
+      }
+      assertThat(checkpoint(store)).isTrue();
+      assertThat(store.checkpoints().failing()).isFalse();
+      assertThat(store.applied().pendingUnits()).isZero();
+    }
+    try (var store = open(disk.powerLoss(new Random(1), 0))) {
+      assertThat(store.applied().appliedIndex()).isEqualTo(200);
+      var found = store.files().reader().fetch("T", 0, 0, 1000, 1 << 20, Replica.TagFilter.ALL);
+      assertThat(found.count()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void shouldWriteTheStateThatASegmentBeginsWithLaterWhereItFailed() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      apply(store, 1, 20);
+      var position = store.log().maxPosition();
+      disk.failForces(1);
+      store.checkpoints().saveBase(store.log(), position, store.applied().image());
+      assertThat(store.checkpoints().base(position)).isNull();
+      assertThat(checkpoint(store)).isTrue();
+      assertThat(store.checkpoints().base(position)).isNotNull();
+    }
+  }
+
+  @Test
+  void shouldTakeNoCheckpointOfWhatIsNotWrittenYet() throws Exception {
+    try (var store = open(new SimulatedDisk())) {
+      apply(store, 1, 20);
+      var ahead = store.applied().image().at(21, 1); // An entry without data needs no own disk.
+      assertThat(store.checkpoint(store.files(), ahead)).isFalse();
+      assertThat(store.checkpoints().failing()).isFalse();
+    }
+  }
+
+  @Test
+  void shouldRefuseALogThatIsShorterThanItsCheckpoint() throws Exception {
+    var disk = new SimulatedDisk();
+    Path last;
+    try (var store = open(disk)) {
+      apply(store, 1, 100);
+      assertThat(checkpoint(store)).isTrue();
+      last = store.log().segmentPaths().getLast();
+    }
+    disk.delete(last); // With its index: nothing in the log itself tells of it.
+    disk.delete(last.resolveSibling(last.getFileName() + ".index"));
+    assertThatThrownBy(() -> open(disk))
+        .isInstanceOf(DamagedLogException.class)
+        .hasMessageContaining("proves that it had been forced up to index 100");
+  }
+
+  /** The first index of the Raft log: at the beginning, or moved; with or without a deletion. */
+  @ParameterizedTest
+  @CsvSource({"1, false", "190, false", "190, true"})
+  void shouldRefuseALogThatLostItsOldestSegment(long first, boolean deleted) throws Exception {
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      apply(store, 1, 200);
+      assertThat(checkpoint(store)).isTrue();
+      if (first > 1) {
+        store.log().truncatePrefix(first);
+      }
+      if (deleted) {
+        assertThat(store.log().deleteBefore(store.log().closedSegments().getFirst().end())).isOne();
+      }
+    }
+    var restarted = disk.powerLoss(new Random(1), 0);
+    Path oldest;
+    try (var store = open(restarted)) {
+      oldest = store.log().segmentPaths().getFirst();
+    }
+    restarted.delete(oldest);
+    restarted.delete(oldest.resolveSibling(oldest.getFileName() + ".index"));
+    assertThatThrownBy(() -> open(restarted))
+        .isInstanceOf(DamagedLogException.class)
+        .hasMessageContaining("it begins at index");
+  }
+
+  @Test
+  void shouldDoWithoutADamagedNoteOfTheBeginning() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      apply(store, 1, 20);
+    }
+    disk.replace(config.commitLogDirectory().resolve("oldest-index"), new byte[5]);
+    try (var store = open(disk)) {
+      assertThat(store.log().lastIndex()).isEqualTo(20);
+    }
+  }
+
+  /** As after a snapshot was installed, which brings the state of its oldest segment only. */
+  @Test
+  void shouldWriteTheStateThatEachSegmentBeginsWithWhileItCatchesUp() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      apply(store, 1, 200);
+      store.log().truncatePrefix(201);
+    }
+    Checkpoints.deleteTree(disk, config.directory().resolve("state"));
+    try (var store = open(disk)) {
+      assertThat(store.log().closedSegments())
+          .isNotEmpty()
+          .allSatisfy(
+              closed ->
+                  assertThat(store.checkpoints().base(closed.end()))
+                      .isNotNull()
+                      .extracting(StateImage::index)
+                      .isEqualTo(closed.nextIndex() - 1));
+    }
+  }
+
+  /** A snapshot whose entries are in the log already is applied from there. */
+  @Test
+  void shouldNotTakeTheMiddleOfASegmentForItsBeginningAfterASnapshot() throws Exception {
+    try (var store = open(new SimulatedDisk())) {
+      apply(store, 1, 2);
+      var last = 2;
+      while (store.log().closedSegments().isEmpty()) {
+        write(store, ++last);
+      }
+      store.install(root.resolve("unused"), last, 1);
+      apply(store, last + 1, last + 1);
+
+      var closed = store.log().closedSegments().getFirst();
+      assertThat(store.checkpoints().base(closed.end()))
+          .isNotNull()
+          .extracting(StateImage::index)
+          .isEqualTo(closed.nextIndex() - 1);
+    }
+  }
+
+  @Test
+  void shouldDeleteOnAFullDiskAndOpenWhatIsLeft() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      apply(store, 1, 200);
+      assertThat(checkpoint(store)).isTrue();
+      store.log().truncatePrefix(190);
+      disk.limitRoom(0);
+      assertThat(store.log().deleteBefore(store.log().maxPosition())).isPositive();
+    }
+    try (var store = open(disk.powerLoss(new Random(1), 0))) {
+      assertThat(store.applied().appliedIndex()).isEqualTo(200);
+    }
+  }
+
+  enum Harm {
+    NONE,
+    DELETED,
+    EMPTIED,
+    OUTDATED
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldUseACheckpointOnlyWithItsWholeKeyIndex(Harm harm) throws Exception {
+    var disk = new SimulatedDisk();
+    var index = config.directory().resolve("index");
+    Path run;
+    byte[] earlier;
+    try (var store = open(disk)) {
+      apply(store, 1, 50);
+      assertThat(checkpoint(store)).isTrue();
+      run = index.resolve(disk.list(index).getFirst());
+      earlier = Objects.requireNonNull(disk.readAll(run));
+      apply(store, 51, 100);
+      assertThat(checkpoint(store)).isTrue();
+      store.log().truncatePrefix(101); // All is committed, so that a start applies it.
+    }
+    switch (harm) {
+      case NONE -> {}
+      case DELETED -> Checkpoints.deleteTree(disk, index);
+      case EMPTIED -> disk.replace(run, new byte[0]);
+      case OUTDATED -> disk.replace(run, earlier);
+    }
+    try (var store = open(disk)) {
+      assertThat(store.applied().keys().find(KeyIndex.hash("T", "k77"), 2)).hasSize(1);
+      assertThat(store.checkpoints().indexOnDisk()).isEqualTo(harm == Harm.NONE ? 100 : 0);
+    }
+  }
+}

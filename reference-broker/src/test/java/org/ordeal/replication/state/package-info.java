@@ -1,0 +1,4 @@
+@NullMarked
+package org.ordeal.replication.state;
+
+import org.jspecify.annotations.NullMarked;
