@@ -95,6 +95,14 @@
             <user.home>${project.build.directory}</user.home>
             <!-- A lite pull consumer first looks for its queues after this many milliseconds: else 20 s. -->
             <rocketmq.client.rebalance.waitInterval>500</rocketmq.client.rebalance.waitInterval>
+            <!-- These tests mostly wait for elections and time-outs, so four run at once. -->
+            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+            <junit.jupiter.execution.parallel.mode.default>concurrent</junit.jupiter.execution.parallel.mode.default>
+            <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>4</junit.jupiter.execution.parallel.config.fixed.parallelism>
+            <junit.jupiter.execution.parallel.config.fixed.max-pool-size>4</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+            <!-- JRaft's timer threads are shared in a JVM, and a member whose disk hangs holds one. -->
+            <jraft.available_processors>8</jraft.available_processors>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -25,6 +25,7 @@ class ArchitectureTest {
     "org.ordeal.entry..",
     "org.ordeal.settings..",
     "org.ordeal.store..",
+    "org.ordeal.timing..",
     "org.ordeal.replication.."
   };
 
