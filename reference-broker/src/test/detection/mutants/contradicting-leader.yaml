@@ -7,7 +7,7 @@ code:
     - file: CommittedGuard.java
       find: |
         if (first != null) {
-          if (mending.compareAndSet(false, true)) {
+          if (rollingBack.compareAndSet(false, true)) {
             contradicted.accept(first);
           }
           return refusal();

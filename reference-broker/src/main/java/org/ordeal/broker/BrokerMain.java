@@ -58,25 +58,18 @@ public final class BrokerMain {
    * @return the process's exit code
    */
   public static int run(String[] args, PrintStream out, PrintStream err, Amendment amendment) {
-    BrokerSettings settings;
     try {
       var arguments = Arguments.parse(args, OPTIONS);
       if (arguments.has("-h")) {
         out.println(HELP);
         return 0;
       }
-      settings = BrokerSettings.from(amendment.apply(arguments.file()), arguments.value("-n"));
+      var settings = BrokerSettings.from(amendment.apply(arguments.file()), arguments.value("-n"));
       if (arguments.has("-p") || arguments.has("-m")) {
         new TreeMap<>(settings.effective()).forEach((key, value) -> out.println(key + "=" + value));
         return 0;
       }
-    } catch (SettingsException e) {
-      err.println("mqbroker: " + e.getMessage());
-      return USAGE;
-    }
-    var log = LoggerFactory.getLogger(BrokerMain.class);
-    settings.unserved().forEach(log::warn);
-    try {
+      settings.unserved().forEach(LoggerFactory.getLogger(BrokerMain.class)::warn);
       var broker = Broker.start(settings, Replicas::open, ServerClock.SYSTEM);
       var metrics =
           MetricsPage.start(settings.metricsPort(), page -> BrokerMetrics.write(broker, page));

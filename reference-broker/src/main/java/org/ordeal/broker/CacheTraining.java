@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -26,6 +25,7 @@ import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.Replicas;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.settings.SettingsException;
+import org.ordeal.store.FileSystemDisk;
 import org.ordeal.timing.ServerClock;
 
 /**
@@ -55,11 +55,7 @@ public final class CacheTraining {
     try {
       new CacheTraining(directory).train();
     } finally {
-      try (var files = Files.walk(directory)) {
-        for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
+      new FileSystemDisk().deleteTree(directory);
     }
   }
 

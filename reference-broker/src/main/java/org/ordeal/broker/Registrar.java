@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.node.BrokerContext;
@@ -268,15 +267,11 @@ final class Registrar implements AutoCloseable {
         listeners.stream()
             .filter(each -> each.told != null)
             .map(each -> client.ask(each.address, goodbye, Duration.ofMillis(500)))
-            .toList();
-    for (var answer : answers) {
-      try {
-        answer.get(600, TimeUnit.MILLISECONDS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      } catch (ExecutionException | TimeoutException e) {
-        log.debug("A NameServer was not told of the end: {}", e.toString());
-      }
+            .toArray(CompletableFuture[]::new);
+    try {
+      CompletableFuture.allOf(answers).orTimeout(600, TimeUnit.MILLISECONDS).join();
+    } catch (CompletionException e) {
+      log.debug("A NameServer was not told of the end: {}", e.toString());
     }
     client.close();
   }

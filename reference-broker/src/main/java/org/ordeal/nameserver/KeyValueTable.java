@@ -2,17 +2,15 @@ package org.ordeal.nameserver;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.store.FileSystemDisk;
 
 /**
  * Operators' settings by namespace and key, kept in a JSON file as Apache's NameServer keeps them.
@@ -44,7 +42,11 @@ final class KeyValueTable {
       // Nothing was ever set.
     } catch (BadRequestException e) {
       throw new IOException(
-          "The key-value file " + file + " cannot be read: " + e.sentence() + " Mend or remove it.",
+          "The key-value file "
+              + file
+              + " cannot be read: "
+              + e.sentence()
+              + " Repair or remove it.",
           e);
     }
   }
@@ -87,14 +89,6 @@ final class KeyValueTable {
       throw new IOException("The key-value file " + file + " has no directory.");
     }
     Files.createDirectories(directory);
-    var aside = directory.resolve(file.getFileName() + ".new");
-    Files.write(aside, Bodies.write(tree));
-    try (var channel = FileChannel.open(aside, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
-    Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    new FileSystemDisk().replace(file.toAbsolutePath(), Bodies.write(tree));
   }
 }

@@ -79,13 +79,8 @@ public final class RemotingServer implements AutoCloseable {
     var bound = bootstrap.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException(
-          "Cannot listen on "
-              + address.getHostString()
-              + ":"
-              + address.getPort()
-              + ": "
-              + bound.cause().getMessage()
-              + ". Is another process listening there, or is the address not one of this machine?",
+          "Cannot listen on %s:%s: %s. Is another process listening there, or is the address not one of this machine?"
+              .formatted(address.getHostString(), address.getPort(), bound.cause().getMessage()),
           bound.cause());
     }
     return new RemotingServer(bound.channel(), group, counters);

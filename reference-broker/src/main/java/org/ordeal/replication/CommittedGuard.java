@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.state.ReplicaStore;
 
 /**
- * Sees a leader whose log contradicts what this member knows to be committed, before JRaft does.
+ * Detects a leader whose log contradicts what this member knows to be committed, before JRaft does.
  *
  * <p>In Raft that cannot be: each later leader has what was committed (Ongaro and Ousterhout, "In
  * search of an understandable consensus algorithm", section 5.4.3). It happens where members have
@@ -43,13 +43,13 @@ final class CommittedGuard extends AppendEntriesRequestProcessor {
   private final ReplicaStore store;
   private final LongSupplier term;
   private final Consumer<Contradiction> contradicted;
-  private final AtomicBoolean mending = new AtomicBoolean();
+  private final AtomicBoolean rollingBack = new AtomicBoolean();
 
   /**
    * @param term the newest term that this member knows: who is behind it leads no more, and may
    *     contradict
-   * @param contradicted told once, until {@link #mended()}, the first entry that differs; must not
-   *     wait
+   * @param contradicted told once, until {@link #rolledBack()}, the first entry that differs; must
+   *     not wait
    */
   CommittedGuard(
       Executor executor,
@@ -62,9 +62,9 @@ final class CommittedGuard extends AppendEntriesRequestProcessor {
     this.contradicted = contradicted;
   }
 
-  /** Requests are looked at again. */
-  void mended() {
-    mending.set(false);
+  /** Accepts requests again. */
+  void rolledBack() {
+    rollingBack.set(false);
   }
 
   @Override
@@ -74,7 +74,7 @@ final class CommittedGuard extends AppendEntriesRequestProcessor {
     if (!node.getNodeState().isActive()) {
       return super.processRequest0(service, request, done);
     }
-    if (mending.get()) {
+    if (rollingBack.get()) {
       return refusal();
     }
     // Almost always the leader sends what comes after the entries committed.
@@ -82,7 +82,7 @@ final class CommittedGuard extends AppendEntriesRequestProcessor {
     if (request.getEntriesCount() > 0 && request.getPrevLogIndex() < committed) {
       var first = firstContradiction(request, committed);
       if (first != null) {
-        if (mending.compareAndSet(false, true)) {
+        if (rollingBack.compareAndSet(false, true)) {
           contradicted.accept(first);
         }
         return refusal();

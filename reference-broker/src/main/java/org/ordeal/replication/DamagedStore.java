@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 import org.ordeal.replication.Identity.Standing;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
-import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.replication.state.SnapshotInstall;
 import org.ordeal.store.DamagedLogException;
@@ -73,10 +72,10 @@ final class DamagedStore {
       SnapshotInstall.abandon(disk, config);
     }
     for (var derived : List.of("state", "consumequeue", "index")) {
-      Checkpoints.deleteTree(disk, config.directory().resolve(derived));
+      disk.deleteTree(config.directory().resolve(derived));
     }
     if (LogFiles.setAside(disk, config.commitLogDirectory(), name)) {
-      Checkpoints.deleteTree(disk, SnapshotInstall.directory(config));
+      disk.deleteTree(SnapshotInstall.directory(config));
       LOG.warn("The old log is kept in {}.", config.commitLogDirectory().resolve(name));
     }
   }

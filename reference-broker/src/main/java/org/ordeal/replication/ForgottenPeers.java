@@ -42,7 +42,7 @@ final class ForgottenPeers {
    * of the node, and for connections to peers; JRaft itself goes on trying those that it cannot
    * reach.
    */
-  static void takeUp(NodeImpl node) {
+  static void resume(NodeImpl node) {
     var replicators = (ReplicatorGroup) REPLICATORS.get(node);
     var lock = (Lock) WRITE_LOCK.get(node);
     lock.lock();

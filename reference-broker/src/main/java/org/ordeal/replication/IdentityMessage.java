@@ -38,7 +38,6 @@ record IdentityMessage(
     Kind kind, String group, String member, String incarnation, String about, String sentence)
     implements Serializable {
 
-  /** See the picture above. */
   enum Kind {
     ASK,
     KNOWN,

@@ -81,7 +81,8 @@ final class JRaftReplica implements Replica {
               ? new ReplicaStore(disk, config, arrivals, this::storeFailed)
               : DamagedStore.openOrReplace(disk, config, identity, arrivals, this::storeFailed);
       this.housekeeping = new Housekeeping(config, store);
-      this.machine = new ReplicaMachine(store, roles, housekeeping.executor(), this::leadResumed);
+      this.machine =
+          new ReplicaMachine(store, roles, housekeeping.executor(), this::leadershipResumed);
       this.logStorage =
           new RaftLogStorage(store, config.storage().flush() == ReplicaConfig.Flush.SYNC);
       this.appends = new PendingAppends(config, roles, logStorage, housekeeping, this::leadersNode);
@@ -112,10 +113,10 @@ final class JRaftReplica implements Replica {
     if (early != null) {
       haltRaft(early);
     }
-    housekeeping.start(machine::wantCheckpoint, this::snapshot, this::leaveLead);
+    housekeeping.start(machine::wantCheckpoint, this::snapshot, this::handOverLeadership);
   }
 
-  /** Null while this member does not take part. */
+  /** Returns JRaft's node; null while this member does not take part. */
   @Nullable Node raftNode() {
     return group.node();
   }
@@ -171,16 +172,16 @@ final class JRaftReplica implements Replica {
     }
   }
 
-  private void leadResumed() {
+  private void leadershipResumed() {
     Thread.startVirtualThread(
         () -> {
           if (group.node() instanceof NodeImpl node) {
-            ForgottenPeers.takeUp(node);
+            ForgottenPeers.resume(node);
           }
         });
   }
 
-  private void leaveLead() {
+  private void handOverLeadership() {
     if (roles.view().leads() && config.members().size() > 1) {
       Thread.startVirtualThread(
           () ->

@@ -30,7 +30,7 @@ final class LogRollback {
     this.housekeeper = housekeeper;
   }
 
-  /** Returns at once. */
+  /** Starts the rollback on a thread of its own. */
   void begin(RaftGroup group, Contradiction first) {
     LOG.error(
         "The group has forgotten what it had acknowledged: its leader has another entry {} than"
@@ -47,7 +47,9 @@ final class LogRollback {
         });
   }
 
-  /** On the housekeeper's thread, so that no checkpoint of what is given up comes after. */
+  /**
+   * Truncates on the housekeeper's thread, so that no checkpoint of the dropped entries follows.
+   */
   private void giveUpFrom(long term, Contradiction first) throws IOException {
     requireSound();
     // JRaft does not run any more: what is true now stays true.

@@ -250,7 +250,7 @@ final class Membership {
 
   // --- members without a store
 
-  /** Null where it does not answer. */
+  /** Returns a peer's incarnation id; null if it does not answer. */
   private @Nullable String incarnationOf(PeerId peer) throws InterruptedException {
     var answer = call(peer, Kind.ASK, "");
     return answer == null || answer.kind() != Kind.KNOWN ? null : answer.incarnation();

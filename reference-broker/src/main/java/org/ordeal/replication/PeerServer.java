@@ -96,7 +96,8 @@ final class PeerServer {
   }
 
   /**
-   * As {@code RaftRpcServerFactory} does, with the guard before JRaft, and nothing to command it.
+   * Registers JRaft's processors as {@code RaftRpcServerFactory} does, with the guard first and
+   * without those of its command line.
    */
   private static void serveRaft(
       BoltRpcServer server, ExecutorService threads, CommittedGuard guard) {

@@ -175,7 +175,7 @@ final class RaftGroup {
     repair.run();
     startNode(firstMembers);
     if (guard != null) {
-      guard.mended();
+      guard.rolledBack();
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.state.RaftEntries;
 import org.ordeal.replication.state.ReplicaStore;
+import org.ordeal.store.LogRecord;
 import org.ordeal.store.NoSpaceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,7 +126,7 @@ final class RaftLogStorage implements LogStorage {
 
   @Override
   public int appendEntries(List<LogEntry> entries) {
-    var records = new ArrayList<org.ordeal.store.LogRecord>(entries.size());
+    var records = new ArrayList<LogRecord>(entries.size());
     for (var entry : entries) {
       records.add(RaftEntries.toRecord(entry));
     }

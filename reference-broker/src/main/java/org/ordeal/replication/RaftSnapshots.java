@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.ReplicaConfig;
-import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.replication.state.RaftEntries;
 import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.replication.state.SnapshotInstall;
@@ -64,7 +63,7 @@ final class RaftSnapshots implements SnapshotStorage {
   @Override
   public boolean init(@Nullable Void nothing) {
     try {
-      Checkpoints.deleteTree(store.disk(), exports);
+      store.disk().deleteTree(exports);
     } catch (IOException e) {
       LOG.error("What is left of old exports cannot be deleted: {}", e.toString());
       return false;
@@ -128,7 +127,7 @@ final class RaftSnapshots implements SnapshotStorage {
     return peers.stream().map(PeerId::toString).toList();
   }
 
-  /** Nothing is written through it: the state machine has made the checkpoint already. */
+  /** A writer that writes nothing: the state machine has made the checkpoint already. */
   private static final class CheckpointWriter extends SnapshotWriter {
     @Override
     public boolean init(@Nullable Void nothing) {
@@ -264,7 +263,7 @@ final class RaftSnapshots implements SnapshotStorage {
       }
       if (exported != null) {
         try {
-          Checkpoints.deleteTree(store.disk(), exported);
+          store.disk().deleteTree(exported);
         } catch (IOException e) {
           LOG.warn("The export {} cannot be deleted: {}", exported, e.toString());
         }

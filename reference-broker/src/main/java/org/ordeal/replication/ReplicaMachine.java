@@ -31,22 +31,23 @@ final class ReplicaMachine extends StateMachineAdapter {
   private final ReplicaStore store;
   private final RoleBoard roles;
   private final Executor housekeeper;
-  private final Runnable leadResumed;
+  private final Runnable leadershipResumed;
   private final AtomicBoolean underWay = new AtomicBoolean();
   private volatile boolean checkpointWanted;
   private long lastLed;
 
   /**
-   * A machine without entries yet.
+   * Creates a machine without entries.
    *
-   * @param leadResumed called by the applying thread when this member goes on leading after a
+   * @param leadershipResumed called by the applying thread when this member goes on leading after a
    *     hand-over that failed; must not wait
    */
-  ReplicaMachine(ReplicaStore store, RoleBoard roles, Executor housekeeper, Runnable leadResumed) {
+  ReplicaMachine(
+      ReplicaStore store, RoleBoard roles, Executor housekeeper, Runnable leadershipResumed) {
     this.store = store;
     this.roles = roles;
     this.housekeeper = housekeeper;
-    this.leadResumed = leadResumed;
+    this.leadershipResumed = leadershipResumed;
   }
 
   /** Has a checkpoint made after the next entries. */
@@ -148,7 +149,7 @@ final class ReplicaMachine extends StateMachineAdapter {
   public void onLeaderStart(long term) {
     roles.leads(term);
     if (term == lastLed) { // A term is won only once.
-      leadResumed.run();
+      leadershipResumed.run();
     }
     lastLed = term;
   }

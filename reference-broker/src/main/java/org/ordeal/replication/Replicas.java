@@ -5,7 +5,7 @@ import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.FileSystemDisk;
 
-/** Opens replicas. */
+/** The production {@link org.ordeal.replication.api.ReplicaFactory}. */
 public final class Replicas {
   private Replicas() {}
 

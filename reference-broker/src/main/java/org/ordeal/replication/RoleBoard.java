@@ -53,7 +53,7 @@ final class RoleBoard {
     become(Role.CANDIDATE, Math.max(term, view.term()), null);
   }
 
-  /** For good: a member that has failed comes back by a restart only. */
+  /** Marks this member as failed until it is restarted. */
   synchronized void failed(String why) {
     if (view.failure() != null) {
       return;

@@ -58,7 +58,6 @@ public final class MetricsPage implements AutoCloseable {
     }
   }
 
-  /** Writes samples. */
   public static final class Writer {
     private final StringBuilder text = new StringBuilder();
 

@@ -112,10 +112,6 @@ public final class PropertyFile {
     return slashes % 2 == 1;
   }
 
-  public String name() {
-    return name;
-  }
-
   public boolean has(String key) {
     return entries.containsKey(key);
   }
@@ -172,11 +168,7 @@ public final class PropertyFile {
   }
 
   public boolean flag(String key, boolean otherwise) {
-    var value = text(key);
-    if (value == null) {
-      effective.put(key, Boolean.toString(otherwise));
-      return otherwise;
-    }
+    var value = text(key, Boolean.toString(otherwise));
     if (!value.equals("true") && !value.equals("false") && errorsOf(key).isEmpty()) {
       error(key, "must be true or false");
     }
@@ -184,11 +176,7 @@ public final class PropertyFile {
   }
 
   public <E extends Enum<E>> E choice(String key, E otherwise) {
-    var value = text(key);
-    if (value == null) {
-      effective.put(key, otherwise.name());
-      return otherwise;
-    }
+    var value = text(key, otherwise.name());
     for (var each : otherwise.getDeclaringClass().getEnumConstants()) {
       if (each.name().equals(value)) {
         return each;
@@ -228,12 +216,8 @@ public final class PropertyFile {
         (key, entry) -> {
           if (!effective.containsKey(key)) {
             unserved.add(
-                entry.place()
-                    + ": "
-                    + key
-                    + " is not served here and has no effect (value \""
-                    + entry.value()
-                    + "\").");
+                "%s: %s is not served here and has no effect (value \"%s\")."
+                    .formatted(entry.place(), key, entry.value()));
           }
         });
     return unserved;

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -333,11 +332,6 @@ public final class ConsumeQueue implements Closeable {
   /** The directory of the files. */
   public Path directory() {
     return directory;
-  }
-
-  /** Names of the files, for tests and tools. */
-  List<Path> files() {
-    return Arrays.stream(chunks).map(Chunk::path).toList();
   }
 
   @Override

@@ -72,4 +72,12 @@ public interface Disk {
       forceDirectory(directory);
     }
   }
+
+  /** Deletes a directory with all that it holds, or a file. */
+  default void deleteTree(Path directory) throws IOException {
+    for (var name : list(directory)) {
+      deleteTree(directory.resolve(name));
+    }
+    delete(directory);
+  }
 }

@@ -17,7 +17,7 @@ import java.util.List;
  * <p>Channels, not mapped memory: a full disk or a failing one answers a write with an {@link
  * IOException} that says so, where a mapped page answers with a signal; a batch costs one system
  * call either way, since it is encoded into one buffer first. Measured on the development machine:
- * {@code CommitLogBenchmark} in the tests.
+ * {@code StoreBenchmark} in the tests.
  */
 public final class FileSystemDisk implements Disk {
 

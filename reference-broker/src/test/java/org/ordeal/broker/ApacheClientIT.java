@@ -417,11 +417,14 @@ class ApacheClientIT {
     encrypting.setSendMsgTimeout((int) PATIENCE.toMillis());
     encrypting.start();
     try {
-      // The first handshake waits for a new certificate, which may exceed the client's limit.
+      // Each server's first handshake waits for a certificate, maybe longer than the client does.
       await()
           .atMost(PATIENCE)
           .ignoreExceptions()
-          .until(() -> !encrypting.fetchPublishMessageQueues(topic).isEmpty());
+          .until(
+              () ->
+                  encrypting.maxOffset(encrypting.fetchPublishMessageQueues(topic).getFirst())
+                      == 0);
       encrypting.send(new Message(topic, bytes("secret")));
     } finally {
       encrypting.shutdown();

@@ -32,7 +32,6 @@ import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
-import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.store.FileSystemDisk;
 
@@ -73,7 +72,7 @@ class LostDiskIT {
   }
 
   private void loseDisk(String id) throws IOException {
-    Checkpoints.deleteTree(new FileSystemDisk(), root.resolve(id));
+    new FileSystemDisk().deleteTree(root.resolve(id));
   }
 
   private Replica leader() {
@@ -149,7 +148,7 @@ class LostDiskIT {
       file.truncate(file.size() / 2);
     }
     if (witness.equals("index")) {
-      Checkpoints.deleteTree(new FileSystemDisk(), root.resolve(scene.loses).resolve("state"));
+      new FileSystemDisk().deleteTree(root.resolve(scene.loses).resolve("state"));
     } else {
       Files.delete(log.resolve("%020d.index".formatted(0)));
     }
@@ -313,7 +312,7 @@ class LostDiskIT {
     for (var member : members) {
       stop(member.id());
     }
-    Checkpoints.deleteTree(new FileSystemDisk(), root.resolve("n0").resolve("commitlog"));
+    new FileSystemDisk().deleteTree(root.resolve("n0").resolve("commitlog"));
     Files.delete(root.resolve("n1").resolve("vote"));
     Files.delete(root.resolve("n2").resolve("vote"));
     Files.delete(root.resolve("n2").resolve(Identity.FILE));

@@ -28,7 +28,6 @@ import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
 import org.ordeal.replication.api.TopicConfig;
-import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.store.Disk;
 import org.ordeal.store.SimulatedDisk;
 
@@ -97,7 +96,7 @@ class ReplicaFaultTest {
       }
     }
     for (var lost : List.of("consumequeue", "index", "state")) {
-      Checkpoints.deleteTree(disk, root.resolve("n0").resolve(lost));
+      disk.deleteTree(root.resolve("n0").resolve(lost));
     }
     try (var replica = single(members, disk)) {
       assertThat(bodies(replica, "T", 0)).hasSize(100).startsWith("m0").endsWith("m99");

@@ -26,7 +26,6 @@ import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
 import org.ordeal.replication.api.TopicConfig;
-import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.store.Disk;
 import org.ordeal.store.FileSystemDisk;
 
@@ -225,7 +224,7 @@ class ReplicaGroupIT {
     var lost = leader().role().self().equals("n2") ? "n1" : "n2";
     assertThat(leader().removeMember(lost).get(20, SECONDS)).isEqualTo(new CommandOutcome.Done());
     stop(lost);
-    Checkpoints.deleteTree(new FileSystemDisk(), root.resolve(lost));
+    new FileSystemDisk().deleteTree(root.resolve(lost));
     start(lost);
     var member = members.stream().filter(one -> one.id().equals(lost)).findFirst().orElseThrow();
     // A member that has just been started may refuse for a moment.

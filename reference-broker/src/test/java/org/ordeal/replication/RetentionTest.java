@@ -20,7 +20,6 @@ import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
-import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.store.FileSystemDisk;
 import org.ordeal.timing.ManualClock;
 
@@ -60,7 +59,7 @@ class RetentionTest {
       append(replica, draft("T", 0, "m200"));
     }
     for (var lost : List.of("consumequeue", "index")) {
-      Checkpoints.deleteTree(new FileSystemDisk(), root.resolve("n0").resolve(lost));
+      new FileSystemDisk().deleteTree(root.resolve("n0").resolve(lost));
     }
     try (var replica = open(members)) {
       assertLeft(replica, min, 201);

@@ -25,7 +25,6 @@ import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
 import org.ordeal.replication.api.TopicConfig;
-import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.store.FileSystemDisk;
 
 class SingleReplicaTest {
@@ -161,7 +160,7 @@ class SingleReplicaTest {
       append(replica, draft("T", 0, "m1"));
     }
     for (var lost : List.of("vote", "state", "consumequeue", "index")) {
-      Checkpoints.deleteTree(new FileSystemDisk(), root.resolve("n0").resolve(lost));
+      new FileSystemDisk().deleteTree(root.resolve("n0").resolve(lost));
     }
     for (var i = 2; i < 5; i++) {
       deleteLogIndexes(); // As after a kill: the log is read from its beginning.

@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.LongAdder;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
-import org.ordeal.replication.state.Checkpoints;
 import org.ordeal.store.FileSystemDisk;
 
 /**
@@ -93,7 +92,7 @@ final class StoreBenchmark {
     }
     measure(leader, members, flush, inFlight, size, seconds);
     replicas.forEach(Replica::close);
-    Checkpoints.deleteTree(new FileSystemDisk(), directory);
+    new FileSystemDisk().deleteTree(directory);
   }
 
   private static void measure(

@@ -33,7 +33,7 @@ public final class AdminRequests {
     var stats = new StatsHandler(node);
     var messages = new MessageHandler(node);
     var resets = new ResetHandler(node);
-    var group = new MembershipHandler(node);
+    var members = new MembershipHandler(node);
     RequestHandler tidy =
         exchange -> {
           node.replica().tidy();
@@ -66,10 +66,10 @@ public final class AdminRequests {
     routes.put(RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS, resets::clientOffsets);
     routes.put(RequestCode.CLONE_GROUP_OFFSET, resets::cloneOffsets);
     routes.put(RequestCode.QUERY_CORRECTION_OFFSET, resets::correction);
-    routes.put(RequestCode.TRANSFER_LEADERSHIP, group::transfer);
-    routes.put(RequestCode.ADD_MEMBER, group::add);
-    routes.put(RequestCode.REMOVE_MEMBER, group::remove);
-    routes.put(RequestCode.SHOW_GROUP, group::show);
+    routes.put(RequestCode.TRANSFER_LEADERSHIP, members::transfer);
+    routes.put(RequestCode.ADD_MEMBER, members::add);
+    routes.put(RequestCode.REMOVE_MEMBER, members::remove);
+    routes.put(RequestCode.SHOW_GROUP, members::show);
     routes.put(RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE, tidy);
     routes.put(RequestCode.CLEAN_UNUSED_TOPIC, tidy);
     routes.put(RequestCode.DELETE_EXPIRED_COMMITLOG, tidy);

@@ -53,7 +53,7 @@ final class StatsHandler {
   /** TopicStatsTable. */
   void topicStats(Exchange exchange) throws BadRequestException {
     var name = exchange.fields().required("topic");
-    node.readAsWhatever(
+    node.readInAnyRole(
         exchange,
         () -> {
           var topic = node.topics().find(name);
@@ -85,7 +85,7 @@ final class StatsHandler {
     var fields = exchange.fields();
     var group = fields.required("consumerGroup");
     var topic = fields.text("topic");
-    node.readAsWhatever(
+    node.readInAnyRole(
         exchange,
         () ->
             Command.success(
@@ -176,7 +176,7 @@ final class StatsHandler {
   /** ConsumeStatsList of all groups. */
   void allConsumeStats(Exchange exchange) throws BadRequestException {
     boolean ordered = exchange.fields().flag("isOrder");
-    node.readAsWhatever(
+    node.readInAnyRole(
         exchange,
         () -> {
           var body = Bodies.object();
@@ -213,7 +213,7 @@ final class StatsHandler {
     var fields = exchange.fields();
     var name = fields.required("topic");
     var group = fields.required("group");
-    node.readAsWhatever(
+    node.readInAnyRole(
         exchange,
         () -> {
           var topic = node.topics().find(name);

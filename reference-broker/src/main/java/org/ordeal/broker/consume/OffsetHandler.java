@@ -92,7 +92,7 @@ final class OffsetHandler {
     node.readCaughtUp(
         exchange,
         () ->
-            BrokerContext.vouched(
+            BrokerContext.markLinearizable(
                 exchange, offset(node.replica().maxOffset(topic, queueId)), true));
   }
 

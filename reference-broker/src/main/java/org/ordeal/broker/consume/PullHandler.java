@@ -280,6 +280,6 @@ final class PullHandler {
           "The message's bytes on this node's disk are damaged: "
               + Objects.requireNonNullElse(node.replica().role().failure(), "see its log"));
     }
-    return BrokerContext.vouched(pull.exchange(), answer, leading);
+    return BrokerContext.markLinearizable(pull.exchange(), answer, leading);
   }
 }

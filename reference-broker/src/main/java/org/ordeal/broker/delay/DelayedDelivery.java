@@ -4,10 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.message.StoredMessage;
@@ -210,17 +208,14 @@ public final class DelayedDelivery implements AutoCloseable {
 
   /** Appends; an open outcome is tried again, since a message twice is better than none. */
   private boolean append(List<MessageDraft> drafts) throws InterruptedException {
-    try {
-      var outcome = node.append(drafts).get(10, TimeUnit.SECONDS);
-      if (!(outcome instanceof AppendOutcome.Appended)) {
-        log.warn("{} delayed messages could not be delivered yet: {}", drafts.size(), outcome);
-        return false;
-      }
-      return true;
-    } catch (ExecutionException | TimeoutException e) {
-      log.warn("{} delayed messages could not be delivered yet: {}", drafts.size(), e.toString());
-      return false;
+    var outcome = TimerQueue.await(node.append(drafts));
+    if (!(outcome instanceof AppendOutcome.Appended)) {
+      log.warn(
+          "{} delayed messages could not be delivered yet: {}",
+          drafts.size(),
+          Objects.toString(outcome, "no outcome in time"));
     }
+    return outcome instanceof AppendOutcome.Appended;
   }
 
   @Override

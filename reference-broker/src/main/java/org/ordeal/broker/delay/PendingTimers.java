@@ -11,7 +11,6 @@ import java.util.PriorityQueue;
  * one thread.
  */
 final class PendingTimers {
-  /** One message. */
   record Timer(long dueMillis, long offset) {}
 
   private static final int FEW = 1000;

@@ -66,7 +66,7 @@ public final class TimedDelivery implements AutoCloseable {
     this(node, MANY_ENDED);
   }
 
-  /** For tests, which cannot wait for many. */
+  /** Takes a lower limit of ended messages than {@link #MANY_ENDED}, for tests. */
   TimedDelivery(BrokerContext node, int manyEnded) {
     this.manyEnded = manyEnded;
     this.node = node;

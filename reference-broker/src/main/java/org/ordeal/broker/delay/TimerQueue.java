@@ -98,7 +98,8 @@ final class TimerQueue {
         : null;
   }
 
-  private static <T> @Nullable T await(CompletableFuture<T> outcome) throws InterruptedException {
+  /** Waits for an outcome; null if there is none in time. */
+  static <T> @Nullable T await(CompletableFuture<T> outcome) throws InterruptedException {
     try {
       return outcome.get(APPEND_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {

@@ -143,7 +143,7 @@ public record StoredMessage(
     return value;
   }
 
-  /** Like the other, with what changes when a message is given back or a transaction ends. */
+  /** Returns the moved message with the fields that a retry or the end of a transaction changes. */
   public MessageDraft movedTo(
       String newTopic,
       int newQueueId,

@@ -49,7 +49,7 @@ public record BrokerContext(
 
   /** Computes an answer; null when the answer is given later by other means. */
   @FunctionalInterface
-  public interface Answering {
+  public interface AnswerSource {
     @Nullable Command answer() throws BadRequestException;
   }
 
@@ -131,9 +131,9 @@ public record BrokerContext(
   }
 
   /** Answers from a reading thread, since the answer needs files. */
-  public void read(Exchange exchange, Answering answering) {
+  public void read(Exchange exchange, AnswerSource source) {
     try {
-      readers.execute(() -> answer(exchange, answering));
+      readers.execute(() -> answer(exchange, source));
     } catch (RejectedExecutionException e) {
       exchange.reply(
           ResponseCode.SYSTEM_BUSY, AppendResponses.NOT_STORED + "Too many reads wait: try again.");
@@ -141,9 +141,9 @@ public record BrokerContext(
   }
 
   /** Answers, or tells why not. */
-  public static void answer(Exchange exchange, Answering answering) {
+  public static void answer(Exchange exchange, AnswerSource source) {
     try {
-      var answer = answering.answer();
+      var answer = source.answer();
       if (answer != null) {
         exchange.reply(answer);
       }
@@ -158,20 +158,20 @@ public record BrokerContext(
   }
 
   /** Answers as the leader, after leadership has been confirmed; refuses otherwise. */
-  public void readAsLeader(Exchange exchange, Answering answering) throws BadRequestException {
+  public void readAsLeader(Exchange exchange, AnswerSource source) throws BadRequestException {
     requireLeader();
-    confirm(exchange, () -> read(exchange, answering));
+    confirm(exchange, () -> read(exchange, source));
   }
 
   /**
    * Answers as the leader where this member leads, confirmed; as a follower, from what it has,
    * where it follows.
    */
-  public void readAsWhatever(Exchange exchange, Answering answering) {
+  public void readInAnyRole(Exchange exchange, AnswerSource source) {
     if (leads()) {
-      confirm(exchange, () -> read(exchange, answering));
+      confirm(exchange, () -> read(exchange, source));
     } else {
-      read(exchange, answering);
+      read(exchange, source);
     }
   }
 
@@ -180,15 +180,15 @@ public record BrokerContext(
    * this member for the leader still must not be told less than it knows. Refuses where no leader
    * can be asked.
    */
-  public void readCaughtUp(Exchange exchange, Answering answering) {
-    confirm(exchange, guarded(replica.caughtUp()), () -> read(exchange, answering));
+  public void readCaughtUp(Exchange exchange, AnswerSource source) {
+    confirm(exchange, guarded(replica.caughtUp()), () -> read(exchange, source));
   }
 
   /**
    * Adds to an answer whether it is linearizable, for a client that asked for it: by the role that
    * this member has a moment later, it could not tell.
    */
-  public static Command vouched(Exchange exchange, Command answer, boolean linearizable) {
+  public static Command markLinearizable(Exchange exchange, Command answer, boolean linearizable) {
     return exchange.fields().text(LINEARIZABLE) == null
         ? answer
         : answer.withField(LINEARIZABLE, Boolean.toString(linearizable));

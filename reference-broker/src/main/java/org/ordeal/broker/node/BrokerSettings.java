@@ -88,7 +88,7 @@ public record BrokerSettings(
     SLAVE
   }
 
-  /** By so much may compression make a body larger than maxMessageSize. */
+  /** Bytes by which compression may make a body larger than maxMessageSize. */
   public static final int COMPRESSION_SLACK_BYTES = 64 << 10;
 
   /** Bounds the search for messages of levels that are no longer configured. */
@@ -172,7 +172,7 @@ public record BrokerSettings(
         DISK_REFUSE_RATIO);
   }
 
-  /** Above 1 where unexpired messages are never deleted for space. */
+  /** Returns more than 1 where unexpired messages are never deleted for space. */
   private static double forcedDeletionRatio(PropertyFile file) {
     // Above this, Apache's broker no longer waits for deleteWhen to delete what has expired; this
     // one never waits.
@@ -230,12 +230,13 @@ public record BrokerSettings(
   private static List<Member> members(PropertyFile file) {
     boolean replicated = file.flag("enableDLegerCommitLog", false);
     var peers = file.text("dLegerPeers");
+    var alone = List.of(new Member("n0", "127.0.0.1", 0));
     if (!replicated) {
-      return List.of(new Member("n0", "127.0.0.1", 0));
+      return alone;
     }
     if (peers == null) {
       file.error("dLegerPeers", "is needed with enableDLegerCommitLog=true");
-      return List.of(new Member("n0", "127.0.0.1", 0));
+      return alone;
     }
     var members = new ArrayList<Member>();
     for (var peer : peers.split(";")) {
@@ -247,7 +248,7 @@ public record BrokerSettings(
                 peer.substring(0, dash).strip(), address.getHostString(), address.getPort()));
       } catch (IllegalArgumentException | StringIndexOutOfBoundsException e) {
         file.error("dLegerPeers", "must be members id-host:port with ; between them");
-        return List.of(new Member("n0", "127.0.0.1", 0));
+        return alone;
       }
     }
     return List.copyOf(members);

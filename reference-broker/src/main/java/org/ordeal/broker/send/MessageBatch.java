@@ -19,7 +19,7 @@ final class MessageBatch {
 
   private MessageBatch() {}
 
-  /** One of them. */
+  /** One message of a batch. */
   @SuppressWarnings("ArrayRecordComponent") // the body is handed on, never compared
   record Inner(int flag, byte[] body, String properties) {}
 

@@ -47,7 +47,7 @@ public final class PutLatencies {
     return micros.getValueAtPercentile(share * 100) / 1_000.0;
   }
 
-  /** As RocketMQ prints it: {@code [<=0ms]:12 [0~10ms]:345 ...}. */
+  /** Returns the counts as RocketMQ prints them: {@code [<=0ms]:12 [0~10ms]:345 ...}. */
   public String distribution() {
     var text = new StringBuilder();
     var from = 0L;

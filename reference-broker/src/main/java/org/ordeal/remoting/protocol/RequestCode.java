@@ -2,11 +2,6 @@ package org.ordeal.remoting.protocol;
 
 /** RocketMQ's request codes that somebody here sends or serves. */
 public final class RequestCode {
-  // Our own, for the replication group.
-  public static final int TRANSFER_LEADERSHIP = 9_001;
-  public static final int ADD_MEMBER = 9_002;
-  public static final int REMOVE_MEMBER = 9_003;
-  public static final int SHOW_GROUP = 9_004;
 
   private RequestCode() {}
 
@@ -102,6 +97,12 @@ public final class RequestCode {
   public static final int ACK_MESSAGE = 200_051;
   public static final int CHANGE_MESSAGE_INVISIBLETIME = 200_053;
   public static final int BATCH_ACK_MESSAGE = 200_151;
+
+  // Our own, for the replication group.
+  public static final int TRANSFER_LEADERSHIP = 9_001;
+  public static final int ADD_MEMBER = 9_002;
+  public static final int REMOVE_MEMBER = 9_003;
+  public static final int SHOW_GROUP = 9_004;
 
   /** Returns whether a request manages access: 50 to 54 in ACL 1.0, 3001 to 3010 in ACL 2.0. */
   public static boolean isAccessControl(int code) {

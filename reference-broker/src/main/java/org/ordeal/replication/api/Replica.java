@@ -132,13 +132,13 @@ public interface Replica extends AutoCloseable {
   List<byte[]> messagesByKey(
       String topic, String key, int maxMessages, long beginMillis, long endMillis);
 
-  /** The topics, by name: an unchangeable picture of the moment. */
+  /** The topics, by name: an immutable snapshot. */
   Map<String, TopicConfig> topics();
 
   /** Version of {@link #topics()}: equal on all members that have applied the same entries. */
   DataVersion topicVersion();
 
-  /** The subscription groups, by name: an unchangeable picture of the moment. */
+  /** The subscription groups, by name: an immutable snapshot. */
   Map<String, SubscriptionGroup> subscriptionGroups();
 
   DataVersion subscriptionGroupVersion();
@@ -146,7 +146,7 @@ public interface Replica extends AutoCloseable {
   /** The committed offset, or -1 where the group has none for this queue. */
   long consumerOffset(String group, String topic, int queueId);
 
-  /** All committed offsets: an unchangeable picture of the moment. */
+  /** All committed offsets: an immutable snapshot. */
   List<ConsumerOffset> consumerOffsets();
 
   DataVersion consumerOffsetVersion();

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -230,11 +231,7 @@ public final class AppliedStore implements Closeable {
 
   /** Units of all queues that wait in memory. */
   public long pendingUnits() {
-    var pending = 0L;
-    for (var queue : queues.values()) {
-      pending += queue.pending();
-    }
-    return pending;
+    return queues.values().stream().mapToLong(ConsumeQueue::pending).sum();
   }
 
   // --- checkpoints
@@ -274,7 +271,7 @@ public final class AppliedStore implements Closeable {
 
   /** Deletes queue files that no queue and no image needs any more; call after a checkpoint. */
   void deleteUnused(StateImage image) throws IOException {
-    var used = new java.util.HashSet<Path>();
+    var used = new HashSet<Path>();
     for (var queue : queues.values()) {
       used.add(queue.directory());
     }
@@ -288,13 +285,9 @@ public final class AppliedStore implements Closeable {
     for (var topic : disk.list(queueRoot)) {
       for (var name : disk.list(queueRoot.resolve(topic))) {
         var directory = queueRoot.resolve(topic).resolve(name);
-        if (used.contains(directory)) {
-          continue;
+        if (!used.contains(directory)) {
+          disk.deleteTree(directory);
         }
-        for (var file : disk.list(directory)) {
-          disk.delete(directory.resolve(file));
-        }
-        disk.delete(directory);
       }
     }
   }

@@ -114,8 +114,8 @@ public final class Checkpoints {
     if (log.lastIndex() >= log.minIndex()) {
       LOG.info("Building queues and indexes again from the log, from index {}.", log.minIndex());
     }
-    deleteTree(disk, root.resolve("consumequeue"));
-    deleteTree(disk, root.resolve("index"));
+    disk.deleteTree(root.resolve("consumequeue"));
+    disk.deleteTree(root.resolve("index"));
     for (var name : disk.list(directory)) {
       if (name.startsWith(STATE)) {
         disk.delete(directory.resolve(name));
@@ -227,7 +227,7 @@ public final class Checkpoints {
     unsavedBases.clear();
     newest = null;
     onDisk = 0;
-    deleteTree(disk, directory);
+    disk.deleteTree(directory);
     disk.createDirectories(directory);
   }
 
@@ -272,13 +272,5 @@ public final class Checkpoints {
     }
     var known = newest;
     return known == null ? "" : known.configuration();
-  }
-
-  /** Deletes a directory of directories of files, or of files. */
-  public static void deleteTree(Disk disk, Path directory) throws IOException {
-    for (var name : disk.list(directory)) {
-      deleteTree(disk, directory.resolve(name));
-    }
-    disk.delete(directory);
   }
 }

@@ -49,7 +49,9 @@ public final class MessageCodec {
   private static final int SYS_FLAG_AT = 36;
   private static final int BORN_HOST_AT = 48;
 
-  /** All up to the born host; store time, reconsume times, prepared offset, and two lengths. */
+  /**
+   * Bytes up to the born host, then store time, reconsume times, prepared offset, and two lengths.
+   */
   private static final int FIXED_BYTES = BORN_HOST_AT + 8 + 4 + 8 + 4 + 2;
 
   /** Thrown for drafts that the format cannot hold; the message is a sentence. */

@@ -51,7 +51,7 @@ public final class SnapshotInstall {
   public static void abandon(Disk disk, ReplicaConfig config) throws IOException {
     disk.delete(config.directory().resolve(MARKER));
     disk.forceDirectory(config.directory());
-    Checkpoints.deleteTree(disk, directory(config));
+    disk.deleteTree(directory(config));
   }
 
   /** Does what a marker says, if there is one. The log must not be open. */
@@ -70,7 +70,7 @@ public final class SnapshotInstall {
     cut(disk, copied, options, index);
     disk.createDirectories(target);
     LogFiles.delete(disk, target);
-    Checkpoints.deleteTree(disk, state);
+    disk.deleteTree(state);
     disk.createDirectories(state);
     for (var name : disk.list(copied)) {
       if (name.matches("\\d{20}")) {

@@ -91,7 +91,7 @@ public record StateImage(
     return (int) crc.getValue();
   }
 
-  /** Null where the bytes are not a whole image. */
+  /** Decodes an image; null if the bytes are not a whole one. */
   static @Nullable StateImage decode(byte[] content) throws IOException {
     if (content.length < 32
         || ByteBuffer.wrap(content).getInt(0) != MAGIC

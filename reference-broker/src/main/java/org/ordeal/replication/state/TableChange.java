@@ -44,18 +44,15 @@ public sealed interface TableChange {
   default ByteBuffer encode() {
     var bytes = new ByteArrayOutputStream();
     try (var out = new DataOutputStream(bytes)) {
-      out.writeByte(kind());
-      out.writeByte(1);
-      out.writeLong(timeMillis());
       switch (this) {
-        case PutTopic(var _, var topic) -> writeTopic(out, topic);
-        case DeleteTopic(var _, var topic) -> writeText(out, topic);
-        case PutGroup(var _, var group) -> writeGroup(out, group);
+        case PutTopic(var _, var topic) -> writeTopic(begin(out, KIND_PUT_TOPIC), topic);
+        case DeleteTopic(var _, var topic) -> writeText(begin(out, KIND_DELETE_TOPIC), topic);
+        case PutGroup(var _, var group) -> writeGroup(begin(out, KIND_PUT_GROUP), group);
         case DeleteGroup(var _, var group, var withOffsets) -> {
-          writeText(out, group);
+          writeText(begin(out, KIND_DELETE_GROUP), group);
           out.writeBoolean(withOffsets);
         }
-        case CommitOffsets(var _, var offsets) -> writeOffsets(out, offsets);
+        case CommitOffsets(var _, var offsets) -> writeOffsets(begin(out, KIND_OFFSETS), offsets);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e); // Memory does not fail so.
@@ -63,14 +60,11 @@ public sealed interface TableChange {
     return ByteBuffer.wrap(bytes.toByteArray());
   }
 
-  private int kind() {
-    return switch (this) {
-      case PutTopic _ -> KIND_PUT_TOPIC;
-      case DeleteTopic _ -> KIND_DELETE_TOPIC;
-      case PutGroup _ -> KIND_PUT_GROUP;
-      case DeleteGroup _ -> KIND_DELETE_GROUP;
-      case CommitOffsets _ -> KIND_OFFSETS;
-    };
+  private DataOutputStream begin(DataOutputStream out, int kind) throws IOException {
+    out.writeByte(kind);
+    out.writeByte(1);
+    out.writeLong(timeMillis());
+    return out;
   }
 
   /** Reads an entry that is not of kind messages. */

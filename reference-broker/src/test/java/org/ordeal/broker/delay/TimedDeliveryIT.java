@@ -5,20 +5,11 @@ import static org.ordeal.broker.delay.TimedDeliveryTest.assertRecallOutlivesItsB
 import static org.ordeal.broker.delay.TimedDeliveryTest.awaitMessages;
 import static org.ordeal.broker.delay.TimedDeliveryTest.in;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.broker.Requests;
 import org.ordeal.broker.TestCluster;
-import org.ordeal.broker.message.MessageProperties;
-import org.ordeal.broker.node.BrokerContext;
-import org.ordeal.broker.node.Topics;
-import org.ordeal.replication.api.AppendOutcome;
-import org.ordeal.replication.api.MessageDraft;
 
 /** Messages that wait for an exact time, over a change of leader. */
 class TimedDeliveryIT {
@@ -53,32 +44,5 @@ class TimedDeliveryIT {
   @Test
   void shouldKeepARecallThoughTheLeaderGoes(@TempDir Path directory) throws Exception {
     assertRecallOutlivesItsBroker(3, directory);
-  }
-
-  private static void append(BrokerContext node, String id, long outMillis) throws Exception {
-    var properties =
-        Map.of(
-            "UNIQ_KEY",
-            id,
-            "REAL_TOPIC",
-            "target",
-            "REAL_QID",
-            "0",
-            "TIMER_OUT_MS",
-            Long.toString(outMillis));
-    var draft =
-        new MessageDraft(
-            Topics.TIMER,
-            0,
-            0,
-            0,
-            0,
-            node.storeHost(),
-            0,
-            0,
-            id.getBytes(StandardCharsets.UTF_8),
-            MessageProperties.encode(properties));
-    assertThat(node.replica().append(List.of(draft)).get(20, TimeUnit.SECONDS))
-        .isInstanceOf(AppendOutcome.Appended.class);
   }
 }

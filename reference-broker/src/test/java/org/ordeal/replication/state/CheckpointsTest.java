@@ -173,7 +173,7 @@ class CheckpointsTest {
       apply(store, 1, 200);
       store.log().truncatePrefix(201);
     }
-    Checkpoints.deleteTree(disk, config.directory().resolve("state"));
+    disk.deleteTree(config.directory().resolve("state"));
     try (var store = open(disk)) {
       assertThat(store.log().closedSegments())
           .isNotEmpty()
@@ -246,7 +246,7 @@ class CheckpointsTest {
     }
     switch (harm) {
       case NONE -> {}
-      case DELETED -> Checkpoints.deleteTree(disk, index);
+      case DELETED -> disk.deleteTree(index);
       case EMPTIED -> disk.replace(run, new byte[0]);
       case OUTDATED -> disk.replace(run, earlier);
     }
