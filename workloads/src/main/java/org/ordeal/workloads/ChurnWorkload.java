@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.Names;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.features.Names;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**

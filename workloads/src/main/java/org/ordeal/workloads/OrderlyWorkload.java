@@ -7,12 +7,12 @@ import java.util.random.RandomGenerator;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.GroupCatchUp;
-import org.ordeal.workloads.client.LockRivals;
 import org.ordeal.workloads.client.Operations;
-import org.ordeal.workloads.client.OrderlyConsumer;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.features.GroupCatchUp;
+import org.ordeal.workloads.features.LockRivals;
+import org.ordeal.workloads.features.OrderlyConsumer;
 
 /**
  * Producers, and a group that consumes in order while its members come and go: each queue has one

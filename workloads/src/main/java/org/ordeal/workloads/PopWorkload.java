@@ -10,10 +10,10 @@ import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.Operations;
-import org.ordeal.workloads.client.PopConsumer;
 import org.ordeal.workloads.client.Readers;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.features.PopConsumer;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**

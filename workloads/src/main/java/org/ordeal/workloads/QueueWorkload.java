@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.GroupCatchUp;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.Readers;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.features.GroupCatchUp;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**

@@ -9,9 +9,9 @@ import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.GroupOffsetRegister;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.features.GroupOffsetRegister;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**

@@ -6,11 +6,11 @@ import java.util.random.RandomGenerator;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.GroupCatchUp;
 import org.ordeal.workloads.client.Operations;
-import org.ordeal.workloads.client.TransactionSender;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.features.GroupCatchUp;
+import org.ordeal.workloads.features.TransactionSender;
 
 /**
  * Transactional messages, some committed, some rolled back, some left open until the broker asks;

@@ -15,6 +15,8 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.toxiproxy.link.Direction;
+import org.ordeal.faults.toxiproxy.link.ToxicLink;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.ordeal.faults.toxiproxy.link.ProxyStatistics;
 
 /**
  * A Toxiproxy server inside this JVM: the HTTP API of Toxiproxy 2.12.0, to be driven by any of its

@@ -22,6 +22,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.toxiproxy.link.ByteCounters;
+import org.ordeal.faults.toxiproxy.link.Direction;
+import org.ordeal.faults.toxiproxy.link.ProxyStatistics;
+import org.ordeal.faults.toxiproxy.link.ToxicLink;
 
 /**
  * One proxy: a listener, its connections and its toxics.

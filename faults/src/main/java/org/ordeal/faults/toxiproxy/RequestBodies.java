@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.ordeal.faults.toxiproxy.link.Toxic;
+import org.ordeal.faults.toxiproxy.link.ToxicType;
 
 /**
  * Parses the bodies of requests by the rules of the Go server: names of fields match in any case of

@@ -8,6 +8,10 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.toxiproxy.link.Direction;
+import org.ordeal.faults.toxiproxy.link.Toxic;
+import org.ordeal.faults.toxiproxy.link.ToxicLink;
+import org.ordeal.faults.toxiproxy.link.ToxicType;
 
 /**
  * The toxics of one proxy, in the order in which they were added, for each direction.

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.toxiproxy.link.Toxic;
 
 /**
  * The routes of Toxiproxy's HTTP API, and what they answer.

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.ordeal.faults.toxiproxy.link.ProxyStatistics;
 
 /** Tests the features of our server beyond the Go server's API. */
 @Timeout(120)

@@ -61,7 +61,7 @@ public final class BrokerWire implements AutoCloseable {
   /**
    * Most messages that are asked for in one pull; Apache's broker returns at most 32 by default.
    */
-  static final int PULL_MESSAGES = 32;
+  public static final int PULL_MESSAGES = 32;
 
   /**
    * Field in which the reference broker is asked whether it vouches for its answer, and says so.
@@ -387,7 +387,7 @@ public final class BrokerWire implements AutoCloseable {
   }
 
   /** Sends a request; any answer but a success is thrown. */
-  RemotingCommand invoke(String address, RemotingCommand request, long timeoutMillis)
+  public RemotingCommand invoke(String address, RemotingCommand request, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
     RemotingCommand response = remoting.invokeSync(address, request, timeoutMillis);
     if (response.getCode() != ResponseCode.SUCCESS) {

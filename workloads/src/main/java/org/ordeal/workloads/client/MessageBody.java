@@ -25,7 +25,7 @@ public final class MessageBody {
   public static final String MAGIC = "ordeal:";
 
   /** Prefix of what {@link #read} returns for a damaged body. */
-  static final String CORRUPT = "corrupt:";
+  public static final String CORRUPT = "corrupt:";
 
   /** Prefix of what {@link #read} returns for a message of another queue. */
   static final String MISPLACED = "misplaced:";
@@ -38,7 +38,7 @@ public final class MessageBody {
    * @param value without colons
    * @param bytes length of the body; longer where the value needs it
    */
-  static byte[] of(String value, int bytes) {
+  public static byte[] of(String value, int bytes) {
     int length = Math.max(bytes, head(value, 0).length);
     byte[] head = head(value, length);
     byte[] body = Arrays.copyOf(head, length);
@@ -66,7 +66,7 @@ public final class MessageBody {
    * points to the wrong place in its commit log hands out messages of other queues: {@link
    * #MISPLACED}, the queue that the message says it belongs to, and its value.
    */
-  static String read(MessageExt message, Layout.Queue queue) {
+  public static String read(MessageExt message, Layout.Queue queue) {
     String value = read(message.getBody());
     return message.getQueueId() == queue.id() && queue.topic().equals(message.getTopic())
         ? value
@@ -74,7 +74,7 @@ public final class MessageBody {
   }
 
   /** Returns the value in a body, or {@link #CORRUPT} and a digest of what stands there instead. */
-  static String read(byte[] body) {
+  public static String read(byte[] body) {
     String text = new String(body, StandardCharsets.UTF_8);
     int end = text.indexOf(':', MAGIC.length());
     if (text.startsWith(MAGIC) && end > 0) {

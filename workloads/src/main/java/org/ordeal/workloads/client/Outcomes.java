@@ -129,7 +129,7 @@ public final class Outcomes {
   }
 
   /** An exception in one short line. */
-  static String text(Throwable failure) {
+  public static String text(Throwable failure) {
     return shorten(failure.getClass().getSimpleName() + ": " + failure.getMessage());
   }
 

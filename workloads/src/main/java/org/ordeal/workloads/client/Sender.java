@@ -134,7 +134,7 @@ public final class Sender implements AutoCloseable {
 
   /** The client's single requests to a given node. */
   @SuppressWarnings("deprecation") // the public interface has no requests to a given node
-  MQClientAPIImpl requests() {
+  public MQClientAPIImpl requests() {
     return producer.getDefaultMQProducerImpl().getMqClientFactory().getMQClientAPIImpl();
   }
 

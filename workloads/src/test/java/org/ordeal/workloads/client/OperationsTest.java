@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.features.Names;
 import org.ordeal.workloads.recorder.HistoryMerge;
 import org.ordeal.workloads.recorder.Recorder;
 

@@ -1,4 +1,4 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 import java.util.concurrent.TimeUnit;
 
@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
  * Closes so many milliseconds after the first data, or the end of the stream, arrives; drops the
  * data. Once that clock runs, neither a change nor removal stops it.
  *
- * <p>Whether the peers see RST or FIN is decided when a connection opens, by {@link Connection}.
+ * <p>Whether the peers see RST or FIN is decided when a connection opens, by {@code Connection}.
  */
 final class ResetPeerBehaviour extends StageBehaviour {
   private final long timeoutMillis;

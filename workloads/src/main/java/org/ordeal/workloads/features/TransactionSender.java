@@ -1,4 +1,4 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.features;
 
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +15,10 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.LogOperations;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**

@@ -1,4 +1,4 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,16 +9,16 @@ import java.util.concurrent.ThreadLocalRandom;
  *
  * <p>Identity matters: a stage on a link belongs to one toxic object for as long as both live,
  * while the toxic's settings may change. Settings are replaced as a whole, under the lock of the
- * {@link ToxicCollection}, and read by event loops.
+ * {@code ToxicCollection}, and read by event loops.
  */
-final class Toxic {
+public final class Toxic {
   private final String name;
   private final ToxicType type;
   private final String stream;
   private final Direction direction;
   private volatile Settings settings;
 
-  Toxic(String name, ToxicType type, String stream, Direction direction, Settings settings) {
+  public Toxic(String name, ToxicType type, String stream, Direction direction, Settings settings) {
     this.name = name;
     this.type = type;
     this.stream = stream;
@@ -33,25 +33,25 @@ final class Toxic {
    * @param attributes values in the order of {@link ToxicType#attributes()}; not to be changed
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared, never handed out
-  record Settings(float toxicity, long[] attributes) {}
+  public record Settings(float toxicity, long[] attributes) {}
 
-  String name() {
+  public String name() {
     return name;
   }
 
-  ToxicType type() {
+  public ToxicType type() {
     return type;
   }
 
-  Direction direction() {
+  public Direction direction() {
     return direction;
   }
 
-  Settings settings() {
+  public Settings settings() {
     return settings;
   }
 
-  void change(Settings changed) {
+  public void change(Settings changed) {
     settings = changed;
   }
 
@@ -66,7 +66,7 @@ final class Toxic {
         : new StageBehaviour(stage);
   }
 
-  ObjectNode json() {
+  public ObjectNode json() {
     Settings current = settings;
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     ObjectNode attributes = json.putObject("attributes");

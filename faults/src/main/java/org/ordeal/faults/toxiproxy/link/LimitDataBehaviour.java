@@ -1,4 +1,4 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 /** Passes so many bytes on, counted over the life of the connection, then closes. */
 final class LimitDataBehaviour extends StageBehaviour {

@@ -1,4 +1,4 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 /**
  * Traffic of a proxy since it was created: evidence that a fault took.

@@ -1,4 +1,4 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

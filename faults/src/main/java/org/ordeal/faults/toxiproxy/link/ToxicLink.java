@@ -1,4 +1,4 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Used on the event loop that both channels share.
  */
-final class ToxicLink implements ChunkSink {
+public final class ToxicLink implements ChunkSink {
   /** As much as the Go server holds at most: 1024 chunks of 32 KiB. */
   static final long MAX_HELD_BYTES = 32L << 20;
 
@@ -35,7 +35,7 @@ final class ToxicLink implements ChunkSink {
   private boolean ended;
   private boolean abandoned;
 
-  ToxicLink(Channel source, Channel destination, ByteCounters counters, List<Toxic> toxics) {
+  public ToxicLink(Channel source, Channel destination, ByteCounters counters, List<Toxic> toxics) {
     this.source = source;
     this.destination = destination;
     this.counters = counters;
@@ -48,13 +48,13 @@ final class ToxicLink implements ChunkSink {
   }
 
   /** Begins to carry data. */
-  void start() {
+  public void start() {
     stages.forEach(ToxicStage::start);
     adjustReading();
   }
 
   /** Takes what was read from the source. */
-  void read(ByteBuf buffer) {
+  public void read(ByteBuf buffer) {
     int size = buffer.readableBytes();
     counters.received(size);
     if (stages.isEmpty()) {
@@ -78,12 +78,12 @@ final class ToxicLink implements ChunkSink {
   }
 
   /** The source has been read dry for now. */
-  void readComplete() {
+  public void readComplete() {
     flushAndReadOn();
   }
 
   /** The source will send no more: it closed, or the connection to it broke. */
-  void sourceEnded() {
+  public void sourceEnded() {
     if (!sourceEnded) {
       sourceEnded = true;
       if (stages.isEmpty()) {
@@ -140,7 +140,7 @@ final class ToxicLink implements ChunkSink {
   }
 
   /** Pauses or resumes reading from the source. */
-  void adjustReading() {
+  public void adjustReading() {
     if (abandoned || !source.isActive()) {
       return;
     }
@@ -164,7 +164,7 @@ final class ToxicLink implements ChunkSink {
   }
 
   /** Adds a stage for a toxic at the end, unless there is one. */
-  void add(Toxic toxic) {
+  public void add(Toxic toxic) {
     if (abandoned || ended || find(toxic) >= 0) {
       return;
     }
@@ -188,7 +188,7 @@ final class ToxicLink implements ChunkSink {
   }
 
   /** Lets the stage of a toxic begin anew with changed settings. */
-  void update(Toxic toxic) {
+  public void update(Toxic toxic) {
     int index = find(toxic);
     if (!abandoned && index >= 0 && stages.get(index).interrupt()) {
       stages.get(index).restart();
@@ -197,7 +197,7 @@ final class ToxicLink implements ChunkSink {
   }
 
   /** Takes the stage of a toxic out; what it holds is sent on at once. */
-  void remove(Toxic toxic) {
+  public void remove(Toxic toxic) {
     int index = find(toxic);
     if (abandoned || index < 0 || !stages.get(index).leave()) {
       return;
@@ -223,7 +223,7 @@ final class ToxicLink implements ChunkSink {
   }
 
   /** Drops whatever is held, for good. */
-  void abandon() {
+  public void abandon() {
     if (!abandoned) {
       abandoned = true;
       stages.forEach(ToxicStage::abandon);

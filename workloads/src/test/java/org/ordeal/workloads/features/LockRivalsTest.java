@@ -1,4 +1,4 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,6 +26,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.workloads.client.BrokerWire;
+import org.ordeal.workloads.client.ClientConfig;
+import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.HistoryMerge;
 import org.ordeal.workloads.recorder.Recorder;

@@ -1,4 +1,4 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.features;
 
 import java.util.List;
 import java.util.Map;
@@ -10,6 +10,12 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DisplacementCheck;
+import org.ordeal.workloads.client.BrokerWire;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.Outcomes;
+import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 

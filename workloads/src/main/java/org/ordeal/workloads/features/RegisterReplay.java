@@ -1,4 +1,4 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.features;
 
 import java.util.HashMap;
 import java.util.HashSet;

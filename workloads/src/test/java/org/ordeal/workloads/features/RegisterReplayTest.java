@@ -1,12 +1,13 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.ordeal.workloads.client.RegisterReplay.Command;
-import org.ordeal.workloads.client.RegisterReplay.Outcome;
+import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.features.RegisterReplay.Command;
+import org.ordeal.workloads.features.RegisterReplay.Outcome;
 
 class RegisterReplayTest {
 

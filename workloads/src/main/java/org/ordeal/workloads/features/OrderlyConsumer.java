@@ -1,4 +1,4 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.features;
 
 import java.util.List;
 import java.util.Map;
@@ -12,6 +12,8 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.MessageBody;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.slf4j.Logger;

@@ -1,4 +1,4 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.features;
 
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +11,8 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.body.LockBatchRequestBody;
 import org.apache.rocketmq.remoting.protocol.body.LockBatchResponseBody;
 import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 

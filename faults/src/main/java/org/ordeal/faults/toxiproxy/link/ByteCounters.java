@@ -1,14 +1,14 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the bytes of one direction of one proxy, over all its connections. Thread-safe. */
-final class ByteCounters {
+public final class ByteCounters {
   private final LongAdder received = new LongAdder();
   private final LongAdder sent = new LongAdder();
   private final LongAdder dropped = new LongAdder();
 
-  void received(long bytes) {
+  public void received(long bytes) {
     received.add(bytes);
   }
 
@@ -16,11 +16,11 @@ final class ByteCounters {
     sent.add(bytes);
   }
 
-  void dropped(long bytes) {
+  public void dropped(long bytes) {
     dropped.add(bytes);
   }
 
-  ProxyStatistics.Bytes read() {
+  public ProxyStatistics.Bytes read() {
     // In this order, so that a byte counted meanwhile can make what is held too large, never below
     // 0.
     long droppedNow = dropped.sum();

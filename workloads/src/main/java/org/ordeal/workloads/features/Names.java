@@ -1,4 +1,4 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.features;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -6,6 +6,10 @@ import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.metadata.MetadataOperations;
+import org.ordeal.workloads.client.BrokerWire;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**

@@ -1,10 +1,10 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 import java.util.List;
 import java.util.Optional;
 
 /** The kinds of toxic, each with its attributes in the order in which they are written. */
-enum ToxicType {
+public enum ToxicType {
   /** Delays each chunk by {@code latency} +/- {@code jitter} milliseconds; keeps the order. */
   LATENCY("latency", "latency", "jitter") {
     @Override
@@ -72,7 +72,7 @@ enum ToxicType {
     this.attributes = List.of(attributes);
   }
 
-  static Optional<ToxicType> parse(String type) {
+  public static Optional<ToxicType> parse(String type) {
     for (ToxicType candidate : values()) {
       if (candidate.label.equals(type)) {
         return Optional.of(candidate);
@@ -89,7 +89,7 @@ enum ToxicType {
     return label;
   }
 
-  List<String> attributes() {
+  public List<String> attributes() {
     return attributes;
   }
 }

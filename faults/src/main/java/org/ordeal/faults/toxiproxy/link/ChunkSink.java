@@ -1,4 +1,4 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 /** Receiver of chunks on a link: a stage, or the link's end. Used on one event loop only. */
 interface ChunkSink {

@@ -1,8 +1,11 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.features;
 
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 

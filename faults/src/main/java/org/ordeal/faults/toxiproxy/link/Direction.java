@@ -1,4 +1,4 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -11,7 +11,7 @@ public enum Direction {
   DOWNSTREAM;
 
   /** The direction that a toxic's {@code stream} names, in any case of letters. */
-  static Optional<Direction> parse(String stream) {
+  public static Optional<Direction> parse(String stream) {
     return switch (stream.toLowerCase(Locale.ROOT)) {
       case "upstream" -> Optional.of(UPSTREAM);
       case "downstream" -> Optional.of(DOWNSTREAM);
@@ -20,7 +20,7 @@ public enum Direction {
   }
 
   /** As it is written in JSON and in metrics. */
-  String label() {
+  public String label() {
     return this == UPSTREAM ? "upstream" : "downstream";
   }
 }

@@ -1,4 +1,4 @@
-package org.ordeal.faults.toxiproxy;
+package org.ordeal.faults.toxiproxy.link;
 
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
