@@ -60,7 +60,8 @@ class LintComposeServicesTest extends ComposeFolder {
         "compose.yaml",
         COMPOSE
             + "  c: {<<: *common, command: sh mqcontroller -c /c/c.conf, volumes: ['./conf:/c']}");
-    assertThat(Deployment.read(List.of(directory.resolve("compose.yaml")), "").controllers())
+    assertThat(
+            Deployment.read(List.of(directory.resolve("compose.yaml")), "").master().controllers())
         .containsEntry("enableElectUncleanMaster", "true");
   }
 

@@ -75,8 +75,9 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
   public static AdoptedProperties of(
       Deployment files, Map<String, String> workload, Duration time) {
     // A key counts only in the file of the process that reads it.
-    Map<String, String> given = new TreeMap<>(GivenProperties.ofNameServers(files.controllers()));
-    given.putAll(GivenProperties.ofBrokers(files.master().properties()));
+    Map<String, String> given =
+        new TreeMap<>(GivenProperties.ofNameServers(files.master().controllers()));
+    given.putAll(GivenProperties.ofBrokers(files.master().configuration().properties()));
     given.entrySet().removeIf(key -> weakens(key.getKey(), key.getValue())); // see assumptions
     Map<String, String> kept = new TreeMap<>();
     Set<String> laidOut = new TreeSet<>();
@@ -108,8 +109,10 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
                     () -> kept.put(name, value));
           }
         });
-    Set<String> misplaced = new TreeSet<>(GivenProperties.ofBrokers(files.controllers()).keySet());
-    misplaced.addAll(GivenProperties.ofNameServers(files.master().properties()).keySet());
+    Set<String> misplaced =
+        new TreeSet<>(GivenProperties.ofBrokers(files.master().controllers()).keySet());
+    misplaced.addAll(
+        GivenProperties.ofNameServers(files.master().configuration().properties()).keySet());
     misplaced.removeIf(GivenProperties::decided);
     if (!misplaced.isEmpty()) {
       changes.add(
@@ -134,11 +137,11 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
   /** Returns what a run takes for granted although the files do not say it, a sentence each. */
   public static List<String> assumptions(Deployment files) {
     List<String> assumed = new ArrayList<>(files.assumptions());
-    if (files.origin().losesStore()) {
+    if (files.losesStore()) {
       assumed.add(
           "Your stores are deleted with their pods; here a killed broker keeps its own. The fault disk-loss is like that.");
     }
-    new TreeMap<>(files.master().properties())
+    new TreeMap<>(files.master().configuration().properties())
         .forEach(
             (name, value) -> {
               if (weakens(name, value)) {
@@ -147,23 +150,21 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
                         .formatted(name, value));
               }
             });
-    if (!files.origin().weakest().isEmpty()) {
+    if (!files.alike()) {
       assumed.add(
           "Your groups differ in topology or promise; here all are like %s, which promises least. Test the files of the others too."
-              .formatted(files.origin().weakest()));
+              .formatted(files.master().file().group()));
     }
     List<String> differing =
-        files.origin().differing().stream()
-            .filter(key -> !GivenProperties.decided(key))
-            .sorted()
-            .toList();
+        files.differing().stream().filter(key -> !GivenProperties.decided(key)).sorted().toList();
     if (!differing.isEmpty()) {
       assumed.add(
           "All brokers get the settings of %s, the master that promises least; your others differ in %s."
-              .formatted(files.origin().file(), String.join(", ", differing)));
+              .formatted(files.master().file().name(), String.join(", ", differing)));
     }
     if (files.topology() == Topology.CONTROLLER
-        && files.controllers().keySet().stream().noneMatch(CONTROLLER_KEY.asMatchPredicate())) {
+        && files.master().controllers().keySet().stream()
+            .noneMatch(CONTROLLER_KEY.asMatchPredicate())) {
       assumed.add(
           "No file is a controller's: they run in the NameServers here, with DLedger and clean elections.");
     }

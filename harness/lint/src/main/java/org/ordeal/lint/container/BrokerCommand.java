@@ -3,7 +3,7 @@ package org.ordeal.lint.container;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The fate of the command that starts a broker, as far as it is known. */
+/** The outcome of the command that starts a broker, as far as it is known. */
 public sealed interface BrokerCommand {
 
   /** Nothing is known against it. */
@@ -28,7 +28,7 @@ public sealed interface BrokerCommand {
       return new Plausible();
     }
     List<String> words =
-        CommandWords.of(arguments).stream().filter(w -> !Values.isPlaceholder(w)).toList();
+        CommandWords.of(arguments).stream().filter(w -> !PropertyValues.isPlaceholder(w)).toList();
     for (String word : words) {
       if (word.startsWith("-") && !isOption(word.split("=", 2)[0], image)) {
         return new UnknownOption(word.split("=", 2)[0]);

@@ -39,7 +39,7 @@ public record ComposeHosts(List<Service> services, Service own, boolean open) im
     if (own.networks.isEmpty()) {
       return Optional.empty();
     }
-    if (Values.isLoopback(host)) {
+    if (PropertyValues.isLoopback(host)) {
       return Optional.of("that is the broker's own container");
     }
     String name = host.toLowerCase(Locale.ROOT);

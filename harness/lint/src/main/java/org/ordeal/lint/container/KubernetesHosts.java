@@ -34,7 +34,7 @@ public record KubernetesHosts(
 
   @Override
   public Optional<String> problem(String host, int port, boolean expected) {
-    if (Values.isLoopback(host)) {
+    if (PropertyValues.isLoopback(host)) {
       return sharesLoopback ? Optional.empty() : Optional.of("that is the broker's own pod");
     }
     String name = host.toLowerCase(Locale.ROOT);

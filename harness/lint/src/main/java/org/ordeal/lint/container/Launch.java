@@ -132,7 +132,7 @@ public record Launch(
       return "";
     }
     String path = file.startsWith("/") ? file : directory + "/" + file;
-    return Values.isPlaceholder(path) ? "" : FileMount.normalize(path);
+    return PropertyValues.isPlaceholder(path) ? "" : FileMount.normalize(path);
   }
 
   private static String home(Container container) {
@@ -142,7 +142,7 @@ public record Launch(
             .collect(Collectors.joining(" "))
             .replaceAll("[\"']", "");
     String named = last(HOME, options);
-    if (container.hasMoreVariables() || Values.isPlaceholder(options)) {
+    if (container.hasMoreVariables() || PropertyValues.isPlaceholder(options)) {
       return "";
     }
     return named.isEmpty() ? container.image().homeOf(container.user()) : named;

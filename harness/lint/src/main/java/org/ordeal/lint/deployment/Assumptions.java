@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.Launch;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.model.configuration.Configuration;
 
 /** Sentences on what is taken for granted about a cluster although its files do not say it. */
@@ -21,7 +21,7 @@ public final class Assumptions {
   /** Returns a sentence for each key of a promise that is a placeholder in some file. */
   static List<String> ofPlaceholders(List<PropertyLines> files) {
     return Configuration.PROMISING.stream()
-        .filter(key -> files.stream().anyMatch(f -> Values.isPlaceholder(f.value(key, ""))))
+        .filter(key -> files.stream().anyMatch(f -> PropertyValues.isPlaceholder(f.value(key, ""))))
         .map("The files leave %s open; its default is assumed."::formatted)
         .toList();
   }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.Launch;
 import org.ordeal.lint.container.Launch.Start;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
 import org.ordeal.model.configuration.Configuration;
 
@@ -144,7 +144,7 @@ public record BrokerPods(
                 log ->
                     log.matches("/.+")
                             && !log.matches("/(commitlog|dledger)")
-                            && !Values.isPlaceholder(log)
+                            && !PropertyValues.isPlaceholder(log)
                         ? log
                         : "")
             .toList();
@@ -174,7 +174,7 @@ public record BrokerPods(
       PropertyLines read = pods.read(file);
       for (int ordinal = 0; ordinal < pods.replicas.orElse(0); ordinal++) {
         String group = pods.group(read, ordinal);
-        boolean open = Values.isPlaceholder(read.value("dLegerGroup", ""));
+        boolean open = PropertyValues.isPlaceholder(read.value("dLegerGroup", ""));
         brokers.add(
             read.with(
                 open
@@ -205,7 +205,7 @@ public record BrokerPods(
   }
 
   private static boolean isNamed(PropertyLines read) {
-    return !read.group().isEmpty() && !Values.isPlaceholder(read.group());
+    return !read.group().isEmpty() && !PropertyValues.isPlaceholder(read.group());
   }
 
   /**

@@ -168,6 +168,6 @@ public final class Clusters {
   }
 
   private static boolean same(PropertyLines one, PropertyLines other, String key) {
-    return one.value(key, "").strip().equals(other.value(key, "").strip());
+    return one.text(key).equals(other.text(key));
   }
 }

@@ -23,7 +23,7 @@ import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.Image;
 import org.ordeal.lint.container.Launch;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
@@ -137,7 +137,9 @@ final class ComposeServices {
 
   /** Returns one spelling of a source by which two services can be compared. */
   private String shared(String source) {
-    return onDisk(source).isEmpty() && !Values.isPlaceholder(source) ? source : onDisk(source);
+    return onDisk(source).isEmpty() && !PropertyValues.isPlaceholder(source)
+        ? source
+        : onDisk(source);
   }
 
   private void broker(String name, YamlValue service, Container container) {
@@ -185,7 +187,7 @@ final class ComposeServices {
   /** Returns the absolute path of a source; empty for a named volume or a variable. */
   private String onDisk(String source) {
     String path = source.replaceFirst("^\\$(PWD|\\{PWD})(?=/)", ".");
-    if (!path.matches("[./].*") || Values.isPlaceholder(path)) {
+    if (!path.matches("[./].*") || PropertyValues.isPlaceholder(path)) {
       return "";
     }
     try {
@@ -263,7 +265,7 @@ final class ComposeServices {
       }
     }
     if (container(service).command().anyMatch(word -> word.contains("mqnamesrv"))) {
-      ports.add(Values.NAMESRV_PORT);
+      ports.add(PropertyValues.NAMESRV_PORT);
     }
     return new Service(
         name,

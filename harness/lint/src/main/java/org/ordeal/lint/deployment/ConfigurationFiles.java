@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.Kind;
@@ -177,7 +177,7 @@ final class ConfigurationFiles {
     for (PropertyLines file : files) {
       String open =
           file.entries().stream()
-              .filter(entry -> entry.line() > 0 && Values.isPlaceholder(entry.value()))
+              .filter(entry -> entry.line() > 0 && PropertyValues.isPlaceholder(entry.value()))
               .map(Entry::key)
               .collect(Collectors.joining(", "));
       if (!open.isEmpty()) {

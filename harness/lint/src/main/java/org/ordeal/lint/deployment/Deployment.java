@@ -3,7 +3,6 @@ package org.ordeal.lint.deployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.Kind;
-import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 
@@ -28,62 +27,39 @@ import org.ordeal.model.failure.UsageException;
  * properties are those of the group that promises least: a cluster keeps what each of them keeps.
  * Immutable.
  *
- * @param master the configuration of the master that promises least
- * @param system the release that reads the files
+ * @param master the master that promises least
+ * @param alike whether all groups have the same topology and promise
  * @param sizes brokers of each replication group
  * @param nameServers number of name servers; 0 where no file tells it
- * @param origin the file that the properties of the master are from
- * @param controllers the properties of the first NameServer and the first controller
+ * @param differing the keys in which the file of some other broker differs from the master's
+ * @param assumptions what is taken for granted although the files do not say it, a sentence each
+ * @param losesStore whether the store of some broker is deleted with its pod
  */
 public record Deployment(
-    Configuration master,
-    SystemTraits system,
+    Master master,
+    boolean alike,
     List<Integer> sizes,
     int nameServers,
-    Origin origin,
-    Map<String, String> controllers) {
-
-  /**
-   * The file of the master that promises least.
-   *
-   * @param file its name
-   * @param weakest name of its group; empty where all groups promise the same
-   * @param differing the keys in which the file of some other broker differs from it
-   * @param assumed what is taken for granted although the files do not say it, a sentence each
-   * @param losesStore whether the store of some broker is deleted with its pod
-   */
-  public record Origin(
-      String file,
-      String weakest,
-      Set<String> differing,
-      List<String> assumed,
-      boolean losesStore) {
-    public Origin {
-      differing = Set.copyOf(differing);
-      assumed = List.copyOf(assumed);
-    }
-  }
+    Set<String> differing,
+    List<String> assumptions,
+    boolean losesStore) {
 
   /** Keys that decide topology and flush mode. */
   private static final List<String> DECIDING =
       List.of("brokerRole", "flushDiskType", "enableControllerMode", "enableDLegerCommitLog");
 
-  private static final Comparator<Deployment> BY_PROMISE =
-      Comparator.<Deployment>comparingInt(deployment -> ClusterSummary.kept(deployment).size())
-          .thenComparingLong(ClusterSummary::promised);
-
   public Deployment {
     sizes = List.copyOf(sizes);
-
-    controllers = Map.copyOf(controllers);
+    differing = Set.copyOf(differing);
+    assumptions = List.copyOf(assumptions);
   }
 
   public Topology topology() {
-    return master.topology();
+    return master.configuration().topology();
   }
 
   public Flush flush() {
-    return master.flush();
+    return master.configuration().flush();
   }
 
   /**
@@ -94,11 +70,12 @@ public record Deployment(
     if (topology() != Topology.CONTROLLER) {
       return 0;
     }
+    Map<String, String> controllers = master.controllers();
     String peers =
         ControllerType.of(controllers) == ControllerType.JRAFT
             ? controllers.getOrDefault("jRaftInitConf", "").replace(',', ';')
             : controllers.getOrDefault("controllerDLegerPeers", "");
-    return IntStream.of(count(master.properties().getOrDefault("controllerAddr", "")), count(peers))
+    return IntStream.of(count(master.file().text("controllerAddr")), count(peers))
         .filter(known -> known > 0)
         .min()
         .orElse(0);
@@ -107,22 +84,14 @@ public record Deployment(
   /** Returns the length of a list of addresses; 0 where one placeholder may stand for all. */
   private static int count(String addresses) {
     int entries = addresses.strip().split(";").length;
-    return addresses.isBlank() || (entries == 1 && Values.isPlaceholder(addresses)) ? 0 : entries;
+    return addresses.isBlank() || (entries == 1 && PropertyValues.isPlaceholder(addresses))
+        ? 0
+        : entries;
   }
 
   /** Returns the number of replication groups. */
   public int groups() {
     return sizes.size();
-  }
-
-  /** Returns the number of brokers in all groups. */
-  int brokers() {
-    return sizes.stream().mapToInt(Integer::intValue).sum();
-  }
-
-  /** Returns what is taken for granted although the files do not say it, a sentence each. */
-  public List<String> assumptions() {
-    return origin.assumed();
   }
 
   /** Returns the brokers of a group in a cluster whose groups are all like the weakest. */
@@ -166,7 +135,7 @@ public record Deployment(
   private static void refuseTemplate(PropertyLines file) {
     for (String key : DECIDING) {
       String value = file.value(key, "");
-      if (Values.isPlaceholder(value)) {
+      if (PropertyValues.isPlaceholder(value)) {
         throw new UsageException(
             "%s leaves %s open (%s): fill it in, or give the file that the broker reads."
                 .formatted(file.name(), key, value));
@@ -182,11 +151,12 @@ public record Deployment(
             .flatMap(file -> BrokerPods.brokers(file).stream())
             .map(release::heeded)
             .toList();
-    Map<String, List<PropertyLines>> groups = new LinkedHashMap<>();
-    files.stream()
-        .filter(file -> file.kind() == Kind.BROKER)
-        .forEach(
-            file -> groups.computeIfAbsent(replicasOf(file), _ -> new ArrayList<>()).add(file));
+    Map<String, List<PropertyLines>> groups =
+        files.stream()
+            .filter(file -> file.kind() == Kind.BROKER)
+            .collect(
+                Collectors.groupingBy(
+                    Deployment::replicasOf, LinkedHashMap::new, Collectors.toList()));
     if (groups.isEmpty()) {
       return Optional.empty();
     }
@@ -195,58 +165,41 @@ public record Deployment(
       groups.values().removeIf(group -> group.stream().noneMatch(PropertyLines::mayLead));
     }
     List<Integer> sizes = groups.values().stream().map(Deployment::size).toList();
-    List<Deployment> byPromise =
-        groups.values().stream()
-            .map(group -> weakestOf(files, group, sizes, release))
-            .sorted(BY_PROMISE)
-            .toList();
-    Deployment weakest = byPromise.getFirst();
+    Map<String, String> controllers = controllers(files);
+    List<Master> masters =
+        groups.values().stream().map(group -> weakestOf(group, release, controllers)).toList();
+    Master weakest = Collections.min(masters, Master.BY_PROMISE);
+    Topology topology = weakest.configuration().topology();
     boolean alike =
-        byPromise.stream()
+        masters.stream()
             .allMatch(
                 other ->
-                    other.topology() == weakest.topology()
-                        && BY_PROMISE.compare(other, weakest) == 0);
-    List<String> assumed =
-        Stream.of(
-                weakest.assumedBrokers(
-                    written, groups.values().stream().mapToInt(Deployment::shown).sum()),
-                Assumptions.ofContainers(written, release),
-                Assumptions.ofModes(groups.values()),
-                Assumptions.ofPlaceholders(files),
-                cluster.unread())
-            .flatMap(List::stream)
-            .toList();
-    return Optional.of(
-        weakest.from(
-            new Origin(
-                weakest.origin.file(),
-                alike ? "" : weakest.origin.weakest(),
-                weakest.origin.differing(),
-                assumed,
-                written.stream().anyMatch(Deployment::losesStore))));
-  }
-
-  /**
-   * Returns what is assumed of the number of brokers.
-   *
-   * @param shown number of brokers that the files tell of
-   */
-  private List<String> assumedBrokers(List<PropertyLines> files, int shown) {
+                    other.configuration().topology() == topology
+                        && Master.BY_PROMISE.compare(other, weakest) == 0);
     List<String> assumed = new ArrayList<>();
-    if (shown < brokers()) {
+    int shown = groups.values().stream().mapToInt(Deployment::shown).sum();
+    int brokers = sizes.stream().mapToInt(Integer::intValue).sum();
+    if (shown < brokers) {
       assumed.add(
-          "The files show %d of the %d brokers; the others are assumed."
-              .formatted(shown, brokers()));
+          "The files show %d of the %d brokers; the others are assumed.".formatted(shown, brokers));
     }
-    if (topology() != Topology.SINGLE && files.stream().anyMatch(BrokerPods::groupsAreGuessed)) {
-      assumed.add("The pods are assumed to form groups of %d.".formatted(nodes()));
+    if (topology != Topology.SINGLE && written.stream().anyMatch(BrokerPods::groupsAreGuessed)) {
+      assumed.add("The pods are assumed to form groups of %d.".formatted(Collections.max(sizes)));
     }
-    return assumed;
-  }
-
-  private static boolean losesStore(PropertyLines file) {
-    return file.pods().stream().anyMatch(pods -> pods.loseStore(file));
+    assumed.addAll(Assumptions.ofContainers(written, release));
+    assumed.addAll(Assumptions.ofModes(groups.values()));
+    assumed.addAll(Assumptions.ofPlaceholders(files));
+    assumed.addAll(cluster.unread());
+    return Optional.of(
+        new Deployment(
+            weakest,
+            alike,
+            sizes,
+            nameServers(files, weakest.file()),
+            differing(files, weakest.file()),
+            assumed,
+            written.stream()
+                .anyMatch(file -> file.pods().stream().anyMatch(pods -> pods.loseStore(file)))));
   }
 
   /** Returns the name that a broker shares with those that have the same log. */
@@ -274,29 +227,18 @@ public record Deployment(
     };
   }
 
-  /** Returns the cluster as if all groups were like one, led by its member that promises least. */
-  private static Deployment weakestOf(
-      List<PropertyLines> files, List<PropertyLines> group, List<Integer> sizes, Release release) {
+  /** Returns the member of a group that may lead it and promises least. */
+  private static Master weakestOf(
+      List<PropertyLines> group, Release release, Map<String, String> controllers) {
     Topology topology = PropertyLines.topology(group);
-    List<PropertyLines> masters = group.stream().filter(PropertyLines::mayLead).toList();
-    return (masters.isEmpty() ? group : masters)
-        .stream()
-            .map(
-                master ->
-                    new Deployment(
-                        release.configuration(master, topology),
-                        release.traits(),
-                        sizes,
-                        nameServers(files, master),
-                        new Origin(
-                            master.name(),
-                            master.group(),
-                            differing(files, master),
-                            List.of(),
-                            false),
-                        controllers(files)))
-            .min(BY_PROMISE)
-            .orElseThrow();
+    return group.stream()
+        .filter(file -> file.mayLead() || group.stream().noneMatch(PropertyLines::mayLead))
+        .map(
+            file ->
+                new Master(
+                    file, release.configuration(file, topology), release.traits(), controllers))
+        .min(Master.BY_PROMISE)
+        .orElseThrow();
   }
 
   private static Set<String> differing(List<PropertyLines> files, PropertyLines master) {
@@ -305,7 +247,7 @@ public record Deployment(
       if (other.kind() == Kind.BROKER) {
         Stream.of(master, other)
             .flatMap(file -> file.properties().keySet().stream())
-            .filter(key -> !master.value(key, "").strip().equals(other.value(key, "").strip()))
+            .filter(key -> !master.text(key).equals(other.text(key)))
             .forEach(keys::add);
       }
     }
@@ -320,7 +262,7 @@ public record Deployment(
             file -> file.kind() != Kind.BROKER && file.isTrue(Configuration.UNCLEAN_ELECTION))) {
       properties.put(Configuration.UNCLEAN_ELECTION, "true");
     }
-    return properties;
+    return Map.copyOf(properties);
   }
 
   private static Map<String, String> firstControllers(List<PropertyLines> files) {
@@ -347,10 +289,6 @@ public record Deployment(
         .filter(file -> file.kind() == kind)
         .findFirst()
         .map(PropertyLines::properties);
-  }
-
-  private Deployment from(Origin files) {
-    return new Deployment(master, system, sizes, nameServers, files, controllers);
   }
 
   private static int nameServers(List<PropertyLines> files, PropertyLines master) {

@@ -17,7 +17,7 @@ import org.ordeal.lint.container.KubernetesHosts;
 import org.ordeal.lint.container.KubernetesHosts.PodSet;
 import org.ordeal.lint.container.KubernetesHosts.Service;
 import org.ordeal.lint.container.Launch;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
 import org.ordeal.lint.deployment.BrokerPods.Declaration;
 import org.ordeal.lint.deployment.BrokerPods.Platform;
@@ -82,7 +82,7 @@ final class KubernetesObjects {
 
   private static String namespace(YamlValue object) {
     String namespace = object.at("metadata", "namespace").text();
-    return Values.isPlaceholder(namespace) ? "" : namespace;
+    return PropertyValues.isPlaceholder(namespace) ? "" : namespace;
   }
 
   private void service(String name, String namespace, YamlValue spec) {

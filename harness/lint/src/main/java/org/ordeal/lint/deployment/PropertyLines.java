@@ -152,13 +152,10 @@ public record PropertyLines(
 
   /** Returns the entry that counts for a key: its last one. */
   public @Nullable Entry get(String key) {
-    Entry found = null;
-    for (Entry entry : entries) {
-      if (entry.key().equals(key)) {
-        found = entry;
-      }
-    }
-    return found;
+    return entries.stream()
+        .filter(entry -> entry.key().equals(key))
+        .reduce((_, last) -> last)
+        .orElse(null);
   }
 
   /** Returns the value that counts for a key, as RocketMQ reads it, or the default. */
@@ -167,9 +164,14 @@ public record PropertyLines(
     return entry == null ? otherwise : entry.value();
   }
 
+  /** Returns the value of a key without blanks around it; empty where the key is absent. */
+  public String text(String key) {
+    return value(key, "").strip();
+  }
+
   /** Returns the name of a broker's replication group; empty where the file has none. */
   public String group() {
-    return value("brokerName", "").strip();
+    return text("brokerName");
   }
 
   /** Returns whether a broker may become master: it is no slave, or its group elects. */

@@ -3,7 +3,7 @@ package org.ordeal.lint.rules;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.ordeal.lint.container.Launch;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.rules.Finding.Severity;
@@ -36,7 +36,9 @@ final class AddressRules implements Rule {
     for (PropertyLines file : files) {
       for (Entry entry : file.entries()) {
         String value = entry.value().strip();
-        if (value.isEmpty() || Values.isPlaceholder(value) || REPORTED.matcher(value).matches()) {
+        if (value.isEmpty()
+            || PropertyValues.isPlaceholder(value)
+            || REPORTED.matcher(value).matches()) {
           continue;
         }
         switch (entry.key()) {

@@ -1,13 +1,14 @@
 package org.ordeal.lint.rules;
 
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.ordeal.lint.container.Values;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
@@ -16,20 +17,18 @@ import org.ordeal.model.configuration.KnownKeys.Kind;
 /** Mistakes that show only between keys, or between the files of one cluster. */
 final class ClusterRules implements Rule {
 
-  private record Peer(String id, String address) {
-    boolean collidesWith(Peer other) {
-      return id.strip().equals(other.id.strip()) || address.strip().equals(other.address.strip());
-    }
+  /** Keys that all members of a DLedger group must agree on, and why. */
+  private static final Map<String, String> SHARED =
+      Map.of(
+          "brokerName",
+          "Use one name: each leader registers under its own, so a fail-over renames all queues.",
+          "brokerClusterName",
+          "Members of one group are in one cluster.",
+          "dLegerPeers",
+          "Members that count different peers can elect two leaders.");
 
-    int port() {
-      int colon = address.lastIndexOf(':');
-      try {
-        return colon < 0 ? -1 : Integer.parseInt(address.substring(colon + 1).strip());
-      } catch (NumberFormatException e) {
-        return -1;
-      }
-    }
-  }
+  /** An entry of a list of peers: id, address, and the port in that. */
+  private static final Pattern PEER = Pattern.compile("([^-]+)-(.*:\\s*(0*[1-9]\\d{0,8})\\s*)");
 
   @Override
   public void check(List<PropertyLines> files, Reporter report) {
@@ -45,10 +44,8 @@ final class ClusterRules implements Rule {
         }
       }
       peers(file, "dLegerPeers", "dLegerSelfId", report);
-      Peer self = peers(file, "controllerDLegerPeers", "controllerDLegerSelfId", report);
-      if (self != null && file.kind() == Kind.NAMESRV) {
-        controllerPort(file, self, report);
-      }
+      peers(file, "controllerDLegerPeers", "controllerDLegerSelfId", report);
+      controllerPort(file, report);
       if (file.kind() == Kind.BROKER
           && BrokerPods.brokers(file).stream().anyMatch(read -> read.get("namesrvAddr") == null)) {
         report.note(
@@ -79,72 +76,66 @@ final class ClusterRules implements Rule {
     }
   }
 
-  /** Checks a list of peers; gives the file's own entry in it. */
-  private static @Nullable Peer peers(
-      PropertyLines file, String listKey, String selfKey, Reporter report) {
+  private static void peers(PropertyLines file, String listKey, String selfKey, Reporter report) {
     Entry list = file.get(listKey);
-    boolean unused =
-        list != null && list.value().isBlank() && !file.isTrue("enableDLegerCommitLog");
+    boolean dledger = file.isTrue("enableDLegerCommitLog");
     if (list == null
-        || unused
-        || Values.isPlaceholder(list.value())
-        || Values.isPlaceholder(file.value(selfKey, ""))) {
-      return null;
+        || (list.value().isBlank() && !dledger)
+        || PropertyValues.isPlaceholder(list.value())
+        || PropertyValues.isPlaceholder(file.text(selfKey))) {
+      return;
     }
-    List<Peer> peers = new ArrayList<>();
+    Set<String> ids = new HashSet<>();
+    Set<String> addresses = new HashSet<>();
     for (String part : list.value().strip().split(";")) {
-      int dash = part.indexOf('-');
-      Peer peer = dash <= 0 ? null : new Peer(part.substring(0, dash), part.substring(dash + 1));
-      if (peer == null || peer.port() <= 0) {
+      Matcher peer = PEER.matcher(part);
+      if (!peer.matches()) {
         report.error(
             list,
             "has the entry '%s', which is not ID-HOST:PORT.".formatted(part),
             "Write for example n0-127.0.0.1:40911.");
-      } else {
-        if (peers.stream().anyMatch(peer::collidesWith)) {
-          report.error(
-              list,
-              "has the entry '%s', whose id or address an earlier one has too: the group has a member less than it seems."
-                  .formatted(part),
-              "Give each member its own id and its own HOST:PORT.");
-        }
-        peers.add(peer);
+        continue;
+      }
+      boolean newId = ids.add(peer.group(1).strip());
+      if (!addresses.add(peer.group(2).strip()) || !newId) {
+        report.error(
+            list,
+            "has the entry '%s', whose id or address an earlier one has too: the group has a member less than it seems."
+                .formatted(part),
+            "Give each member its own id and its own HOST:PORT.");
       }
     }
     Entry self = file.get(selfKey);
-    if (self == null && file.isTrue("enableDLegerCommitLog")) {
-      return null; // told already
-    }
-    if (self == null) {
+    if (self == null && !dledger) { // in DLedger mode that is told already
       report.error(
           list,
           "needs %s, this node's own id in the list.".formatted(selfKey),
           "Set %s.".formatted(selfKey));
-      return null;
     }
-    for (Peer peer : peers) {
-      if (peer.id().equals(self.value().strip())) {
-        return peer;
-      }
+    // RocketMQ does not trim the entries: an id with a blank before it is another id.
+    if (self != null
+        && !(ids.contains(file.text(selfKey))
+            && (";" + list.value().strip()).contains(";" + file.text(selfKey) + "-"))) {
+      report.error(
+          self,
+          "is '%s', which is not in %s.".formatted(self.value(), listKey),
+          "Use one of the ids of the list.");
     }
-    report.error(
-        self,
-        "is '%s', which is not in %s.".formatted(self.value(), listKey),
-        "Use one of the ids of the list.");
-    return null;
   }
 
-  private static void controllerPort(PropertyLines file, Peer self, Reporter report) {
+  private static void controllerPort(PropertyLines file, Reporter report) {
     String listen = file.value("listenPort", "9876").strip();
-    Entry list = file.get("controllerDLegerPeers");
-    if (list != null && listen.equals(Integer.toString(self.port()))) {
+    if (file.kind() == Kind.NAMESRV
+        && new ProcessHost(file)
+            .raftPort()
+            .map(String::valueOf)
+            .filter(listen::equals)
+            .isPresent()) {
       report.error(
-          list,
-          "gives the controller port %s, which is the NameServer's own listenPort: it prints"
-                  .formatted(listen)
-              + " 'boot success' and then dies with 'Failed to bind'.",
-          "Give the controllers ports of their own, and list those in the brokers'"
-              + " controllerAddr.");
+          file.at("controllerDLegerPeers"),
+          "gives the controller port %s, which is the NameServer's own listenPort: it prints 'boot success' and then dies with 'Failed to bind'."
+              .formatted(listen),
+          "Give the controllers ports of their own, and list those in the brokers' controllerAddr.");
     }
   }
 
@@ -164,19 +155,7 @@ final class ClusterRules implements Rule {
       selfId(file, group.value(), bySelf, report);
       PropertyLines first = byGroup.putIfAbsent(group.value(), file);
       if (first != null) {
-        same(
-            first,
-            file,
-            "brokerName",
-            report,
-            "Use one name: each leader registers under its own, so a fail-over renames all queues.");
-        same(first, file, "brokerClusterName", report, "Members of one group are in one cluster.");
-        same(
-            first,
-            file,
-            "dLegerPeers",
-            report,
-            "Members that count different peers can elect two leaders.");
+        SHARED.forEach((key, why) -> same(first, file, key, report, why));
       }
     }
   }
@@ -187,7 +166,7 @@ final class ClusterRules implements Rule {
     Entry name = file.get("brokerName");
     if (name == null
         || file.isTrue("enableControllerMode")
-        || Values.isPlaceholder(
+        || PropertyValues.isPlaceholder(
             name.value() + file.value("brokerRole", "") + file.value("brokerId", ""))) {
       return; // a controller gives out the ids
     }
@@ -205,15 +184,14 @@ final class ClusterRules implements Rule {
                   id.equals("0")
                       ? "two masters of one name take each other's messages"
                       : "only one of the two slaves is seen"),
-          "Give each master a brokerName of its own, and the slaves of one name the ids 1, 2,"
-              + " ...");
+          "Give each master a brokerName of its own, and the slaves of one name the ids 1, 2, ...");
     }
   }
 
   private static void selfId(
       PropertyLines file, String group, Map<String, PropertyLines> seen, Reporter report) {
     Entry id = file.get("dLegerSelfId");
-    if (id == null || Values.isPlaceholder(id.value())) {
+    if (id == null || PropertyValues.isPlaceholder(id.value())) {
       return;
     }
     PropertyLines other = seen.putIfAbsent(group + "|" + id.value().strip(), file);
@@ -228,20 +206,14 @@ final class ClusterRules implements Rule {
 
   private static void same(
       PropertyLines first, PropertyLines file, String key, Reporter report, String why) {
-    Entry entry = file.get(key);
-    Entry expected = first.get(key);
-    if (entry != null
-        && expected != null
-        && !Objects.equals(entry.value().strip(), expected.value().strip())) {
+    if (file.get(key) != null
+        && first.get(key) != null
+        && !file.text(key).equals(first.text(key))) {
       report.error(
-          entry,
+          file.at(key),
           "is '%s' here and '%s' in %s, but both are in the group '%s'. %s"
               .formatted(
-                  entry.value(),
-                  expected.value(),
-                  first.name(),
-                  file.value("dLegerGroup", ""),
-                  why),
+                  file.text(key), first.text(key), first.name(), file.text("dLegerGroup"), why),
           "Use one value.");
     }
   }

@@ -2,7 +2,7 @@ package org.ordeal.lint.rules;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.deployment.Release;
@@ -52,7 +52,7 @@ record DurabilityRules(Release release) implements Rule {
   }
 
   private static boolean isNoneOf(String names, String value) {
-    return !Values.isPlaceholder(value) && !value.strip().matches(names);
+    return !PropertyValues.isPlaceholder(value) && !value.strip().matches(names);
   }
 
   private void flushMode(PropertyLines file, Configuration configuration, Reporter report) {
@@ -114,7 +114,7 @@ record DurabilityRules(Release release) implements Rule {
   private static void brokerId(PropertyLines file, Reporter report) {
     if (file.value("brokerRole", "").equals("SLAVE")
         && !file.isTrue("enableControllerMode")
-        && !Values.isPlaceholder(file.value("brokerId", ""))
+        && !PropertyValues.isPlaceholder(file.value("brokerId", ""))
         && file.number("brokerId", 0) <= 0) {
       report.error(
           file.at("brokerRole"),
@@ -156,7 +156,7 @@ record DurabilityRules(Release release) implements Rule {
 
   /** Finds a commit log that an old release does not move with the rest of the store. */
   private void commitLog(PropertyLines file, Reporter report) {
-    String root = file.value("storePathRootDir", "").strip();
+    String root = file.text("storePathRootDir");
     if (root.isEmpty()
         || file.get("storePathCommitLog") != null
         || file.isTrue("enableDLegerCommitLog") // its log is below the root in every release

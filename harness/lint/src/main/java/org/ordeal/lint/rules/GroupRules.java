@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.Assumptions;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
@@ -60,11 +60,11 @@ final class GroupRules implements Rule {
         files.stream()
             .flatMap(file -> BrokerPods.brokers(file).stream())
             .filter(broker -> broker.get("brokerName") != null)
-            .filter(broker -> !Values.isPlaceholder(broker.group()))
+            .filter(broker -> !PropertyValues.isPlaceholder(broker.group()))
             .toList();
     for (String key : Assumptions.MODES) {
       for (PropertyLines broker : brokers) {
-        if (broker.isTrue(key) || Values.isPlaceholder(broker.value(key, ""))) {
+        if (broker.isTrue(key) || PropertyValues.isPlaceholder(broker.value(key, ""))) {
           continue;
         }
         brokers.stream()
@@ -87,12 +87,12 @@ final class GroupRules implements Rule {
     return !slave.mayLead()
         && !masters.isEmpty()
         && !masters.contains(slave.group())
-        && !Values.isPlaceholder(slave.group() + masters);
+        && !PropertyValues.isPlaceholder(slave.group() + masters);
   }
 
   private static void twoPeers(PropertyLines file, Reporter report) {
     for (String key : List.of("dLegerPeers", "controllerDLegerPeers", "jRaftInitConf")) {
-      if (file.value(key, "").strip().split("[;,]").length == 2) {
+      if (file.text(key).split("[;,]").length == 2) {
         report.note(
             file.at(key),
             "has two members, and a majority needs both: nobody is elected while one is down.",
@@ -136,11 +136,11 @@ final class GroupRules implements Rule {
 
   /** A broker that cannot write its epochs logs that and goes on without them. */
   private static void epochFile(PropertyLines broker, Reporter report) {
-    String file = broker.value("storePathEpochFile", "").strip();
+    String file = broker.text("storePathEpochFile");
     boolean directory =
         file.endsWith("/")
             || Stream.of("storePathRootDir", "storePathCommitLog")
-                .anyMatch(key -> (broker.value(key, "").strip() + "/").startsWith(file + "/"));
+                .anyMatch(key -> (broker.text(key) + "/").startsWith(file + "/"));
     if (broker.isTrue("enableControllerMode") && !file.isEmpty() && directory) {
       report.error(
           broker.at("storePathEpochFile"),
@@ -152,12 +152,12 @@ final class GroupRules implements Rule {
   /** Slaves copy from {@code brokerIP2}, whose default is not {@code brokerIP1}. */
   private static void replicationAddress(
       PropertyLines master, List<PropertyLines> brokers, Reporter report) {
-    String address = master.value("brokerIP1", "").strip();
+    String address = master.text("brokerIP1");
     boolean remoteSlave =
         brokers.stream()
             .filter(slave -> !slave.mayLead() && slave.group().equals(master.group()))
             .filter(slave -> slave.value("haMasterAddress", "").isBlank())
-            .anyMatch(slave -> !slave.value("brokerIP1", "").strip().equals(address));
+            .anyMatch(slave -> !slave.text("brokerIP1").equals(address));
     if (master.mayLead() && !address.isEmpty() && master.get("brokerIP2") == null && remoteSlave) {
       report.note(
           master.at("brokerIP1"),
@@ -173,13 +173,14 @@ final class GroupRules implements Rule {
     boolean remote =
         brokers.stream()
             .filter(broker -> broker.isTrue("enableControllerMode"))
-            .map(broker -> broker.value("controllerAddr", "").strip())
-            .filter(list -> list.contains(":") && !Values.isPlaceholder(list))
-            .anyMatch(list -> !Values.isLoopback(ProcessHost.hostOf(list.split(";", -1)[0])));
+            .map(broker -> broker.text("controllerAddr"))
+            .filter(list -> list.contains(":") && !PropertyValues.isPlaceholder(list))
+            .anyMatch(
+                list -> !PropertyValues.isLoopback(ProcessHost.hostOf(list.split(";", -1)[0])));
     if (remote
         && new ProcessHost(file)
             .ownPeer(key, "controllerDLegerSelfId")
-            .filter(peer -> Values.isLoopback(ProcessHost.hostOf(peer)))
+            .filter(peer -> PropertyValues.isLoopback(ProcessHost.hostOf(peer)))
             .isPresent()) {
       report.warning(
           file.at(key),

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.Launch.Start;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.rules.Finding.Severity;
@@ -23,7 +23,7 @@ final class HostRules implements Rule {
     for (PropertyLines file : files) {
       for (BrokerPods pods : file.pods()) {
         PropertyLines read = pods.read(file);
-        dialled(read, pods, "namesrvAddr", Values.NAMESRV_PORT, report);
+        dialled(read, pods, "namesrvAddr", PropertyValues.NAMESRV_PORT, report);
         if (read.isTrue("enableControllerMode")) {
           dialled(read, pods, "controllerAddr", CONTROLLER_PORT, report);
         }
@@ -47,7 +47,7 @@ final class HostRules implements Rule {
             .map(ADDRESS::matcher)
             .filter(Matcher::matches)
             // A script may start a NameServer beside the broker.
-            .filter(address -> !scripted || !Values.isLoopback(address.group(1)))
+            .filter(address -> !scripted || !PropertyValues.isLoopback(address.group(1)))
             .toList();
     boolean expected =
         hosts.offers(usualPort)

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
@@ -25,7 +25,7 @@ record ProcessHost(PropertyLines file) {
    * its name server by a loopback address runs beside it.
    */
   Optional<String> address() {
-    String announced = file.value("brokerIP1", "").strip();
+    String announced = file.text("brokerIP1");
     if (AddressRules.isFillIn(announced)) {
       return Optional.empty(); // it will be the address of some machine
     }
@@ -37,11 +37,11 @@ record ProcessHost(PropertyLines file) {
             host(file.value("bindAddress", "")),
             Arrays.stream(file.value("namesrvAddr", "").split("[;,]"))
                 .map(ProcessHost::hostOf)
-                .filter(Values::isLoopback)
+                .filter(PropertyValues::isLoopback)
                 .findFirst())
         .flatMap(Optional::stream)
         .findFirst()
-        .map(host -> Values.isLoopback(host) ? LOOPBACK : host);
+        .map(host -> PropertyValues.isLoopback(host) ? LOOPBACK : host);
   }
 
   /**
@@ -58,10 +58,10 @@ record ProcessHost(PropertyLines file) {
     boolean peersOnLoopback =
         ownPeer("dLegerPeers", "dLegerSelfId")
             .map(ProcessHost::hostOf)
-            .filter(Values::isLoopback)
+            .filter(PropertyValues::isLoopback)
             .isPresent();
     // Only a broker announces an address that it need not have.
-    if (Values.isLoopback(first) || peersOnLoopback || file.kind() != Kind.BROKER) {
+    if (PropertyValues.isLoopback(first) || peersOnLoopback || file.kind() != Kind.BROKER) {
       return Severity.ERROR;
     }
     boolean inPods = file.name().contains("#") || first.matches(".*\\.svc(\\..*)?");
@@ -70,7 +70,9 @@ record ProcessHost(PropertyLines file) {
 
   private static Optional<String> host(String value) {
     String host = value.strip();
-    return !AddressRules.isHost(host) || host.equals("0.0.0.0") || Values.isPlaceholder(host)
+    return !AddressRules.isHost(host)
+            || host.equals("0.0.0.0")
+            || PropertyValues.isPlaceholder(host)
         ? Optional.empty()
         : Optional.of(host);
   }
@@ -82,7 +84,7 @@ record ProcessHost(PropertyLines file) {
 
   /** Returns {@code HOST:PORT} of this process in a list of peers. */
   Optional<String> ownPeer(String listKey, String selfKey) {
-    String self = file.value(selfKey, "").strip() + "-";
+    String self = file.text(selfKey) + "-";
     return Arrays.stream(file.value(listKey, "").split(";"))
         .map(String::strip)
         .filter(peer -> self.length() > 1 && peer.startsWith(self))
@@ -93,7 +95,8 @@ record ProcessHost(PropertyLines file) {
   /** Returns the port at which clients find a broker or a name server. */
   int listenPort() {
     return (int)
-        file.number("listenPort", file.kind() == Kind.BROKER ? BROKER_PORT : Values.NAMESRV_PORT);
+        file.number(
+            "listenPort", file.kind() == Kind.BROKER ? BROKER_PORT : PropertyValues.NAMESRV_PORT);
   }
 
   /** Returns the ports that the process listens on, with the use of each in words. */

@@ -1,10 +1,9 @@
 package org.ordeal.lint.rules;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.ordeal.lint.container.Values;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.rules.Finding.Severity;
@@ -42,20 +41,13 @@ final class RangeRules implements Rule {
 
   @Override
   public void check(List<PropertyLines> files, Reporter report) {
-    Map<String, Integer> members = new HashMap<>();
-    for (PropertyLines file : files) {
-      if (file.kind() == Kind.BROKER) {
-        members.merge(file.value("brokerName", ""), 1, Integer::sum);
-      }
-      RANGES.forEach((key, range) -> range(file, key, range, report));
-    }
-    for (PropertyLines file : files) {
-      if (file.kind() == Kind.BROKER) {
-        deleteWhen(file, report);
-        messageSize(file, report);
-        transactionTimes(file, report);
-        replicas(file, members.getOrDefault(file.value("brokerName", ""), 1), report);
-      }
+    List<PropertyLines> brokers = files.stream().filter(f -> f.kind() == Kind.BROKER).toList();
+    files.forEach(file -> RANGES.forEach((key, range) -> range(file, key, range, report)));
+    for (PropertyLines file : brokers) {
+      deleteWhen(file, report);
+      messageSize(file, report);
+      transactionTimes(file, report);
+      replicas(file, brokers.stream().filter(b -> b.group().equals(file.group())).count(), report);
     }
   }
 
@@ -81,7 +73,7 @@ final class RangeRules implements Rule {
   private static void deleteWhen(PropertyLines file, Reporter report) {
     Entry hours = file.get("deleteWhen");
     if (hours != null
-        && !Values.isPlaceholder(hours.value())
+        && !PropertyValues.isPlaceholder(hours.value())
         && !Arrays.stream(hours.value().split(";")).allMatch(h -> h.matches("[01]?\\d|2[0-3]"))) {
       report.error(
           hours,
@@ -121,7 +113,7 @@ final class RangeRules implements Rule {
   }
 
   /** Compares what a master waits for with the brokers that there are. */
-  private static void replicas(PropertyLines file, int members, Reporter report) {
+  private static void replicas(PropertyLines file, long members, Reporter report) {
     for (String key : List.of("inSyncReplicas", "minInSyncReplicas")) {
       Entry replicas = file.get(key);
       if (replicas != null && members > 1 && file.number(key, 1) > members) {

@@ -137,8 +137,8 @@ final class SharedMachineRules implements Rule {
 
   /** Two processes may share a port where each is bound to an address of its own. */
   private static boolean differentAddresses(PropertyLines one, PropertyLines other) {
-    String first = one.value("bindAddress", "").strip();
-    String second = other.value("bindAddress", "").strip();
+    String first = one.text("bindAddress");
+    String second = other.text("bindAddress");
     return !first.isEmpty()
         && !second.isEmpty()
         && !first.equals(second)

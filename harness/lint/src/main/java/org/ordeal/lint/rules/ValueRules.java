@@ -1,10 +1,12 @@
 package org.ordeal.lint.rules;
 
+import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.ordeal.lint.container.Values;
+import java.util.regex.Pattern;
+import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.deployment.Release;
@@ -20,6 +22,7 @@ final class ValueRules implements Rule {
   private static final Set<String> ADDRESS_LISTS =
       Set.of("namesrvAddr", "controllerAddr", "dLegerPeers", "controllerDLegerPeers");
 
+  private static final Pattern COMMENT = Pattern.compile("^#|\\s(#|//)");
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /** Places that RocketMQ derives from storePathRootDir, whatever a file says of them. */
@@ -61,15 +64,14 @@ final class ValueRules implements Rule {
       return;
     }
     otherVersions(file, entry, known, report);
-    if (Values.isPlaceholder(entry.value())) {
+    if (PropertyValues.isPlaceholder(entry.value())) {
       reference(file, entry, report);
       return;
     }
     backslashes(entry, report);
     KnownKeys.Type type = known.type();
     String value = entry.value();
-    int comment = commentBehind(value);
-    if (comment >= 0) {
+    if (COMMENT.matcher(value).find()) {
       report.error(
           entry,
           "has a comment behind its value, but a property file knows comments only at the"
@@ -106,7 +108,7 @@ final class ValueRules implements Rule {
                   switch (type) {
                     case BOOLEAN -> "true or false";
                     case INT, LONG -> "whole number";
-                    default -> "number";
+                    case DECIMAL, TEXT -> "number";
                   },
                   type == KnownKeys.Type.BOOLEAN ? "false" : "its default"),
           "Correct the value.");
@@ -207,33 +209,17 @@ final class ValueRules implements Rule {
         advice);
   }
 
-  /** Returns where something that was meant as a comment begins in a value, or -1. */
-  private static int commentBehind(String value) {
-    for (int i = 1; i < value.length(); i++) {
-      if ((value.charAt(i) == '#' || value.startsWith("//", i))
-          && Character.isWhitespace(value.charAt(i - 1))) {
-        return i;
-      }
-    }
-    return value.startsWith("#") ? 0 : -1;
-  }
-
   private static boolean parses(KnownKeys.Type type, String value) {
     return switch (type) {
       case TEXT -> true;
       case BOOLEAN -> value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false");
-      case INT -> within(value, Integer.MIN_VALUE, Integer.MAX_VALUE);
-      case LONG -> within(value, Long.MIN_VALUE, Long.MAX_VALUE);
+      case INT -> fits(value, Integer.SIZE);
+      case LONG -> fits(value, Long.SIZE);
       case DECIMAL -> value.matches("[+-]?[0-9]+(\\.[0-9]+)?");
     };
   }
 
-  private static boolean within(String value, long least, long most) {
-    try {
-      long number = Long.parseLong(value);
-      return number >= least && number <= most;
-    } catch (NumberFormatException e) {
-      return false;
-    }
+  private static boolean fits(String value, int bits) {
+    return value.matches("[+-]?\\d+") && new BigInteger(value).bitLength() < bits;
   }
 }

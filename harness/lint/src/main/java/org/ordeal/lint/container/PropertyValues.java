@@ -3,7 +3,7 @@ package org.ordeal.lint.container;
 import java.util.regex.Pattern;
 
 /** Kinds of values in property files, manifests and commands. */
-public final class Values {
+public final class PropertyValues {
 
   /** Default port of a NameServer. */
   public static final int NAMESRV_PORT = 9876;
@@ -11,7 +11,7 @@ public final class Values {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\$\\{|\\$\\(|\\{\\{|\\$[A-Za-z_]|<[^>]+>|@\\w+@|%\\w+%");
 
-  private Values() {}
+  private PropertyValues() {}
 
   /** Returns whether a template or a start script fills a value in before RocketMQ reads it. */
   public static boolean isPlaceholder(String value) {

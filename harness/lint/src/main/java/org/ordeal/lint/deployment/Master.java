@@ -1,0 +1,62 @@
+package org.ordeal.lint.deployment;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Defect;
+import org.ordeal.verdict.promise.FaultImpact;
+import org.ordeal.verdict.promise.Promises;
+
+/**
+ * A broker that may acknowledge messages, and what it keeps of them. A run holds it to its whole
+ * promise; {@link #keeps} leaves out what the release is known to break.
+ *
+ * @param configuration as the release reads the file
+ * @param controllers the properties of the first NameServer and the first controller
+ */
+public record Master(
+    PropertyLines file,
+    Configuration configuration,
+    SystemTraits system,
+    Map<String, String> controllers) {
+
+  /** The faults that a summary covers, with the words for each. */
+  static final Map<FaultImpact, String> CIRCUMSTANCES =
+      Collections.unmodifiableMap(
+          new TreeMap<>(
+              Map.of(
+                  FaultImpact.KILL_ONE, "one broker is killed",
+                  FaultImpact.POWER_ONE, "one machine loses power",
+                  FaultImpact.POWER_MANY, "all machines lose power at once")));
+
+  /** Puts the master that promises least first. */
+  static final Comparator<Master> BY_PROMISE =
+      Comparator.<Master>comparingLong(
+              master -> CIRCUMSTANCES.keySet().stream().filter(master::keeps).count())
+          .thenComparingLong(
+              master -> Stream.of(FaultImpact.values()).filter(master::promises).count());
+
+  boolean has(Defect defect) {
+    return system.has(defect, configuration.topology());
+  }
+
+  /** Returns whether a fault costs no acknowledged message. */
+  boolean keeps(FaultImpact impact) {
+    return promises(impact)
+        && !(impact == FaultImpact.POWER_MANY && has(Defect.ELECTS_UNSYNCED_SLAVE));
+  }
+
+  private boolean promises(FaultImpact impact) {
+    Flush flush = has(Defect.ACKNOWLEDGES_UNSYNCED) ? Flush.ASYNC : configuration.flush();
+    Map<String, String> settings = new TreeMap<>(configuration.properties());
+    // Only controllers read this key, and they read none of the others that a promise depends on.
+    settings.compute(Configuration.UNCLEAN_ELECTION, (key, _) -> controllers.get(key));
+    return Promises.of(new Configuration(configuration.topology(), flush, settings), impact)
+        .keeps();
+  }
+}
