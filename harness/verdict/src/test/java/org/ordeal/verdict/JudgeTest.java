@@ -1,6 +1,7 @@
 package org.ordeal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,8 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Doubt;
+import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 
@@ -89,9 +92,53 @@ class JudgeTest {
     Results judgement = judge(run, CheckBudget.standard());
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judgement.reason()).contains("no drain of n1");
+
+    new RunDirectory(run).write(evidence(5, List.of("n1")));
+    assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
   }
 
-  private static Results judge(Path run, CheckBudget budget) throws IOException {
+  @Test
+  void shouldTakeEvidenceAndNotEarlierResults() throws IOException {
+    Path run = healthy();
+    doubt(run, new Doubt(Doubt.Kind.HARNESS, "Only the results say so."));
+    new RunDirectory(run).write(evidence(5, List.of()));
+    assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
+
+    new RunDirectory(run).write(evidence(6, List.of()));
+    Results results = judge(run, CheckBudget.standard());
+    assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(results.reason())
+        .contains("has 5 acknowledged sends, and the clients had counted 6");
+  }
+
+  @Test
+  void shouldNotPassARunWithoutEvidenceOrHistory() throws IOException {
+    Path run = healthy();
+    Files.move(run.resolve("history.jsonl"), run.resolve("aside"));
+    assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.UNKNOWN);
+
+    Files.move(run.resolve("aside"), run.resolve("history.jsonl"));
+    Files.delete(run.resolve("results.json"));
+    assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldDoubtOrRefuseACorruptHistory() throws IOException {
+    Path run = healthy();
+    Path history = run.resolve("history.jsonl");
+    Files.writeString(history, "nonsense\n" + Files.readString(history));
+
+    assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThatThrownBy(() -> Judge.of(new RunDirectory(run)).judgeOrRefuse(CheckBudget.standard()))
+        .isInstanceOf(HistoryFormatException.class);
+  }
+
+  private static RunEvidence evidence(long acknowledged, List<String> withoutMessages) {
+    RunEvidence.Nodes nodes = new RunEvidence.Nodes(List.of(), List.of(), withoutMessages);
+    return new RunEvidence(List.of(), nodes, acknowledged, List.of(), List.of(), List.of());
+  }
+
+  private static Results judge(Path run, CheckBudget budget) {
     return Judge.of(RunDirectory.existing(run)).judge(budget);
   }
 
@@ -147,7 +194,7 @@ class JudgeTest {
   }
 
   private Path copy(String name) throws IOException {
-    Path from = Path.of("src/test/resources/org/ordeal/verdict/recheck", name);
+    Path from = Path.of("src/test/resources/org/ordeal/verdict/runs", name);
     Path to = Files.createDirectories(scratch.resolve(name));
     try (Stream<Path> files = Files.list(from)) {
       for (Path file : files.toList()) {

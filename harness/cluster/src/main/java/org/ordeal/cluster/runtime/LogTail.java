@@ -1,15 +1,20 @@
 package org.ordeal.cluster.runtime;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ordeal.model.configuration.Secrets;
 
 /**
  * The last lines of what a node said: its console, and where that is short, its newest log files.
@@ -24,7 +29,7 @@ public final class LogTail {
 
   private LogTail() {}
 
-  /** At most so many lines, each file's oldest first. */
+  /** Returns at most so many lines, each file's oldest first, and no secret property. */
   public static List<String> of(Path directory, int atMost) {
     List<String> lines = new ArrayList<>(tail(directory.resolve(CONSOLE), atMost));
     try (Stream<Path> files = Files.walk(directory.resolve("logs"), DEPTH)) {
@@ -43,7 +48,22 @@ public final class LogTail {
     } catch (IOException e) {
       // It has not logged anything.
     }
-    return lines;
+    return lines.stream().map(secrets(directory)::masked).toList();
+  }
+
+  /** Returns the secrets in a node's property files: servers log their settings. */
+  private static Secrets secrets(Path directory) {
+    Properties settings = new Properties();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.conf")) {
+      for (Path file : files) {
+        settings.load(new ByteArrayInputStream(Files.readAllBytes(file)));
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      // It has no file that it could have read either.
+    }
+    return Secrets.of(
+        settings.stringPropertyNames().stream()
+            .collect(Collectors.toMap(name -> name, settings::getProperty)));
   }
 
   private static FileTime modified(Path file) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
@@ -119,8 +120,21 @@ public final class GivenProperties {
       Flush flush,
       Map<String, String> workload,
       Duration time) {
+    List<String> lacking =
+        given.keySet().stream()
+            .filter(name -> Secrets.isSecret(name) && Secrets.HIDDEN.equals(given.get(name)))
+            .sorted()
+            .toList();
+    if (!lacking.isEmpty()) {
+      throw new UsageException(
+          "The run needs secret properties, whose values Ordeal never stores. Give them again: %s"
+              .formatted(
+                  lacking.stream()
+                      .map("--property %s=VALUE"::formatted)
+                      .collect(Collectors.joining(" "))));
+    }
     List<String> refused = new ArrayList<>();
-    new TreeMap<>(given)
+    Secrets.hidden(given)
         .forEach(
             (name, value) ->
                 refusal(name, value, topology, flush, workload, time)
@@ -157,11 +171,6 @@ public final class GivenProperties {
       return Optional.of(
           "Ordeal lays out names, addresses and paths, to put a fault disk under each store and a"
               + " proxy before each port.");
-    }
-    if (Secrets.isSecret(name) && value.equals(Secrets.HIDDEN)) {
-      return Optional.of(
-          "this is a secret, which no run stores; give it again with --property %s=VALUE."
-              .formatted(name));
     }
     if (TOPOLOGY.contains(name)) {
       return Optional.of("--topology %s decides this.".formatted(topology.label()));

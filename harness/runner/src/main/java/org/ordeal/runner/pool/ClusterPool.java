@@ -114,13 +114,13 @@ public final class ClusterPool implements AutoCloseable {
       all.add(started);
       return started;
     } catch (ClusterException failed) {
-      PooledCluster.handOver(home, launch.directory());
+      PooledCluster.handOver(launch.in(home), launch.directory());
       throw new ClusterException(
           String.valueOf(failed.getMessage())
               .replace(home.toString(), launch.directory().toString()),
           failed);
     } catch (InterruptedException | RuntimeException failed) {
-      PooledCluster.handOver(home, launch.directory());
+      PooledCluster.handOver(launch.in(home), launch.directory());
       throw failed;
     }
   }

@@ -18,6 +18,7 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.runner.load.ClientLaunch;
@@ -139,11 +140,14 @@ final class PooledCluster implements ClusterLease {
         FileTree.delete(node.directory());
       }
     }
-    handOver(launch.directory(), run);
+    handOver(launch, run);
   }
 
-  /** Moves the nodes of a cluster that has ended into the directory of a run. */
-  static void handOver(Path home, Path run) throws IOException {
+  /** Moves the nodes of a cluster that has ended into the directory of a run, without secrets. */
+  static void handOver(Launch ended, Path run) throws IOException {
+    Path home = ended.directory();
+    Secrets.of(ended.spec().brokerProperties()).erase(home);
+    Secrets.of(ended.spec().nameServerProperties()).erase(home);
     for (Path node : children(home.resolve("nodes"))) {
       Path target = run.resolve("nodes").resolve(name(node));
       FileTree.delete(target);

@@ -18,6 +18,7 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
@@ -137,6 +138,18 @@ public final class Run {
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
       return execute(run, invocation.command(), pool);
+    } finally {
+      eraseSecrets(run);
+    }
+  }
+
+  private void eraseSecrets(RunDirectory run) {
+    Secrets secrets = Secrets.of(plan.request().cluster().properties());
+    try {
+      secrets.erase(run.file("harness.log"));
+      secrets.erase(run.file("nodes"));
+    } catch (IOException left) {
+      progress.say("Do not publish this run: %s.".formatted(left.getMessage()));
     }
   }
 

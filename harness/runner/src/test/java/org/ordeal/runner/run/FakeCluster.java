@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CyclicBarrier;
+import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterSpec;
@@ -90,10 +91,13 @@ final class FakeCluster implements RunningCluster {
   public List<RoleReport> roles() {
     boolean changed =
         world.flaw == FakeWorld.Flaw.CHANGES_ITS_LEADER && world.rolesAsked.getAndIncrement() > 0;
-    return List.of(
-        new RoleReport(changed ? "n1" : "n0", "g0", BrokerRole.LEADER, OptionalLong.of(1), nanos()),
-        new RoleReport(
-            changed ? "n0" : "n1", "g0", BrokerRole.FOLLOWER, OptionalLong.of(1), nanos()));
+    return Stream.of(
+            new RoleReport(
+                changed ? "n1" : "n0", "g0", BrokerRole.LEADER, OptionalLong.of(1), nanos()),
+            new RoleReport(
+                changed ? "n0" : "n1", "g0", BrokerRole.FOLLOWER, OptionalLong.of(1), nanos()))
+        .filter(role -> nodes().stream().anyMatch(node -> node.name().equals(role.node())))
+        .toList();
   }
 
   @Override

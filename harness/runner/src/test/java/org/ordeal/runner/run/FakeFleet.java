@@ -14,6 +14,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
+import org.ordeal.history.LogOperations;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
@@ -149,6 +150,12 @@ final class FakeFleet implements Fleet {
       if (reader != null) {
         reader.invoke("read", "q0", "n0", null);
         reader.ok("n0", value);
+      }
+    }
+    for (ServingNode node : nodes) {
+      if (reader != null) {
+        reader.invoke(LogOperations.DRAIN_END, "q0", node.node(), null);
+        reader.ok(node.node(), List.of(0L, (long) readable.size()));
       }
     }
     return new Reply.Drained(

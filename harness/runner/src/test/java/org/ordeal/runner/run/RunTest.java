@@ -1,8 +1,10 @@
 package org.ordeal.runner.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import org.HdrHistogram.HistogramLogReader;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.checks.CheckBudget;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Note;
@@ -36,6 +39,7 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.run.FakeWorld.Flaw;
+import org.ordeal.verdict.Judge;
 
 /** A whole run around a cluster, clients and faults that are pretended. */
 class RunTest {
@@ -470,6 +474,55 @@ class RunTest {
   }
 
   @Test
+  void shouldNameTheSystemAndBeJudgedAlikeLater() {
+    for (Flaw flaw : List.of(Flaw.NONE, Flaw.LOSES_MESSAGES, Flaw.DIES_AT_START)) {
+      RunOutcome outcome =
+          run(new FakeWorld(flaw), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
+      Results again =
+          Judge.of(outcome.directory(), Map.of("durability", new FakeCheck()))
+              .judge(CheckBudget.standard());
+
+      assertThat(again.reason())
+          .isEqualTo(outcome.results().reason())
+          .contains("reference broker, not Apache RocketMQ");
+      assertThat(again.verdict()).isEqualTo(outcome.results().verdict());
+    }
+  }
+
+  @Test
+  void shouldLeaveNoSecretInTheDirectoryOfARun() throws IOException {
+    RunSpec plain = request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.KEEPS);
+    RunSpec secret =
+        plain.withCluster(plain.cluster().withProperties(Map.of("storePassword", "hunter2")));
+    Progress logsIt =
+        new Progress() {
+          @Override
+          public void phase(String phase) {}
+
+          @Override
+          public void say(String line) {}
+
+          @Override
+          public void tick(double e, double t, long a, long ok, double p, String inForce) {
+            assertThatNoException()
+                .isThrownBy(
+                    () ->
+                        Files.writeString(store.resolve("latest/nodes/n0/a.log"), "with hunter2"));
+          }
+        };
+
+    RunDirectory run =
+        runWith(new FakeWorld(Flaw.NONE), Conduct.TAKES, secret, logsIt, new Interruption())
+            .directory();
+
+    assertThat(run.node("n0").resolve("a.log")).hasContent("with *******");
+    assertThat(run.file("run.json")).content().contains("storePassword").doesNotContain("hunter2");
+    assertThatThrownBy(() -> plan(new FakeWorld(Flaw.NONE), run.info().spec()))
+        .isInstanceOf(UsageException.class)
+        .hasMessageEndingWith("Give them again: --property storePassword=VALUE");
+  }
+
+  @Test
   void shouldRefuseAStoreThatCannotBeWritten() throws Exception {
     Path file = Files.writeString(store.resolve("file"), "");
     assertThatThrownBy(() -> RunDirectory.create(file, "durability"))
@@ -588,7 +641,7 @@ class RunTest {
       Requirement require,
       @Nullable Integer rate) {
     return RunSpec.of(workload)
-        .withSystem("exec:fake")
+        .withSystem("reference")
         .withCluster(RunSpec.Cluster.of(topology, flush).withNameServers(1))
         .withSchedule(schedule)
         .withRate(rate)
