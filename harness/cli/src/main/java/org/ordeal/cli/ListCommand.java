@@ -132,7 +132,7 @@ final class ListCommand implements Callable<Integer> {
     Map<String, List<String>> details = new LinkedHashMap<>();
     details.put("Broken", List.of(bug.broken()));
     details.put("Sound", bug.sound() == null ? List.of("none known") : List.of(bug.sound()));
-    details.put("Command", List.of("ordeal " + bug.command()));
+    details.put("Command", List.of(bug.command()));
     return new Item(bug.name(), bug.summary(), details);
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 
@@ -14,9 +15,6 @@ import org.ordeal.model.store.Documents;
  * stopped; a run of another build counts no more.
  */
 public final class Benchmark {
-
-  /** Runs of one seed until one proves something. */
-  private static final int TRIES = 3;
 
   /** Carries out one run. */
   @FunctionalInterface
@@ -84,11 +82,8 @@ public final class Benchmark {
   /** Runs a subject, and again while that proves nothing, as it may on a busy machine. */
   private Trial conclusive(Subject subject, Mode mode, long seed, String build)
       throws InterruptedException {
-    Trial trial = tell(runs.run(subject, mode, seed, build));
-    for (int tries = 1; tries < TRIES && trial.outcome() == Outcome.VOID; tries++) {
-      trial = tell(runs.run(subject, mode, seed, build));
-    }
-    return trial;
+    return Trials.untilProven(
+        () -> tell(runs.run(subject, mode, seed, build)), trial -> trial.outcome() != Outcome.VOID);
   }
 
   private Trial tell(Trial trial) {

@@ -4,20 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.PluginCommand;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Version;
-import org.ordeal.cli.run.Runs;
-import org.ordeal.cluster.ClusterRuntime;
-import org.ordeal.cluster.Runtimes;
-import org.ordeal.cluster.Systems;
-import org.ordeal.cluster.systems.Digests;
-import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
-import org.ordeal.runner.run.Interruption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -42,6 +36,9 @@ import picocli.CommandLine.Spec;
       "  ordeal detect --blind --seeds 10"
     })
 public final class DetectCommand implements PluginCommand {
+
+  private static final String INTERRUPTED =
+      "The benchmark was interrupted; the same command continues it.";
 
   @Parameters(
       paramLabel = "NAME",
@@ -81,34 +78,17 @@ public final class DetectCommand implements PluginCommand {
     }
     List<Subject> subjects =
         names.isEmpty() ? Subjects.all() : names.stream().map(Subjects::named).toList();
-    ClusterRuntime runtime = Runtimes.named("process");
-    runtime
-        .missing()
-        .ifPresent(
-            sentence -> {
-              throw new EnvironmentException(sentence);
-            });
     Console console = Console.of(spec, false);
-    Supplier<String> build =
-        () ->
-            Digests.ofClassPath(System.getProperty("java.class.path"))
-                + Systems.resolve("reference", console::say).digest();
-    return new Runs(console)
-        .interruptible(interruption -> run(subjects, build, runtime, interruption, console))
-        .number();
+    return console.interruptible(INTERRUPTED, () -> run(subjects, console));
   }
 
-  private ExitCode run(
-      List<Subject> subjects,
-      Supplier<String> build,
-      ClusterRuntime runtime,
-      Interruption interruption,
-      Console console) {
+  private ExitCode run(List<Subject> subjects, Console console) {
     Benchmark benchmark =
         new Benchmark(
             directory,
-            build,
-            new MutantRuns(directory.resolve("runs"), runtime, interruption),
+            () ->
+                Trials.harnessDigest() + new ReferenceProvider().resolve("", console::say).digest(),
+            new MutantRuns(directory.resolve("runs"), console.trials()),
             console::say);
     List<Score> scores = new ArrayList<>();
     Mode mode = blind ? Mode.BLIND : Mode.DIRECTED;
@@ -119,7 +99,7 @@ public final class DetectCommand implements PluginCommand {
         scores.add(new Score(subject, benchmark.of(subject, own, seeds)));
       }
     } catch (InterruptedException asked) {
-      console.say("The benchmark was interrupted; the same command continues it.");
+      console.say(INTERRUPTED);
     }
     Path table = directory.resolve("detection-%s.md".formatted(mode.label()));
     Documents.saveText(

@@ -1,14 +1,19 @@
 package org.ordeal.campaigns.matrix;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.ordeal.history.Verdict;
@@ -69,48 +74,33 @@ public final class Matrix {
     }
     int all = tasks.size();
     say.accept("%d of %d runs to do".formatted(all, asked.size()));
-    AtomicBoolean brokenOff = new AtomicBoolean();
+
     AtomicInteger begun = new AtomicInteger();
     TimeLeft left = new TimeLeft(all, System::nanoTime);
-    List<Thread> workers = new ArrayList<>();
-    List<Throwable> failures = new CopyOnWriteArrayList<>();
-    for (int i = 0; i < parallel; i++) {
-      workers.add(
-          Thread.ofPlatform()
-              .name("matrix-" + i)
-              .start(
-                  () -> {
-                    try {
-                      work(tasks, begun, all, left);
-                    } catch (InterruptedException ended) {
-                      brokenOff.set(true);
-                      tasks.clear();
-                    } catch (RuntimeException | Error failed) {
-                      failures.add(failed);
-                      tasks.clear();
-                    }
-                  }));
-    }
-    try {
-      for (Thread worker : workers) {
-        worker.join();
+    Callable<Boolean> worker =
+        () -> {
+          try {
+            work(tasks, begun, all, left);
+            return true;
+          } catch (InterruptedException stopped) {
+            return false;
+          } finally {
+            tasks.clear(); // Whatever ends one worker, the others end after their present runs.
+          }
+        };
+    boolean complete = true;
+    try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
+      for (Future<Boolean> ended : threads.invokeAll(Collections.nCopies(parallel, worker))) {
+        complete &= ended.get();
       }
-    } catch (InterruptedException ended) {
-      tasks.clear();
-      workers.forEach(Thread::interrupt);
-      for (Thread worker : workers) {
-        worker.join();
-      }
-      throw ended;
-    }
-    for (Throwable failure : failures) {
-      switch (failure) {
+    } catch (ExecutionException failed) {
+      switch (failed.getCause()) {
         case RuntimeException unchecked -> throw unchecked;
         case Error error -> throw error;
-        default -> throw new IllegalStateException(failure);
+        case null, default -> throw new IllegalStateException(failed);
       }
     }
-    if (brokenOff.get()) {
+    if (!complete) {
       throw new InterruptedException("The matrix was broken off.");
     }
     return plan;
@@ -136,7 +126,7 @@ public final class Matrix {
                       ? "skipped: " + entry.reason()
                       : "%s, %d acknowledged, %d lost"
                           .formatted(
-                              verdict.name().toLowerCase(java.util.Locale.ROOT),
+                              verdict.name().toLowerCase(Locale.ROOT),
                               entry.acknowledged(),
                               entry.lost()),
                   estimate.isEmpty() ? "" : "; " + estimate));

@@ -43,7 +43,27 @@ public record MatrixEntry(
     @Nullable RunCost cost,
     @Nullable Boolean failedOver) {
 
-  /** Which run it is of. */
+  /** Returns the entry of a run that the system or the cluster cannot have. */
+  static MatrixEntry leftOut(MatrixPlan plan, MatrixSettings settings, MatrixRun run, String why) {
+    return new MatrixEntry(
+        plan.system(),
+        plan.configuration(),
+        settings.label(),
+        run.cell(),
+        run.seed(),
+        false,
+        null,
+        why,
+        0,
+        0,
+        null,
+        0,
+        null,
+        null,
+        null);
+  }
+
+  /** Returns the run that it is the result of. */
   MatrixRun of() {
     return new MatrixRun(cell, seed);
   }

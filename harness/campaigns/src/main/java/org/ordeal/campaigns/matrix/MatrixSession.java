@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.ordeal.campaigns.Output;
 import org.ordeal.campaigns.coverage.Coverage;
 import org.ordeal.campaigns.coverage.Situation;
-import org.ordeal.cli.console.Console;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
@@ -22,10 +22,9 @@ import org.ordeal.reports.MatrixReport;
  *
  * @param json whether standard output gets {@code matrix.json}
  * @param startedAt wall-clock time of the call
- * @param begunNanos {@link System#nanoTime} at the call
  */
 public record MatrixSession(
-    Console console, MatrixDirectory matrix, boolean json, Instant startedAt, long begunNanos) {
+    Output output, MatrixDirectory matrix, boolean json, Instant startedAt) {
 
   /**
    * Carries out what is wanted and was not yet. The report is written whatever ends it: a promise
@@ -38,14 +37,14 @@ public record MatrixSession(
       // A harness that is killed must not leave what an earlier call said.
       matrix.removeReport();
       try {
-        new Matrix(matrix, trial, console::say).run(wanted, parallel);
+        new Matrix(matrix, trial, output::say).run(wanted, parallel);
       } catch (InterruptedException brokenOff) {
         return report() == ExitCode.BROKEN ? ExitCode.BROKEN : ExitCode.INCONCLUSIVE;
       } catch (RuntimeException | Error failed) {
         if (reportAfter(failed) != ExitCode.BROKEN) {
           throw failed;
         }
-        console.say("A promise was broken before the matrix was interrupted: " + sentence(failed));
+        output.say("A promise was broken before the matrix was interrupted: " + sentence(failed));
         return ExitCode.BROKEN;
       }
       return report();
@@ -95,12 +94,13 @@ public record MatrixSession(
 
   private ExitCode write() throws IOException {
     MatrixReport report =
-        MatrixSummary.of(matrix, startedAt.toString(), (System.nanoTime() - begunNanos) / 1e9);
+        MatrixSummary.of(
+            matrix, startedAt.toString(), startedAt.until(Instant.now()).toMillis() / 1e3);
     MatrixSummary.write(report, matrix.path());
     for (MatrixReport.Row row : report.rows()) {
       for (int i = 0; i < row.cells().size(); i++) {
         MatrixReport.Cell cell = row.cells().get(i);
-        console.say(
+        output.say(
             "%-13s %-6s %-28s %s (documented: %s); runs %d, acknowledged %d, lost %d in %d runs (bound %.2f) %s"
                 .formatted(
                     row.topology(),
@@ -116,14 +116,14 @@ public record MatrixSession(
                     cell.note()));
       }
     }
-    console.say(
+    output.say(
         Coverage.of(
                 matrix.runs().stream()
                     .filter(run -> Files.exists(run.resolve("results.json")))
                     .flatMap(run -> Situation.of(new RunDirectory(run)).stream())
                     .toList())
             .sentence());
-    console.result(
+    output.result(
         json
             ? Files.readString(matrix.path().resolve("matrix.json")).stripTrailing()
             : "matrix " + matrix.path().resolve("matrix.html"));

@@ -1,13 +1,12 @@
 package org.ordeal.campaigns.matrix;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cli.console.Version;
-import org.ordeal.cli.options.SystemOptions;
-import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.PlannedNode;
@@ -17,7 +16,6 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
-import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
@@ -27,113 +25,80 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.runner.plan.DiskFaultSpacing;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.LaggingReplicas;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.pool.ClusterPool;
-import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.runner.run.Progress;
-import org.ordeal.runner.run.Run;
 import org.ordeal.runner.run.RunOutcome;
-import org.ordeal.workloads.Workloads;
 
 /**
- * Common settings of all runs of a matrix, and the way to carry one out.
+ * The runs of the cells of a matrix.
  *
- * @param rate operations a second; null for the workload's own
+ * @param common what all runs share; a cell replaces its topology, flush mode, faults and seed
  * @param directory the matrix's
  */
-public record MatrixTrials(
-    String workload,
-    String system,
-    Duration time,
-    @Nullable Integer rate,
-    MatrixSettings settings,
-    Duration recovery,
-    String runtime,
-    Path directory,
-    FaultCatalogue catalogue,
-    ClusterRuntime clusters) {
+public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directory) {
 
   /**
-   * A line that is equal for matrices whose runs may be summed up together.
+   * Returns a line that is equal for matrices whose runs may be summed up together.
    *
-   * @param harness digest of what measures: what an older build of it saw is no evidence of this
-   *     one
+   * @param version of Ordeal
+   * @param harness see {@link Trials#harnessDigest}
    */
-  public String configuration(SystemUnderTest sut, String harness) {
+  public String configuration(SystemUnderTest sut, String version, String harness) {
     return "%s (sha256 %.16s), %s settings, %s, load %s, rate %s, recovery %s, %s runtime, ordeal %s (sha256 %.16s), Java %d"
         .formatted(
             sut.name(),
             sut.digest(),
             settings.label(),
-            workload,
-            time,
-            rate == null ? "of the workload" : rate,
-            recovery,
-            runtime,
-            Version.build(),
+            common.load().workload(),
+            common.load().time(),
+            Objects.toString(common.load().rate(), "of the workload"),
+            common.faults().recovery(),
+            common.cluster().runtime(),
+            version,
             harness,
             Runtime.version().feature());
   }
 
   /**
-   * Carries out runs of a matrix; one that cannot be gives an entry without a verdict. Once it was
-   * asked to stop none is begun, and one that had come to a verdict by then keeps it.
+   * Returns the runs of every cell for some seeds.
+   *
+   * @throws UsageException where a name is unknown, before anything runs: a cell is left out only
+   *     where the system or the cluster cannot have it
    */
-  public Matrix.Trial on(
-      ClusterPool pool, SystemUnderTest sut, MatrixPlan matrix, Interruption interruption) {
-    return of(
-        sut,
-        matrix,
-        interruption,
-        plan ->
-            Run.of(plan, clusters, sut, Progress.silent(), interruption)
-                .execute(Invocation.of(plan.request(), directory.resolve("runs")), pool));
+  public List<MatrixRun> runs(List<MatrixCell> cells, int seeds) {
+    for (MatrixCell cell : cells) {
+      try {
+        var _ = plan(cell, common.seed());
+      } catch (ImpossibleException leftOut) {
+        // Its entries will say so.
+      }
+    }
+    return LongStream.range(common.seed(), common.seed() + seeds)
+        .boxed()
+        .flatMap(seed -> cells.stream().map(cell -> new MatrixRun(cell, seed)))
+        .toList();
   }
 
-  /** The same, with the runs carried out by somebody else. */
-  Matrix.Trial of(
-      SystemUnderTest sut,
-      MatrixPlan matrix,
-      Interruption interruption,
-      Function<RunPlan, RunOutcome> runs) {
+  /**
+   * Returns the way to run a cell. An inconclusive run is repeated when the matrix is called again:
+   * some cells are inconclusive every time.
+   */
+  public Matrix.Trial on(Trials trials, MatrixPlan matrix) {
     return (cell, seed) -> {
-      if (interruption.asked()) {
-        throw stopped();
-      }
+      trials.stopIfAsked();
       RunPlan plan;
       try {
         plan = plan(cell, seed);
-        plan.check(sut);
+        plan.check(trials.system(plan.request()));
       } catch (ImpossibleException leftOut) {
-        return new MatrixEntry(
-            matrix.system(),
-            matrix.configuration(),
-            settings.label(),
-            cell,
-            seed,
-            false,
-            null,
-            String.valueOf(leftOut.getMessage()),
-            0,
-            0,
-            null,
-            0,
-            null,
-            null,
-            null);
+        return MatrixEntry.leftOut(
+            matrix, settings, new MatrixRun(cell, seed), String.valueOf(leftOut.getMessage()));
       }
-      RunOutcome outcome = runs.apply(plan);
-      if (interruption.asked() && outcome.results().verdict() == Verdict.UNKNOWN) {
-        throw stopped();
-      }
-      return entry(matrix, cell, seed, plan, outcome);
+      Invocation invocation = Invocation.of(plan.request(), directory.resolve("runs"));
+      return entry(matrix, cell, plan, trials.run(plan, invocation));
     };
-  }
-
-  private static InterruptedException stopped() {
-    return new InterruptedException("The user asked to stop.");
   }
 
   /**
@@ -143,11 +108,12 @@ public record MatrixTrials(
    *
    * @throws ImpossibleException where the system cannot have the cell, or it could give no verdict
    */
-  public RunPlan plan(MatrixCell cell, long seed) {
+  RunPlan plan(MatrixCell cell, long seed) {
+    String system = common.system();
     RunSpec request = request(cell, seed);
     for (FaultRequest fault : request.faults().requests()) {
       if (Systems.traits(system).has(SystemTraits.Behaviour.MAPPED_LOG)
-          && catalogue
+          && FaultCatalogue.ofClassPath()
               .traits()
               .getOrDefault(fault.fault(), FaultTraits.UNKNOWN)
               .has(Trait.FILLS_DISK)) {
@@ -156,31 +122,28 @@ public record MatrixTrials(
                 .formatted(fault.fault(), system));
       }
     }
-    RunPlan plan = RunPlan.of(request, Workloads.all(), catalogue, clusters);
     if (request.faults().requests().contains(FaultRequest.MIXED)) {
       throw new UsageException(
           "mixed is no column of a matrix, since its promise differs from seed to seed: use 'ordeal run --faults mixed'.");
     }
+    RunPlan plan = Trials.plan(request);
     Schedule schedule = DiskFaultSpacing.of(plan.schedule());
     if (plan.spec().topology() == Topology.DLEDGER) {
       List<String> brokers =
           plan.spec().members(NodeKind.BROKER).stream().map(PlannedNode::name).toList();
       schedule = LaggingReplicas.around(schedule, brokers);
     }
-    return schedule.equals(plan.schedule())
-        ? plan
-        : RunPlan.of(request.withSchedule(schedule), Workloads.all(), catalogue, clusters);
+    return schedule.equals(plan.schedule()) ? plan : Trials.plan(request.withSchedule(schedule));
   }
 
-  private MatrixEntry entry(
-      MatrixPlan matrix, MatrixCell cell, long seed, RunPlan plan, RunOutcome outcome) {
+  MatrixEntry entry(MatrixPlan matrix, MatrixCell cell, RunPlan plan, RunOutcome outcome) {
     Results results = outcome.results();
     return new MatrixEntry(
         matrix.system(),
         matrix.configuration(),
         settings.label(),
         cell,
-        seed,
+        plan.request().seed(),
         plan.promise().keeps(),
         results.verdict(),
         results.reason(),
@@ -203,18 +166,15 @@ public record MatrixTrials(
   private RunSpec request(MatrixCell cell, long seed) {
     // One controller alone could not fail over.
     int nameServers = cell.topology() == Topology.CONTROLLER ? 3 : 1;
-    return RunSpec.of(workload)
-        .withSystem(system)
+    Map<String, String> given = settings.properties();
+    return common
         .withCluster(
             RunSpec.Cluster.of(cell.topology(), cell.flush())
                 .withNameServers(nameServers)
-                .withRuntime(runtime)
+                .withRuntime(common.cluster().runtime())
                 .withProperties(
-                    SystemOptions.properties(
-                        cell.topology(), settings.hardened(), null, settings.properties())))
-        .withFaults(FaultRequest.parse(cell.words()), time)
-        .withRate(rate)
-        .withRecovery(recovery)
+                    settings.hardened() ? GivenProperties.hardened(cell.topology(), given) : given))
+        .withFaults(FaultRequest.parse(cell.words()), common.load().time())
         .withSeed(seed);
   }
 }

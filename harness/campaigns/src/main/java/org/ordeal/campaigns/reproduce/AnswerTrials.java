@@ -3,7 +3,6 @@ package org.ordeal.campaigns.reproduce;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
@@ -18,17 +17,11 @@ import org.ordeal.reports.ConformanceReport.Outcome;
 /**
  * Compares the answers of a new broker to one conformance case with those of the newest release.
  *
- * @param id area and name of the case
- * @param properties of the broker
  * @param directory where the files of every run go, each into a directory of its own
  * @param say takes a line for each run
  */
 public record AnswerTrials(
-    String id,
-    Map<String, String> properties,
-    SystemUnderTest system,
-    Path directory,
-    Consumer<String> say) {
+    KnownBug.WrongAnswer bug, SystemUnderTest system, Path directory, Consumer<String> say) {
 
   /** Release whose answers count as right. */
   private static final String RIGHT = "5.5.0";
@@ -39,9 +32,9 @@ public record AnswerTrials(
     Result result;
     String reason;
     Path files = directory.resolve(Instant.now().toString().replaceAll("[-:Z]", ""));
-    try (RunningCluster cluster = Targets.launch(system, properties, files, _ -> {})) {
+    try (RunningCluster cluster = Targets.launch(system, bug.properties(), files, _ -> {})) {
       Case answered =
-          ConformanceSuite.ofCases(List.of(id)).run(Targets.of(cluster), _ -> {}).getFirst();
+          ConformanceSuite.ofCases(List.of(bug.id())).run(Targets.of(cluster), _ -> {}).getFirst();
       result = result(answered);
       reason = answered.text();
     } catch (ClusterException unserved) {

@@ -1,24 +1,27 @@
 package org.ordeal.campaigns.reproduce;
 
-import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+import org.ordeal.runner.run.Invocation;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * A published bug of Apache RocketMQ, and the command that shows it. {@code known-bugs.yaml} has
- * all.
+ * A published bug of Apache RocketMQ, and the way to show it. {@code known-bugs.yaml} has all.
  *
  * @param name project and number of the issue, such as {@code rocketmq-2706}
  * @param summary what the broker does, as a sentence
- * @param command words of {@code ordeal} without the system: a {@code run}, or {@code conformance}
- *     with one case
- * @param anomaly name of the anomaly that a run finds, or {@value #ANSWER}
  * @param broken a system that has the bug
  * @param sound a system that has not; null where no release is known
  * @param note condition or limit that the reader has to know; may be empty
@@ -26,29 +29,73 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 public record KnownBug(
     String name,
     String summary,
-    String command,
-    String anomaly,
+    Symptom symptom,
     String broken,
     @Nullable String sound,
     String note) {
 
-  /** Stands for an anomaly where a conformance case is not answered as by the newest release. */
-  public static final String ANSWER = "wrong answer";
-
   private static final String FILE = "known-bugs.yaml";
 
-  public KnownBug {
-    note = note == null ? "" : note;
-  }
+  /** The way in which a bug shows. */
+  public sealed interface Symptom {}
+
+  /** A run, on whichever system, finds the anomaly of this name. */
+  public record FailedRun(RunSpec spec, String anomaly) implements Symptom {}
+
+  /**
+   * A conformance case is not answered as by the newest release.
+   *
+   * @param id area and name of the case
+   * @param properties of the broker
+   */
+  public record WrongAnswer(String id, Map<String, String> properties) implements Symptom {}
 
   /** Returns all, in the order of the file. */
   public static List<KnownBug> all() {
     try (InputStream text = KnownBug.class.getResourceAsStream(FILE)) {
-      Object bugs = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
-      return JsonMapper.builder().build().convertValue(bugs, new TypeReference<>() {});
+      Object yaml = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+      JsonNode bugs = JsonMapper.builder().build().valueToTree(yaml);
+      return bugs.valueStream().map(KnownBug::of).toList();
     } catch (IOException unreadable) {
       throw new IllegalStateException(FILE + " cannot be read.", unreadable);
     }
+  }
+
+  private static KnownBug of(JsonNode bug) {
+    Symptom symptom =
+        bug.has("run")
+            ? new FailedRun(
+                Documents.overlay(RunSpec.of("durability"), bug.get("run"), RunSpec.class),
+                bug.get("anomaly").asText())
+            : Documents.overlay(new WrongAnswer("", Map.of()), bug.get("case"), WrongAnswer.class);
+    return new KnownBug(
+        bug.get("name").asText(),
+        bug.get("summary").asText(),
+        symptom,
+        bug.get("broken").asText(),
+        bug.path("sound").textValue(),
+        bug.path("note").asText());
+  }
+
+  /** Returns the name of the anomaly that shows the bug, or {@code wrong answer}. */
+  public String anomaly() {
+    return symptom instanceof FailedRun run ? run.anomaly() : "wrong answer";
+  }
+
+  /** Returns the command that shows the bug once, for a shell. */
+  public String command() {
+    List<String> words = new ArrayList<>();
+    switch (symptom) {
+      case FailedRun run ->
+          words.addAll(Invocation.of(run.spec().withSystem(broken), Path.of("")).command());
+      case WrongAnswer answer -> {
+        words.addAll(List.of("ordeal", "conformance", "--system", broken, "--case", answer.id()));
+        answer
+            .properties()
+            .forEach((key, value) -> words.addAll(List.of("--property", key + "=" + value)));
+      }
+    }
+    return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
   }
 
   /** Returns the systems to compare, the broken one first. */

@@ -1,27 +1,20 @@
 package org.ordeal.campaigns.reproduce;
 
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Output;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
-import org.ordeal.campaigns.reproduce.Reproducer.Result;
-import org.ordeal.cli.console.Console;
-import org.ordeal.cli.run.ConformanceCommand;
-import org.ordeal.cli.run.RunCommand;
-import org.ordeal.cluster.ClusterRuntime;
-import org.ordeal.cluster.Runtimes;
-import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.workloads.Workloads;
-import picocli.CommandLine;
 
 /**
  * Runs known bugs on the release that has each and on the one that has not.
@@ -31,47 +24,36 @@ import picocli.CommandLine;
  * @param store where run directories and the track record go
  */
 public record KnownBugRuns(
-    List<KnownBug> bugs, @Nullable String system, int times, Path store, Console console) {
-
-  /** Runs in a row that may prove nothing before a system is given up. */
-  private static final int TRIES = 3;
-
-  /** One run of a bug. */
-  private interface Trial {
-    Attempt run() throws InterruptedException;
-  }
+    List<KnownBug> bugs, @Nullable String system, int times, Path store, Trials trials) {
 
   /** Returns the exit code of {@code ordeal reproduce}. */
-  public ExitCode run(Interruption interruption) {
+  public ExitCode run() throws InterruptedException {
+    Output output = trials.output();
     TrackRecord record = TrackRecord.in(store);
     List<ExitCode> codes = new ArrayList<>();
-    try {
-      for (KnownBug bug : bugs) {
-        console.say(bug.name() + ": " + bug.summary());
-        List<String> systems = system == null ? bug.systems() : List.of(system);
-        List<List<Attempt>> attempts = new ArrayList<>();
-        for (String each : systems) {
-          attempts.add(repeat(bug, each, record, interruption));
-        }
-        for (int i = 0; i < systems.size(); i++) {
-          // What a build does now says nothing about the next one of the same name.
-          console.result(
-              bug.name()
-                  + " "
-                  + (bug.systems().contains(systems.get(i))
-                      ? record.line(bug, systems.get(i))
-                      : TrackRecord.line(bug, systems.get(i), attempts.get(i))));
-        }
-        codes.add(
-            exitCode(
-                TrackRecord.frequency(attempts.getFirst()),
-                attempts.size() > 1 ? TrackRecord.frequency(attempts.getLast()) : null));
+    for (KnownBug bug : bugs) {
+      output.say(bug.name() + ": " + bug.summary());
+      List<String> systems = system == null ? bug.systems() : List.of(system);
+      List<List<Attempt>> attempts = new ArrayList<>();
+      for (String each : systems) {
+        attempts.add(repeat(bug, each, record));
       }
-    } catch (InterruptedException asked) {
-      console.say("Interrupted.");
-      return ExitCode.INCONCLUSIVE;
+      for (int i = 0; i < systems.size(); i++) {
+        // What a build does now says nothing about the next one of the same name.
+        output.result(
+            bug.name()
+                + " "
+                + (bug.systems().contains(systems.get(i))
+                    ? record.line(bug, systems.get(i))
+                    : TrackRecord.line(bug, systems.get(i), attempts.get(i))));
+      }
+      codes.add(
+          exitCode(
+              TrackRecord.frequency(attempts.getFirst()),
+              attempts.size() > 1 ? TrackRecord.frequency(attempts.getLast()) : null));
     }
-    console.result("track record " + record.page());
+
+    output.result("track record " + record.page());
     return codes.contains(ExitCode.BROKEN)
         ? ExitCode.BROKEN
         : codes.contains(ExitCode.INCONCLUSIVE) ? ExitCode.INCONCLUSIVE : ExitCode.PASS;
@@ -83,7 +65,7 @@ public record KnownBugRuns(
    *
    * @param sound null where no other system was run
    */
-  public static ExitCode exitCode(Frequency broken, @Nullable Frequency sound) {
+  static ExitCode exitCode(Frequency broken, @Nullable Frequency sound) {
     if (sound != null && sound.failures() > 0) {
       return ExitCode.BROKEN;
     }
@@ -93,78 +75,43 @@ public record KnownBugRuns(
   }
 
   /** Returns the runs that proved something. */
-  private List<Attempt> repeat(
-      KnownBug bug, String on, TrackRecord record, Interruption interruption)
+  private List<Attempt> repeat(KnownBug bug, String on, TrackRecord record)
       throws InterruptedException {
     List<Attempt> attempts = new ArrayList<>();
-    SystemUnderTest resolved = Systems.resolve(on, console::say);
-    Trial trial = trial(bug, on, resolved, interruption);
-    int inconclusive = 0;
-    while (attempts.size() < times && inconclusive < TRIES) {
-      if (interruption.asked()) {
-        throw new InterruptedException("The user asked to stop.");
+    Trials.Trial<Attempt> trial = trial(bug, on);
+    while (attempts.size() < times) {
+      Attempt attempt = Trials.untilProven(trial, Attempt::proves);
+      if (!attempt.proves()) {
+        break;
       }
-      Attempt attempt = trial.run();
-      if (attempt.result() == Result.INCONCLUSIVE) {
-        inconclusive++;
-      } else {
-        if (bug.systems().contains(on)) {
-          record.add(bug, on, TrackRecord.today(), attempt);
-        }
-        attempts.add(attempt);
-        inconclusive = 0;
+      if (bug.systems().contains(on)) {
+        record.add(bug, on, LocalDate.now(ZoneOffset.UTC), attempt);
       }
+      attempts.add(attempt);
     }
     return attempts;
   }
 
-  private Trial trial(
-      KnownBug bug, String on, SystemUnderTest resolved, Interruption interruption) {
-    if (bug.anomaly().equals(KnownBug.ANSWER)) {
-      ConformanceCommand command = conformance(bug);
-      AnswerTrials trials =
-          new AnswerTrials(
-              command.cases.getFirst(),
-              command.properties,
-              resolved,
-              store.resolve("conformance"),
-              console::say);
-      return trials::run;
-    }
-    RunSpec request = request(bug, on);
-    ClusterRuntime runtime = Runtimes.named(request.cluster().runtime());
-    RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
-    ClusterTrials trials =
-        new ClusterTrials(
-            request,
-            Invocation.of(request, store.resolve(RunDirectory.KNOWN_BUGS)),
-            new Signature(bug.anomaly()),
-            resolved,
-            runtime,
-            interruption,
-            console::say);
-    return () -> trials.run(Candidate.of(plan));
-  }
-
-  /** Returns what {@code ordeal conformance} makes of the command of a bug. */
-  public static ConformanceCommand conformance(KnownBug bug) {
-    ConformanceCommand command = new ConformanceCommand();
-    new CommandLine(command).parseArgs(words(bug).toArray(String[]::new));
-    return command;
-  }
-
-  /** Returns what {@code ordeal run} makes of the command of a bug. */
-  public RunSpec request(KnownBug bug, String on) {
-    List<String> words = new ArrayList<>(words(bug));
-    words.addAll(List.of("--system", on));
-    RunCommand command = new RunCommand();
-    new CommandLine(command).parseArgs(words.toArray(String[]::new));
-    return command.request();
-  }
-
-  /** Returns the words behind the name of the command. */
-  private static List<String> words(KnownBug bug) {
-    List<String> words = List.of(bug.command().split(" "));
-    return words.subList(1, words.size());
+  private Trials.Trial<Attempt> trial(KnownBug bug, String on) {
+    return switch (bug.symptom()) {
+      case KnownBug.WrongAnswer answer -> {
+        Consumer<String> say = trials.output()::say;
+        AnswerTrials answers =
+            new AnswerTrials(answer, Systems.resolve(on, say), store.resolve("conformance"), say);
+        yield () -> {
+          trials.stopIfAsked();
+          return answers.run();
+        };
+      }
+      case KnownBug.FailedRun run -> {
+        RunSpec spec = run.spec().withSystem(on);
+        Candidate candidate = Candidate.of(Trials.plan(spec));
+        var _ = trials.system(spec); // The download is no part of the first run's time.
+        Invocation invocation = Invocation.of(spec, store.resolve(RunDirectory.KNOWN_BUGS));
+        yield () ->
+            new ClusterTrials(trials, spec, invocation, new Signature(run.anomaly()))
+                .run(candidate);
+      }
+    };
   }
 }

@@ -68,7 +68,11 @@ public final class Reproducer {
    * @param result its result
    * @param seconds its duration
    */
-  public record Attempt(Result result, double seconds) {}
+  public record Attempt(Result result, double seconds) {
+    boolean proves() {
+      return result != Result.INCONCLUSIVE;
+    }
+  }
 
   /** Carries a candidate out once. */
   @FunctionalInterface

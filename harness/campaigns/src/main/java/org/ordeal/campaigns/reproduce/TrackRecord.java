@@ -3,7 +3,6 @@ package org.ordeal.campaigns.reproduce;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -197,10 +196,5 @@ public final class TrackRecord {
                     && entry.system().equals(system)
                     && entry.command().equals(bug.command()))
         .toList();
-  }
-
-  /** Returns today's date, which the record has in UTC. */
-  public static LocalDate today() {
-    return LocalDate.now(ZoneOffset.UTC);
   }
 }

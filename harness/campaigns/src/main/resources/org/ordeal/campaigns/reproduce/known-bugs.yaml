@@ -1,8 +1,14 @@
 # Published bugs of Apache RocketMQ for 'ordeal reproduce NAME'. KnownBug explains the fields.
+# 'run' is a specification as in run.json; what it leaves out is the default of 'ordeal run', with the seed 1.
 
 - name: rocketmq-2706
   summary: A sync fails, and the broker acknowledges the messages all the same.
-  command: run durability --topology single --flush sync --faults disk-error@persistent=yes --time 15s --rate 300 --nameservers 1 --clients 1 --seed 1
+  run:
+    cluster: {topology: single, flush: sync, nameServers: 1}
+    load: {workload: durability, timeMillis: 15000, rate: 300, clients: 1}
+    faults:
+      requests:
+        - {fault: disk-error, attributes: {persistent: "yes"}}
   anomaly: lost
   broken: rocketmq:5.1.0
   sound: rocketmq:5.5.0
@@ -10,35 +16,55 @@
 
 - name: rocketmq-5752
   summary: Asked for the offset of a time after the last message, the broker names the last message.
-  command: conformance --case offsets/search-future
-  anomaly: wrong answer
+  case:
+    id: offsets/search-future
   broken: rocketmq:5.1.0
   sound: rocketmq:5.1.1
 
 - name: rocketmq-6283
   summary: With transientStorePoolEnable, messages never get from the memory pool to the commit log.
-  command: run durability --topology single --flush async --property transientStorePoolEnable=true --property transientStorePoolSize=3 --property mappedFileSizeCommitLog=16777216 --faults none --time 10s --rate 200 --nameservers 1 --clients 1 --seed 1
+  run:
+    cluster:
+      topology: single
+      flush: async
+      nameServers: 1
+      properties:
+        transientStorePoolEnable: "true"
+        transientStorePoolSize: "3"
+        mappedFileSizeCommitLog: "16777216"
+    load: {workload: durability, timeMillis: 10000, rate: 200, clients: 1}
   anomaly: lost
   broken: rocketmq:5.1.0
   sound: rocketmq:5.1.1
 
 - name: rocketmq-6570
   summary: A message that is too large is refused, and leaves a gap in its queue.
-  command: conformance --case sending/after-a-refusal
-  anomaly: wrong answer
+  case:
+    id: sending/after-a-refusal
   broken: rocketmq:5.1.0
   sound: rocketmq:5.1.1
 
 - name: rocketmq-6904
   summary: After a crash has left a file of a consume queue empty, the broker does not start again.
-  command: run durability --topology single --flush sync --faults truncate:all@bytes=100000000@path=**consumequeue/**/[0-9]*[0-9] --recovery 15s --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
+  run:
+    cluster: {topology: single, flush: sync, nameServers: 1}
+    load: {workload: durability, timeMillis: 12000, rate: 100, clients: 1}
+    faults:
+      recoveryMillis: 15000
+      requests:
+        - {fault: truncate, target: all, attributes: {bytes: "100000000", path: "**consumequeue/**/[0-9]*[0-9]"}}
   anomaly: unrecovered
   broken: rocketmq:5.1.1
   sound: rocketmq:5.1.4
 
 - name: rocketmq-7355
   summary: In DLedger mode, a leader that was killed serves messages of other queues after its restart.
-  command: run durability --topology dledger --flush sync --faults kill:leader --time 20s --rate 200 --clients 1 --seed 1
+  run:
+    cluster: {topology: dledger, flush: sync}
+    load: {workload: durability, timeMillis: 20000, rate: 200, clients: 1}
+    faults:
+      requests:
+        - {fault: kill, target: leader, attributes: {}}
   anomaly: divergence
   broken: rocketmq:5.5.0
   sound: rocketmq:5.1.0
@@ -46,21 +72,38 @@
 
 - name: rocketmq-7523
   summary: With transientStorePoolEnable and SYNC_FLUSH, every send is answered with FLUSH_DISK_TIMEOUT.
-  command: conformance --case sending/first --property flushDiskType=SYNC_FLUSH --property transientStorePoolEnable=true --property transientStorePoolSize=3 --property mappedFileSizeCommitLog=16777216
-  anomaly: wrong answer
+  case:
+    id: sending/first
+    properties:
+      flushDiskType: "SYNC_FLUSH"
+      transientStorePoolEnable: "true"
+      transientStorePoolSize: "3"
+      mappedFileSizeCommitLog: "16777216"
   broken: rocketmq:5.1.4
   sound: rocketmq:5.2.0
 
 - name: rocketmq-8239
   summary: With SYNC_FLUSH, consumers get messages that are not yet on the disk, and a power loss takes them back.
-  command: run durability --topology single --flush sync --faults power-loss:all,slow-fsync --time 12s --rate 300 --nameservers 1 --clients 1 --seed 1
+  run:
+    cluster: {topology: single, flush: sync, nameServers: 1}
+    load: {workload: durability, timeMillis: 12000, rate: 300, clients: 1}
+    faults:
+      requests:
+        - {fault: power-loss, target: all, attributes: {}}
+        - {fault: slow-fsync, attributes: {}}
   anomaly: consumed-then-lost
   broken: rocketmq:5.1.0
   sound: rocketmq:5.3.3
 
 - name: rocketmq-9403
   summary: Once a topic has attributes, slaves forget all topics, and none exists after a fail-over.
-  command: run churn --topology controller --flush async --faults kill:leader --time 30s --recovery 20s --clients 1 --seed 1
+  run:
+    cluster: {topology: controller, flush: async}
+    load: {workload: churn, timeMillis: 30000, clients: 1}
+    faults:
+      recoveryMillis: 20000
+      requests:
+        - {fault: kill, target: leader, attributes: {}}
   anomaly: unrecovered
   broken: rocketmq:5.3.3
   sound: rocketmq:5.5.0
@@ -68,7 +111,7 @@
 
 - name: rocketmq-9416
   summary: All messages of a batch get the same message id.
-  command: conformance --case sending/batch-by-send
-  anomaly: wrong answer
+  case:
+    id: sending/batch-by-send
   broken: rocketmq:5.3.3
   sound: rocketmq:5.4.0

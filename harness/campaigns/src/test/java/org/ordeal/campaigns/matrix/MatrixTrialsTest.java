@@ -12,17 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.campaigns.Lines;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
-import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.CheckResult;
@@ -44,8 +44,8 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.pool.ClusterPool;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.RunOutcome;
 
@@ -60,7 +60,7 @@ class MatrixTrialsTest {
     List<String> harnesses = List.of("a".repeat(64), "b".repeat(64), "a".repeat(64));
     List<String> ran = new ArrayList<>();
     for (String harness : harnesses) {
-      MatrixPlan plan = plan(trials().configuration(new NoSystem(), harness), 1, 2);
+      MatrixPlan plan = plan(trials().configuration(new NoSystem(), "1", harness), 1, 2);
       Matrix.Trial trial =
           (cell, seed) -> {
             ran.add(harness.charAt(0) + " " + seed);
@@ -77,14 +77,19 @@ class MatrixTrialsTest {
       MatrixPlan plan = plan("of " + verdict, 1, 2);
       Interruption interruption = new Interruption();
       List<Long> ran = new ArrayList<>();
-      Function<RunPlan, RunOutcome> runs =
-          run -> {
-            ran.add(run.request().seed());
-            interruption.stop();
-            return new RunOutcome(run(directory), results(verdict), ExitCode.of(verdict));
+      Trials trials = new Trials(new Lines(), interruption, ClusterPool.none());
+      Matrix.Trial trial =
+          (cell, seed) -> {
+            RunOutcome outcome =
+                trials.run(
+                    () -> {
+                      ran.add(seed);
+                      interruption.stop();
+                      return new RunOutcome(run(directory), results(verdict), ExitCode.of(verdict));
+                    });
+            return trials().entry(plan, cell, trials().plan(cell, seed), outcome);
           };
       MatrixDirectory matrix = new MatrixDirectory(directory);
-      Matrix.Trial trial = trials().of(new NoSystem(), plan, interruption, runs);
       assertThatThrownBy(() -> new Matrix(matrix, trial, line -> {}).run(plan, 1))
           .isInstanceOf(InterruptedException.class);
       assertThat(ran).containsExactly(1L);
@@ -156,7 +161,8 @@ class MatrixTrialsTest {
         .isInstanceOf(ImpossibleException.class)
         .hasMessageContaining("disk-full is left out for rocketmq:5.5.0");
     assertThat(apache.plan(KILL, 1).schedule().faults()).isNotEmpty();
-    assertThat(trials().plan(full, 1).schedule().faults()).isNotEmpty();
+    assertThat(trials("reference", Duration.ofSeconds(30), false).plan(full, 1).schedule().faults())
+        .isNotEmpty();
   }
 
   @Test
@@ -202,14 +208,8 @@ class MatrixTrialsTest {
             List.of(),
             List.of());
     MatrixPlan plan = plan("of one", 1);
-    Matrix.Trial trial =
-        trials()
-            .of(
-                new NoSystem(),
-                plan,
-                new Interruption(),
-                run -> new RunOutcome(run(directory), lossy, ExitCode.BROKEN));
-    assertThat(trial.run(cell, 7))
+    RunOutcome outcome = new RunOutcome(run(directory), lossy, ExitCode.BROKEN);
+    assertThat(trials().entry(plan, cell, trials().plan(cell, 7), outcome))
         .isEqualTo(
             new MatrixEntry(
                 "none",
@@ -262,16 +262,24 @@ class MatrixTrialsTest {
             List.of(),
             brokeOff ? List.of(new Doubt(Doubt.Kind.HARNESS, "It broke off.")) : List.of(),
             leaderStayed ? List.of(new Note(Note.Kind.NO_FAIL_OVER, "It stayed.")) : List.of());
-    Matrix.Trial trial =
-        trials()
-            .of(
-                new NoSystem(),
-                plan("of one", 1),
-                new Interruption(),
-                run -> new RunOutcome(run(directory), results, ExitCode.BROKEN));
+    MatrixCell cell = new MatrixCell(topology, Flush.SYNC, "kill:all");
+    RunOutcome outcome = new RunOutcome(run(directory), results, ExitCode.BROKEN);
 
-    assertThat(trial.run(new MatrixCell(topology, Flush.SYNC, "kill:all"), 1).failedOver())
+    assertThat(
+            trials().entry(plan("of one", 1), cell, trials().plan(cell, 1), outcome).failedOver())
         .isEqualTo(failedOver);
+  }
+
+  @Test
+  void shouldEnterACellThatTheSystemCannotHaveWithoutAVerdict() throws Exception {
+    Trials trials = new Trials(new Lines(), new Interruption(), ClusterPool.none());
+    MatrixEntry entry =
+        trials("reference", Duration.ofSeconds(30), false)
+            .on(trials, plan("of one", 1))
+            .run(new MatrixCell(Topology.CONTROLLER, Flush.SYNC, "kill"), 1);
+
+    assertThat(entry.verdict()).isNull();
+    assertThat(entry.reason()).contains("has no topology controller");
   }
 
   @Test
@@ -347,21 +355,14 @@ class MatrixTrialsTest {
   }
 
   private MatrixTrials trials(Duration time, boolean hardened) {
-    return trials("reference", time, hardened);
+    return trials("rocketmq:5.5.0", time, hardened);
   }
 
   private MatrixTrials trials(String system, Duration time, boolean hardened) {
     return new MatrixTrials(
-        "durability",
-        system,
-        time,
-        null,
+        RunSpec.of("durability").withSystem(system).withTime(time),
         new MatrixSettings(hardened, Map.of()),
-        Duration.ofSeconds(60),
-        "process",
-        directory,
-        FaultCatalogue.ofClassPath(),
-        Runtimes.named("process"));
+        directory);
   }
 
   /** A system that refuses nothing and is never started. */

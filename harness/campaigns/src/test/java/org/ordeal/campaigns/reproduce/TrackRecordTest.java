@@ -11,12 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
+import org.ordeal.model.run.RunSpec;
 
 class TrackRecordTest {
 
   private static final LocalDate DAY = LocalDate.of(2026, 12, 23);
 
-  private final KnownBug bug = bug("run durability");
+  private final KnownBug bug = bug(" durability");
 
   @TempDir private Path store;
 
@@ -42,7 +43,7 @@ class TrackRecordTest {
   @Test
   void shouldNotCountRunsOfAnotherCommand() {
     TrackRecord record = TrackRecord.in(store);
-    record.add(bug("run log"), "rocketmq:1", DAY, new Attempt(Result.FAILED, 30));
+    record.add(bug(" log"), "rocketmq:1", DAY, new Attempt(Result.FAILED, 30));
 
     assertThat(record.of(bug, "rocketmq:1")).isEqualTo(Frequency.NONE);
     assertThat(record.line(bug, "rocketmq:1")).isEqualTo("rocketmq:1: no conclusive run");
@@ -68,8 +69,13 @@ class TrackRecordTest {
         .startsWith(TrackRecord.in(store).page(List.of()));
   }
 
-  private static KnownBug bug(String command) {
+  private static KnownBug bug(String workload) {
     return new KnownBug(
-        "rocketmq-7", "It forgets.", command, "lost", "rocketmq:1", "rocketmq:2", "");
+        "rocketmq-7",
+        "It forgets.",
+        new KnownBug.FailedRun(RunSpec.of(workload), "lost"),
+        "rocketmq:1",
+        "rocketmq:2",
+        "");
   }
 }

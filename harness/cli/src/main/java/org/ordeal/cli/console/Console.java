@@ -1,11 +1,21 @@
 package org.ordeal.cli.console;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.ordeal.campaigns.Output;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.store.Documents;
+import org.ordeal.runner.pool.ClusterPool;
+import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,13 +24,17 @@ import picocli.CommandLine.Model.CommandSpec;
  * Output of a run: results to standard output, progress to standard error. With JSON, standard
  * output carries nothing but JSON. Safe for use by several threads.
  */
-public final class Console {
+public final class Console implements Output {
+
+  /** Time in which an interrupted run must stop its nodes and judge what is known. */
+  private static final long CLEAN_STOP_SECONDS = 60;
 
   private final PrintWriter out;
   private final PrintWriter err;
   private final boolean json;
   private final ConsoleProgress progress;
   private final VerdictColour colour;
+  private final Interruption interruption = new Interruption();
 
   private Console(PrintWriter out, PrintWriter err, boolean json, boolean terminal) {
     this.out = out;
@@ -34,10 +48,7 @@ public final class Console {
             System.getenv("TERM"));
   }
 
-  /**
-   * Returns whether progress goes to a terminal is the launcher's to know: a JVM cannot tell it of
-   * standard error.
-   */
+  /** Returns the console of a command. The launcher tells whether standard error is a terminal. */
   public static Console of(CommandSpec spec, boolean json) {
     return new Console(
         spec.commandLine().getOut(),
@@ -50,6 +61,7 @@ public final class Console {
     return progress;
   }
 
+  @Override
   public void say(String line) {
     progress.say(line);
   }
@@ -59,16 +71,17 @@ public final class Console {
     (json ? err : out).println("seed %d, on %s".formatted(seed, system.title()));
   }
 
+  @Override
   public void result(String text) {
     out.println(text);
   }
 
-  /** The last lines of a run. */
-  public void outcome(RunOutcome outcome, boolean interrupted) {
+  /** Prints the last lines of a run, and returns its exit code. */
+  public ExitCode outcome(RunOutcome outcome) {
     progress.end();
     Results results = outcome.results();
     PrintWriter lines = json ? err : out;
-    if (interrupted && outcome.exitCode() == ExitCode.INCONCLUSIVE) {
+    if (interruption.asked() && outcome.exitCode() == ExitCode.INCONCLUSIVE) {
       lines.println(
           "The run was interrupted before it was complete; its results so far are kept (exit code %d)."
               .formatted(outcome.exitCode().number()));
@@ -110,6 +123,70 @@ public final class Console {
                 report ? outcome.directory().report() : outcome.directory().results()));
     if (json) {
       out.println(Documents.text(results));
+    }
+    return outcome.exitCode();
+  }
+
+  /** Returns the whole command line, word by word. */
+  public static List<String> command(CommandSpec spec) {
+    List<String> command = new ArrayList<>(List.of("ordeal"));
+    command.addAll(spec.root().commandLine().getParseResult().originalArgs());
+    return command;
+  }
+
+  /** Returns the signal that Ctrl-C gives within {@link #interruptible}. */
+  public Interruption interruption() {
+    return interruption;
+  }
+
+  /** Returns the trials of a campaign in which every run has a new cluster. */
+  public Trials trials() {
+    return new Trials(this, interruption, ClusterPool.none());
+  }
+
+  /**
+   * Does work that Ctrl-C ends cleanly: it asks the work to stop, and waits for it.
+   *
+   * @param interrupted the sentence for work that stopped without a result
+   * @return the exit code of the work; 2 where it has none
+   */
+  public int interruptible(String interrupted, Trials.Trial<ExitCode> work) {
+    CountDownLatch done = new CountDownLatch(1);
+    AtomicInteger code = new AtomicInteger(ExitCode.INCONCLUSIVE.number());
+    Thread hook =
+        new Thread(
+            () -> {
+              interruption.stop();
+              say("Stopping the nodes; the results so far are kept...");
+              try {
+                if (!done.await(CLEAN_STOP_SECONDS, TimeUnit.SECONDS)) {
+                  say("The run did not stop within %d s.".formatted(CLEAN_STOP_SECONDS));
+                }
+              } catch (InterruptedException again) {
+                Thread.currentThread().interrupt();
+              }
+              // The JVM would end with 130, whatever was found.
+              Runtime.getRuntime().halt(code.get());
+            },
+            "ordeal-interrupt");
+    Runtime.getRuntime().addShutdownHook(hook);
+    try {
+      ExitCode result = work.run();
+      code.set(result.number());
+      return result.number();
+    } catch (InterruptedException asked) {
+      say(interrupted);
+      return ExitCode.INCONCLUSIVE.number();
+    } catch (OrdealException refused) {
+      code.set(refused.exitCode().number());
+      throw refused;
+    } finally {
+      done.countDown();
+      try {
+        Runtime.getRuntime().removeShutdownHook(hook);
+      } catch (IllegalStateException alreadyEnding) {
+        // The hook is what ends the JVM now.
+      }
     }
   }
 }

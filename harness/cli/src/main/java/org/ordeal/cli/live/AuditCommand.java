@@ -3,8 +3,6 @@ package org.ordeal.cli.live;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
@@ -109,21 +107,15 @@ public final class AuditCommand implements Callable<Integer> {
     Promise _ = Promises.required(require, new Promise(true, "")); // refuses an unknown word now
     AuditRequest request =
         new AuditRequest(
-            command(spec),
+            Console.command(spec),
             target,
             new AuditRequest.Load(where.topic, where.group, time, rate, where.recovery),
             new AuditRequest.Breaker(during, log),
             require,
             where.store);
-    return AuditResumeCommand.outcome(
-        Console.of(spec, json),
-        (progress, interruption) -> Audits.audit(request, progress, interruption));
-  }
-
-  /** Returns the whole command line. */
-  static List<String> command(CommandSpec spec) {
-    List<String> command = new ArrayList<>(List.of("ordeal"));
-    command.addAll(spec.root().commandLine().getParseResult().originalArgs());
-    return command;
+    Console console = Console.of(spec, json);
+    return console.interruptible(
+        "The audit was interrupted.",
+        () -> console.outcome(Audits.audit(request, console.progress(), console.interruption())));
   }
 }

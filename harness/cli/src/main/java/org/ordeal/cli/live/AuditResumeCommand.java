@@ -4,15 +4,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.ordeal.cli.console.Console;
-import org.ordeal.cli.run.Runs;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.Audits;
 import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.run.Interruption;
-import org.ordeal.runner.run.Progress;
-import org.ordeal.runner.run.RunOutcome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,36 +51,17 @@ final class AuditResumeCommand implements Callable<Integer> {
     RunDirectory run = RunDirectory.existing(ledger);
     AuditRequest request =
         new AuditRequest(
-            AuditCommand.command(spec),
+            Console.command(spec),
             where.target(System.getenv()),
             new AuditRequest.Load(where.topic, where.group, Duration.ZERO, 0, where.recovery),
             new AuditRequest.Breaker(null, null),
             Requirement.DOCUMENTED,
             where.store);
-    return outcome(
-        Console.of(spec, json),
-        (progress, interruption) -> Audits.resume(run, request, copy, progress, interruption));
-  }
-
-  /** Work that ends with an outcome. */
-  @FunctionalInterface
-  interface Work {
-    RunOutcome run(Progress progress, Interruption interruption) throws InterruptedException;
-  }
-
-  /** Carries out an audit or its resumption, to the exit code. */
-  static int outcome(Console console, Work work) {
-    return new Runs(console)
-        .interruptible(
-            interruption -> {
-              try {
-                RunOutcome outcome = work.run(console.progress(), interruption);
-                console.outcome(outcome, interruption.asked());
-                return outcome.exitCode();
-              } catch (InterruptedException early) {
-                throw new EnvironmentException("The audit was interrupted.", early);
-              }
-            })
-        .number();
+    Console console = Console.of(spec, json);
+    return console.interruptible(
+        "The audit was interrupted.",
+        () ->
+            console.outcome(
+                Audits.resume(run, request, copy, console.progress(), console.interruption())));
   }
 }

@@ -63,29 +63,10 @@ public final class SystemOptions {
    * @throws UsageException where the file is no property file or contradicts {@code --hardened}
    */
   public Map<String, String> properties() {
-    return properties(topology, hardened, conf, single);
-  }
 
-  /** As {@link #properties()}, for a topology that the command line does not name alone. */
-  public static Map<String, String> properties(
-      Topology topology, boolean hardened, @Nullable Path conf, Map<String, String> single) {
     Map<String, String> properties =
         new TreeMap<>(conf == null ? Map.of() : GivenProperties.read(conf));
     properties.putAll(single);
-    if (hardened) {
-      topology
-          .hardened()
-          .forEach(
-              (name, value) -> {
-                String other = properties.putIfAbsent(name, value);
-                if (other != null && !other.equals(value)) {
-                  throw new UsageException(
-                      "--hardened sets %s=%s and %s sets %s; drop one of the two."
-                          .formatted(
-                              name, value, single.containsKey(name) ? "--property" : conf, other));
-                }
-              });
-    }
-    return properties;
+    return hardened ? GivenProperties.hardened(topology, properties) : properties;
   }
 }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.matrix.ChoosingPage;
 import org.ordeal.campaigns.matrix.MatrixCell;
 import org.ordeal.campaigns.matrix.MatrixDirectory;
@@ -20,20 +20,16 @@ import org.ordeal.campaigns.matrix.MatrixSession;
 import org.ordeal.campaigns.matrix.MatrixSettings;
 import org.ordeal.campaigns.matrix.MatrixTrials;
 import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Version;
 import org.ordeal.cli.options.Durations;
-import org.ordeal.cluster.ClusterRuntime;
-import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
-import org.ordeal.cluster.systems.Digests;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
-import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
-import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.pool.ClusterPool;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -202,11 +198,10 @@ public final class MatrixCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    long begun = System.nanoTime();
-    Instant startedAt = Instant.now();
+
     Console console = Console.of(spec, json);
     MatrixSession session =
-        new MatrixSession(console, new MatrixDirectory(directory), json, startedAt, begun);
+        new MatrixSession(console, new MatrixDirectory(directory), json, Instant.now());
     if (page != null) {
       Documents.saveText(page, ChoosingPage.of(new MatrixDirectory(directory)));
       return ExitCode.PASS.number();
@@ -219,79 +214,41 @@ public final class MatrixCommand implements Callable<Integer> {
     }
     int[] share = share();
     console.seed(firstSeed, Systems.traits(system));
-    ClusterRuntime clusters = Runtimes.named(runtime);
-    MatrixTrials trials =
-        new MatrixTrials(
-            workload,
-            system,
-            time,
-            rate,
-            new MatrixSettings(hardened, properties),
-            recovery,
-            runtime,
-            directory,
-            FaultCatalogue.ofClassPath(),
-            clusters);
-    List<MatrixCell> cells = cells(trials);
-    clusters
-        .missing()
-        .ifPresent(
-            sentence -> {
-              throw new EnvironmentException(sentence);
-            });
-    SystemUnderTest sut = Systems.resolve(system, console::say);
-    String harness = Digests.ofClassPath(System.getProperty("java.class.path"));
-    MatrixPlan plan =
-        plan(
-            sut.name(),
-            trials.configuration(sut, harness) + (reuse ? ", reused clusters" : ""),
-            cells,
-            share);
-    return new Runs(console)
-        .interruptible(
-            interruption -> {
-              try (ClusterPool pool =
-                  reuse ? ClusterPool.in(directory.resolve("clusters")) : ClusterPool.none()) {
-                return session.run(
-                    trials.on(pool, sut, plan, interruption),
-                    plan,
-                    parallel != null ? Math.max(1, parallel) : clusters());
-              }
-            })
-        .number();
+    RunSpec usual = RunSpec.of(workload).withSystem(system).withSeed(firstSeed);
+    RunSpec common =
+        usual
+            .withCluster(usual.cluster().withRuntime(runtime))
+            .withTime(time)
+            .withRate(rate)
+            .withRecovery(recovery);
+    MatrixTrials matrix =
+        new MatrixTrials(common, new MatrixSettings(hardened, properties), directory);
+    List<MatrixRun> runs = matrix.runs(cells(), seeds);
+    ClusterPool pool = reuse ? ClusterPool.in(directory.resolve("clusters")) : ClusterPool.none();
+    Trials trials = new Trials(console, console.interruption(), pool);
+    SystemUnderTest sut = trials.system(common);
+    String configuration =
+        matrix.configuration(sut, Version.build(), Trials.harnessDigest())
+            + (reuse ? ", reused clusters" : "");
+    MatrixPlan plan = new MatrixPlan(sut.name(), configuration, runs, share[0], share[1]);
+    int atOnce = parallel != null ? Math.max(1, parallel) : clusters();
+    return console.interruptible(
+        "The matrix was interrupted.",
+        () -> {
+          try (pool) {
+            return session.run(matrix.on(trials, plan), plan, atOnce);
+          }
+        });
   }
 
-  /**
-   * Every cell that was asked for.
-   *
-   * @throws UsageException where a word of the command line names nothing, before anything runs: a
-   *     cell is left out only where the system or the cluster cannot have it
-   */
-  private List<MatrixCell> cells(MatrixTrials trials) {
+  private List<MatrixCell> cells() {
     List<MatrixCell> cells = new ArrayList<>();
     for (Topology topology : topologies) {
       for (Flush flush : flushes) {
-        for (String fault : faults) {
-          MatrixCell cell = new MatrixCell(topology, flush, fault);
-          cells.add(cell);
-          try {
-            var _ = trials.plan(cell, firstSeed);
-          } catch (ImpossibleException leftOut) {
-            // Its entries will say so.
-          }
-        }
+        faults.forEach(fault -> cells.add(new MatrixCell(topology, flush, fault)));
       }
     }
     return cells;
-  }
-
-  private MatrixPlan plan(String name, String configuration, List<MatrixCell> cells, int[] share) {
-    List<MatrixRun> runs =
-        LongStream.range(firstSeed, firstSeed + seeds)
-            .boxed()
-            .flatMap(seed -> cells.stream().map(cell -> new MatrixRun(cell, seed)))
-            .toList();
-    return new MatrixPlan(name, configuration, runs, share[0], share[1]);
   }
 
   private static int clusters() {

@@ -4,19 +4,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.console.Console;
-import org.ordeal.cluster.ClusterRuntime;
-import org.ordeal.cluster.Runtimes;
-import org.ordeal.cluster.Systems;
 import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
-import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,24 +76,13 @@ public final class ReplayCommand implements Callable<Integer> {
               executed.durationMillis(),
               executed.faults().stream().map(Schedule.Entry::byName).toList());
     }
-    RunSpec request = secrets.repeat(stored, executed);
-    ClusterRuntime runtime = Runtimes.named(request.cluster().runtime());
-    RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
-    Systems.outline(request.system()).ifPresent(plan::check);
+    RunPlan plan = Trials.plan(secrets.repeat(stored, executed));
     Console console = Console.of(spec, json || dryRun);
     List<Note> caveats = caveats(stored);
     caveats.forEach(note -> console.say(note.sentence()));
-    if (dryRun) {
-      console.seed(request.seed(), plan.traits());
-      console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
-      return 0;
-    }
-    return new Runs(console)
-        .run(
-            plan,
-            new Invocation(List.of("ordeal", "replay", run.toString()), store),
-            runtime,
-            caveats);
+    Invocation invocation = new Invocation(Console.command(spec), store);
+    SingleRun replay = new SingleRun(console, plan, invocation, caveats);
+    return dryRun ? replay.dryRun() : replay.run(console.progress());
   }
 
   /** A replay has the cluster of its run, and so its differences from the user's files. */

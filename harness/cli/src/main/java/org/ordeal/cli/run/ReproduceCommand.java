@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.reproduce.Candidate;
 import org.ordeal.campaigns.reproduce.ClusterTrials;
 import org.ordeal.campaigns.reproduce.KnownBug;
@@ -18,26 +19,17 @@ import org.ordeal.campaigns.reproduce.Signature;
 import org.ordeal.campaigns.reproduce.Variants;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.options.Durations;
-import org.ordeal.cluster.ClusterRuntime;
-import org.ordeal.cluster.Runtimes;
-import org.ordeal.cluster.SystemUnderTest;
-import org.ordeal.cluster.Systems;
-import org.ordeal.cluster.systems.Digests;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -117,19 +109,17 @@ public final class ReproduceCommand implements Callable<Integer> {
                   .formatted(option));
         }
       }
-      return search(console).number();
+      return search(console);
     }
     if (runs < 1) {
       throw new UsageException("--runs must be at least 1.");
     }
-    return new Runs(console)
-        .interruptible(
-            new KnownBugRuns(bugs, system, runs, store == null ? Path.of("store") : store, console)
-                ::run)
-        .number();
+    Path place = store == null ? Path.of("store") : store;
+    return console.interruptible(
+        "Interrupted.", new KnownBugRuns(bugs, system, runs, place, console.trials())::run);
   }
 
-  private ExitCode search(Console console) {
+  private int search(Console console) {
     RunDirectory stored = RunDirectory.existing(run);
     Results failed = stored.readResults();
     if (failed.verdict() != Verdict.FAIL) {
@@ -137,46 +127,31 @@ public final class ReproduceCommand implements Callable<Integer> {
           "%s did not fail (its verdict is %s), so there is nothing to reproduce."
               .formatted(run, failed.verdict().name().toLowerCase(Locale.ROOT)));
     }
-    RunInfo info = stored.info();
+
     RunSpec request = secrets.repeat(stored, ScheduleFile.read(stored.executed()));
     Invocation invocation =
-        new Invocation(info.origin().command(), store == null ? stored.file("repro-runs") : store);
-    ClusterRuntime runtime = Runtimes.named(info.runtime());
-    RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
-    runtime
-        .missing()
-        .ifPresent(
-            sentence -> {
-              throw new EnvironmentException(sentence);
-            });
+        new Invocation(
+            stored.info().origin().command(), store == null ? stored.file("repro-runs") : store);
+    RunPlan plan = Trials.plan(request);
     console.seed(plan.schedule().seed(), plan.traits());
-    SystemUnderTest system = Systems.resolve(info.system(), console::say);
+    Trials trials = console.trials();
     String build =
-        Digests.ofClassPath(System.getProperty("java.class.path"))
-            + system.digest()
+        Trials.harnessDigest()
+            + trials.system(request).digest()
             + plan.needs()
                 .upgradeTo()
-                .map(other -> Systems.resolve(other, console::say).digest())
+                .map(other -> trials.system(request.withSystem(other)).digest())
                 .orElse("");
     Signature signature = Signature.of(failed);
     console.say("Looks for the anomaly '%s'.".formatted(signature.worst()));
-    return new Runs(console)
-        .interruptible(
-            interruption -> {
-              RecordedTrials trials =
-                  new RecordedTrials(
-                      stored.file("repro-runs.json"),
-                      build,
-                      new ClusterTrials(
-                          request,
-                          invocation,
-                          signature,
-                          system,
-                          runtime,
-                          interruption,
-                          console::say));
-              return search(stored, plan, signature, trials, console);
-            });
+    RecordedTrials recorded =
+        new RecordedTrials(
+            stored.file("repro-runs.json"),
+            build,
+            new ClusterTrials(trials, request, invocation, signature));
+    return console.interruptible(
+        "The search was interrupted; the same command continues it.",
+        () -> search(stored, plan, signature, recorded, console));
   }
 
   private ExitCode search(
@@ -184,19 +159,14 @@ public final class ReproduceCommand implements Callable<Integer> {
       RunPlan plan,
       Signature signature,
       RecordedTrials trials,
-      Console console) {
+      Console console)
+      throws InterruptedException {
     if (trials.unused() > 0) {
       console.say("Continues with the results of %d runs.".formatted(trials.unused()));
     }
-    Reproduction found;
-    try {
-      found =
-          new Reproducer(trials, new Variants(brokers(plan)), time, console::say)
-              .search(Candidate.of(plan));
-    } catch (InterruptedException asked) {
-      console.say("The search was interrupted; the same command continues it.");
-      return ExitCode.INCONCLUSIVE;
-    }
+    Reproduction found =
+        new Reproducer(trials, new Variants(brokers(plan)), time, console::say)
+            .search(Candidate.of(plan));
     if (found.original().failures() == 0) {
       console.result(
           "The failure did not occur again in %d runs (95 %%: less than %.2f), %d more were inconclusive."

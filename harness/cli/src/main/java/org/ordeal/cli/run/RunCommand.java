@@ -1,22 +1,14 @@
 package org.ordeal.cli.run;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.options.RunOptions;
-import org.ordeal.cluster.ClusterRuntime;
-import org.ordeal.cluster.Runtimes;
-import org.ordeal.cluster.Systems;
 import org.ordeal.live.manual.LiveServer;
 import org.ordeal.live.manual.RunWatch;
-import org.ordeal.model.run.RunSpec;
-import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -64,38 +56,22 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<String> command = new ArrayList<>(List.of("ordeal"));
-    command.addAll(
-        spec.commandLine().getParseResult().originalArgs().isEmpty()
-            ? List.of("run", workload)
-            : spec.root().commandLine().getParseResult().originalArgs());
-    RunSpec request = request();
-    Invocation invocation = new Invocation(command, options.store);
-    Systems.check(request.system());
-    ClusterRuntime runtime = Runtimes.named(request.cluster().runtime());
-    RunPlan plan = RunPlan.of(request, Workloads.all(), FaultCatalogue.ofClassPath(), runtime);
-    plan.needs().upgradeTo().ifPresent(Systems::check);
-    Systems.outline(request.system()).ifPresent(plan::check);
+    RunPlan plan = Trials.plan(options.request(workload, seed));
     // A schedule on standard output is one that --schedule reads: nothing else goes there.
     Console console = Console.of(spec, json || dryRun);
     options.likeness().forEach(console::say);
+    Invocation invocation = new Invocation(Console.command(spec), options.store);
+    SingleRun run = new SingleRun(console, plan, invocation, options.caveats());
     if (dryRun) {
-      console.seed(request.seed(), plan.traits());
-      console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
-      return 0;
+      return run.dryRun();
     }
     if (!watch) {
-      return new Runs(console).run(plan, invocation, runtime, options.caveats());
+      return run.run(console.progress());
     }
     RunWatch watched = new RunWatch(console.progress());
     try (LiveServer page = LiveServer.start(watched, 0)) {
       console.say("live page " + page.address());
-      return new Runs(console, watched).run(plan, invocation, runtime, options.caveats());
+      return run.run(watched);
     }
-  }
-
-  /** Returns the request of the words that were parsed. */
-  public RunSpec request() {
-    return options.request(workload, seed);
   }
 }

@@ -3,21 +3,17 @@ package org.ordeal.cli.run;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.options.SystemOptions;
-import org.ordeal.cluster.ClusterRuntime;
-import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.SmokeSchedule;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -72,19 +68,10 @@ public final class SmokeCommand implements Callable<Integer> {
           "A power loss and a stalled disk cannot be injected here; --no-disk-faults tests without them. "
               + disks.reason());
     }
-    ClusterRuntime runtime = Runtimes.named("process");
-    RunPlan plan =
-        RunPlan.of(
-            request(SmokeSchedule.of(seed, replicated(), !withoutDisks)),
-            Workloads.all(),
-            FaultCatalogue.ofClassPath(),
-            runtime);
-    return new Runs(console)
-        .run(plan, new Invocation(List.of("ordeal", "smoke"), store), runtime, List.of());
-  }
-
-  private boolean replicated() {
-    return tested.topology != Topology.SINGLE;
+    Schedule schedule = SmokeSchedule.of(seed, tested.topology != Topology.SINGLE, !withoutDisks);
+    Invocation invocation = new Invocation(Console.command(spec), store);
+    return new SingleRun(console, Trials.plan(request(schedule)), invocation, List.of())
+        .run(console.progress());
   }
 
   private RunSpec request(Schedule schedule) {

@@ -60,6 +60,19 @@ public final class Documents {
     return JSON.convertValue(part, type);
   }
 
+  /**
+   * Returns a document in which some values, at any depth, are replaced.
+   *
+   * @throws IllegalArgumentException where the result is no document of that type
+   */
+  public static <T> T overlay(T document, JsonNode changes, Class<T> type) {
+    try {
+      return convert(JSON.updateValue(JSON.<JsonNode>valueToTree(document), changes), type);
+    } catch (JsonProcessingException unfit) {
+      throw new IllegalArgumentException(unfit);
+    }
+  }
+
   /** Writes a document. */
   public static void write(Path file, Object document) throws IOException {
     writeText(file, text(document) + "\n");

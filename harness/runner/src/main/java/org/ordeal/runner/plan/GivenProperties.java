@@ -254,4 +254,22 @@ public final class GivenProperties {
                                 .orElse("")))
             .toList();
   }
+
+  /**
+   * Returns the properties with the hardened settings of a topology.
+   *
+   * @throws UsageException where a given property contradicts them
+   */
+  public static Map<String, String> hardened(Topology topology, Map<String, String> given) {
+    Map<String, String> all = new TreeMap<>(given);
+    for (Map.Entry<String, String> setting : topology.hardened().entrySet()) {
+      String other = all.putIfAbsent(setting.getKey(), setting.getValue());
+      if (other != null && !other.equals(setting.getValue())) {
+        throw new UsageException(
+            "--hardened sets %s and --conf or --property sets %s; drop one of the two."
+                .formatted(setting, other));
+      }
+    }
+    return all;
+  }
 }

@@ -1,10 +1,8 @@
-package org.ordeal.cli;
+package org.ordeal.campaigns.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -13,21 +11,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.campaigns.matrix.Matrix;
-import org.ordeal.campaigns.matrix.MatrixCell;
-import org.ordeal.campaigns.matrix.MatrixDirectory;
-import org.ordeal.campaigns.matrix.MatrixEntry;
-import org.ordeal.campaigns.matrix.MatrixPlan;
-import org.ordeal.campaigns.matrix.MatrixRun;
-import org.ordeal.campaigns.matrix.MatrixSession;
-import org.ordeal.cli.console.Console;
+import org.ordeal.campaigns.Lines;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
-import picocli.CommandLine;
 
 class MatrixSessionTest {
 
@@ -35,8 +25,7 @@ class MatrixSessionTest {
       new MatrixCell(Topology.DLEDGER, Flush.SYNC, "power-loss:all");
   private static final String SYSTEM = "rocketmq:5.1.0";
 
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
+  private final Lines lines = new Lines();
 
   @TempDir private Path store;
   private Path directory = Path.of("");
@@ -77,7 +66,7 @@ class MatrixSessionTest {
     assertThat(whole.resolve("matrix.json"))
         .content()
         .contains("\"ordeal matrix --system rocketmq:5.1.0\"");
-    assertThat(err.toString()).contains("0 of ").contains("pairs of workload, fault, role");
+    assertThat(lines.toString()).contains("0 of ").contains("pairs of workload, fault, role");
   }
 
   @Test
@@ -88,7 +77,7 @@ class MatrixSessionTest {
       MatrixSession session = session(place);
       assertThat(session.run(endingAtTwo(Verdict.FAIL, ended), plan(1, 2), 1))
           .isEqualTo(ExitCode.BROKEN);
-      assertThat(err.toString()).contains(Objects.requireNonNull(ended.getMessage()));
+      assertThat(lines.toString()).contains(Objects.requireNonNull(ended.getMessage()));
       assertThat(place.resolve("matrix.json")).content().contains("\"BROKEN\"");
       assertThat(place.resolve("junit.xml")).content().contains("<failure");
       assertThat(place.resolve("matrix.html")).exists();
@@ -156,12 +145,6 @@ class MatrixSessionTest {
   }
 
   private MatrixSession session(Path place) {
-    CommandLine line = Main.commandLine(new PrintWriter(out, true), new PrintWriter(err, true));
-    return new MatrixSession(
-        Console.of(line.getCommandSpec(), false),
-        new MatrixDirectory(place),
-        false,
-        Instant.EPOCH,
-        System.nanoTime());
+    return new MatrixSession(lines, new MatrixDirectory(place), false, Instant.EPOCH);
   }
 }

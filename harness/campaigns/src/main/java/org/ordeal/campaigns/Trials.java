@@ -1,0 +1,145 @@
+package org.ordeal.campaigns;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.pool.ClusterPool;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.Run;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.workloads.Workloads;
+
+/**
+ * The runs of a campaign: plans each specification, runs it, and stops when the user asks. A
+ * campaign only chooses the next specification and sums up. Thread-safe.
+ */
+public final class Trials {
+
+  /** Runs in a row that may prove nothing before a trial is given up. */
+  private static final int TRIES = 3;
+
+  /** One run, and what a campaign makes of it. */
+  @FunctionalInterface
+  public interface Trial<T> {
+    /**
+     * Runs once.
+     *
+     * @throws InterruptedException where the user asked to stop
+     */
+    T run() throws InterruptedException;
+  }
+
+  private final Output output;
+  private final Interruption interruption;
+  private final ClusterPool pool;
+  private final Map<String, SystemUnderTest> systems = new ConcurrentHashMap<>();
+
+  /**
+   * @param pool may keep a cluster for the next run; the caller closes it
+   */
+  public Trials(Output output, Interruption interruption, ClusterPool pool) {
+    this.output = output;
+    this.interruption = interruption;
+    this.pool = pool;
+  }
+
+  /**
+   * Plans a run with the workloads, faults and systems of the class path. Downloads nothing.
+   *
+   * @throws UsageException for an unknown name, or a run that its system cannot have
+   */
+  public static RunPlan plan(RunSpec spec) {
+    Optional<SystemUnderTest> outline = Systems.outline(spec.system());
+    RunPlan plan = RunPlan.of(spec, Workloads.all(), FaultCatalogue.ofClassPath(), runtime(spec));
+    plan.needs().upgradeTo().ifPresent(Systems::check);
+    outline.ifPresent(plan::check);
+    return plan;
+  }
+
+  private static ClusterRuntime runtime(RunSpec spec) {
+    return Runtimes.named(spec.cluster().runtime());
+  }
+
+  /**
+   * Returns the digest of Ordeal itself: what another build measured is no evidence of this one.
+   */
+  public static String harnessDigest() {
+    return Digests.ofClassPath(System.getProperty("java.class.path"));
+  }
+
+  /**
+   * Repeats a trial while it proves nothing, as it may on a busy machine.
+   *
+   * @return the first conclusive result, or the last of {@value #TRIES} inconclusive ones
+   */
+  public static <T> T untilProven(Trial<T> trial, Predicate<T> conclusive)
+      throws InterruptedException {
+    T result = trial.run();
+    for (int tries = 1; tries < TRIES && !conclusive.test(result); tries++) {
+      result = trial.run();
+    }
+    return result;
+  }
+
+  public Output output() {
+    return output;
+  }
+
+  /**
+   * Returns the system of a run. The first call finds or downloads it.
+   *
+   * @throws EnvironmentException where this machine lacks the runtime, or cannot get the system
+   */
+  public SystemUnderTest system(RunSpec spec) {
+    Optional<String> missing = runtime(spec).missing();
+    if (missing.isPresent()) {
+      throw new EnvironmentException(missing.get());
+    }
+    return systems.computeIfAbsent(spec.system(), name -> Systems.resolve(name, output::say));
+  }
+
+  /** Returns a run that is ready to be executed, and that ends early when the user asks. */
+  public Run prepare(RunPlan plan, Progress progress) {
+    return Run.of(plan, runtime(plan.request()), system(plan.request()), progress, interruption);
+  }
+
+  /**
+   * Carries out one run of a campaign.
+   *
+   * @throws ImpossibleException where the system cannot be run in this way
+   * @throws InterruptedException where the user asked to stop; a run that has a verdict keeps it
+   */
+  public RunOutcome run(RunPlan plan, Invocation invocation) throws InterruptedException {
+    return run(() -> prepare(plan, Progress.silent()).execute(invocation, pool));
+  }
+
+  /** Applies the rules for stopping to a run that another class carries out. */
+  public RunOutcome run(Trial<RunOutcome> trial) throws InterruptedException {
+    stopIfAsked();
+    RunOutcome outcome = trial.run();
+    if (outcome.results().verdict() == Verdict.UNKNOWN) {
+      stopIfAsked();
+    }
+    return outcome;
+  }
+
+  /** Throws where the user asked to stop. */
+  public void stopIfAsked() throws InterruptedException {
+    if (interruption.asked()) {
+      throw new InterruptedException("The user asked to stop.");
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package org.ordeal.cli.run;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.ordeal.campaigns.Trials;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.history.Note;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.runner.plan.GivenProperties;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.run.Invocation;
+import org.ordeal.runner.run.Progress;
+
+/**
+ * One run from the command line, with its progress and its last lines.
+ *
+ * @param notes for its results
+ */
+record SingleRun(Console console, RunPlan plan, Invocation invocation, List<Note> notes) {
+
+  /** Prints the schedule in the format that {@code --schedule} reads, and returns the exit code. */
+  int dryRun() {
+    console.seed(plan.request().seed(), plan.traits());
+    console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
+    return ExitCode.PASS.number();
+  }
+
+  /** Carries the run out, and returns its exit code. */
+  int run(Progress progress) {
+    console.seed(plan.request().seed(), plan.traits());
+    console.say(plan.promise().sentence());
+    Trials trials = console.trials();
+    SystemUnderTest system = trials.system(plan.request());
+    console.say("Settings of every broker: " + words(system.settings(plan.spec())));
+    if (!plan.spec().nameServerProperties().isEmpty()) {
+      console.say(
+          "Settings of NameServers and controllers: " + words(plan.spec().nameServerProperties()));
+    }
+    GivenProperties.unknown(plan.request().cluster().properties()).forEach(console::say);
+    return console.interruptible(
+        "The run was interrupted.",
+        () -> console.outcome(trials.prepare(plan, progress).noting(notes).execute(invocation)));
+  }
+
+  private static String words(Map<String, String> settings) {
+    return Secrets.hidden(settings).entrySet().stream()
+        .map(setting -> setting.getKey() + "=" + setting.getValue())
+        .collect(Collectors.joining(", "));
+  }
+}
