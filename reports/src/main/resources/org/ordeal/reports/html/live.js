@@ -256,7 +256,7 @@
       label.htmlFor = "set-" + setting.name;
       label.title = setting.description;
       const input = make(setting.choices.length > 0 ? "select" : "input");
-      if (setting.choices.length > 0) { options(input, setting.choices, setting.standard); } else { input.value = setting.standard; }
+      if (setting.choices.length > 0) { options(input, setting.choices, String(setting.defaultValue)); } else { input.value = String(setting.defaultValue); }
       input.id = label.htmlFor;
       input.dataset.setting = setting.name;
       field.append(label, input);

@@ -3,6 +3,7 @@ package org.ordeal.live.manual;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.Attribute;
 
 /** Source of what the live page shows. Safe for use by several threads. */
 public interface LiveView {
@@ -61,14 +62,6 @@ public interface LiveView {
       String name,
       String description,
       List<String> targets,
-      List<Setting> settings,
+      List<Attribute> settings,
       @Nullable String refusal) {}
-
-  /**
-   * A setting of a fault.
-   *
-   * @param standard its default
-   * @param choices the words allowed; empty for a number or a free text
-   */
-  record Setting(String name, String description, String standard, List<String> choices) {}
 }

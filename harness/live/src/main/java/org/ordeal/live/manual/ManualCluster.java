@@ -67,15 +67,7 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
         fault.name(),
         fault.description(),
         fault.targets().stream().map(FaultTarget::toString).toList(),
-        fault.attributes().stream()
-            .map(
-                attribute ->
-                    new Setting(
-                        attribute.name(),
-                        attribute.description(),
-                        attribute.defaultValue().toString(),
-                        attribute.choices()))
-            .toList(),
+        fault.attributes(),
         faults.refusal(fault).orElse(null));
   }
 
