@@ -13,6 +13,9 @@ code:
         org.ordeal.mutants.Reached.mark();
         tables().apply(new TableChange.DeleteTopic(System.currentTimeMillis(), topic));
         return CompletableFuture.completedFuture(new CommandOutcome.Done());
+    - file: ReplicatedTables.java
+      find: void apply(TableChange command) {
+      replace: public void apply(TableChange command) {
   proof: org.ordeal.replication.ReplicaGroupIT#shouldDeleteATopicOnEachMember
 scenario:
   workload: churn

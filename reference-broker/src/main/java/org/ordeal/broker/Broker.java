@@ -65,7 +65,12 @@ public final class Broker implements AutoCloseable {
   private final RemotingServer server;
   private long topicsTold = -1;
 
-  private Broker(BrokerSettings settings, EventLoops loops, Replica replica, ReplicaConfig config)
+  private Broker(
+      BrokerSettings settings,
+      EventLoops loops,
+      Worker housekeeper,
+      Replica replica,
+      ReplicaConfig config)
       throws IOException {
     this.loops = loops;
     this.readers =
@@ -88,7 +93,7 @@ public final class Broker implements AutoCloseable {
             readers,
             config.storeHost(),
             config.clock());
-    this.housekeeper = new Worker("broker-housekeeper", node.clock());
+    this.housekeeper = housekeeper;
     this.registrar = new Registrar(node, loops);
     this.forwarding = new RemotingClient(loops, Limits.DEFAULT, CONNECT_TIME);
     this.timed = new TimedDelivery(node);
@@ -123,16 +128,18 @@ public final class Broker implements AutoCloseable {
     }
     BrokerLog.describe(settings.self(), "0", "STARTING");
     var loops = new EventLoops(2);
+    var housekeeper = new Worker("broker-housekeeper", clock);
     Replica replica = null;
     try {
       replica = replicas.open(config);
-      var broker = new Broker(settings, loops, replica, config);
+      var broker = new Broker(settings, loops, housekeeper, replica, config);
       broker.run();
       return broker;
     } catch (IOException | RuntimeException e) {
       if (replica != null) {
         replica.close();
       }
+      housekeeper.close();
       loops.close();
       throw e;
     }

@@ -73,14 +73,7 @@ public final class BrokerMain {
       var broker = Broker.start(settings, Replicas::open, ServerClock.SYSTEM);
       var metrics =
           MetricsPage.start(settings.metricsPort(), page -> BrokerMetrics.write(broker, page));
-      Runtime.getRuntime()
-          .addShutdownHook(
-              new Thread(
-                  () -> {
-                    metrics.close();
-                    broker.close();
-                  },
-                  "shutdown"));
+      metrics.closeAtShutdown(broker::close);
       out.printf(
           "The broker[%s, %s] boot success. serializeType=JSON and name server is %s%n",
           settings.brokerName(), settings.address(), String.join(";", settings.nameServers()));

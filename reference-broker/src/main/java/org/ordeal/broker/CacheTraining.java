@@ -153,18 +153,8 @@ public final class CacheTraining {
   private static Command send() {
     return Command.request(
             RequestCode.SEND_MESSAGE,
-            Map.ofEntries(
-                Map.entry("producerGroup", TOPIC),
-                Map.entry("topic", TOPIC),
-                Map.entry("defaultTopic", "TBW102"),
-                Map.entry("defaultTopicQueueNums", "4"),
-                Map.entry("queueId", "0"),
-                Map.entry("sysFlag", "0"),
-                Map.entry("bornTimestamp", Long.toString(System.currentTimeMillis())),
-                Map.entry("flag", "0"),
-                Map.entry("properties", ""),
-                Map.entry("reconsumeTimes", "0"),
-                Map.entry("unitMode", "false")))
+            Map.of(
+                "topic", TOPIC, "queueId", "0", "sysFlag", "0", "bornTimestamp", "0", "flag", "0"))
         .withBody("x".getBytes(StandardCharsets.UTF_8));
   }
 

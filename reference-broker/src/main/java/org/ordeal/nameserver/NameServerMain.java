@@ -55,26 +55,19 @@ public final class NameServerMain {
    * @return the process's exit code
    */
   public static int run(String[] args, PrintStream out, PrintStream err, Amendment amendment) {
-    NameServerSettings settings;
     try {
       var arguments = Arguments.parse(args, OPTIONS);
       if (arguments.has("-h")) {
         out.println(HELP);
         return 0;
       }
-      settings = NameServerSettings.from(amendment.apply(arguments.file()));
+      var settings = NameServerSettings.from(amendment.apply(arguments.file()));
       if (arguments.has("-p")) {
         settings.effective().forEach((key, value) -> out.println(key + "=" + value));
         return 0;
       }
-    } catch (SettingsException e) {
-      err.println("mqnamesrv: " + e.getMessage());
-      return USAGE;
-    }
-    BrokerLog.describe("nameserver:" + settings.listen().getPort(), "-", "nameserver");
-    var log = LoggerFactory.getLogger(NameServerMain.class);
-    settings.unserved().forEach(log::warn);
-    try {
+      BrokerLog.describe("nameserver:" + settings.listen().getPort(), "-", "nameserver");
+      settings.unserved().forEach(LoggerFactory.getLogger(NameServerMain.class)::warn);
       var server = NameServer.start(settings, ServerClock.SYSTEM);
       var metrics =
           MetricsPage.start(
@@ -85,19 +78,15 @@ public final class NameServerMain {
                 page.gauge("ordeal_nameserver_topics", "Topics known.", server.topicCount());
                 page.remoting(server.counters());
               });
-      Runtime.getRuntime()
-          .addShutdownHook(
-              new Thread(
-                  () -> {
-                    metrics.close();
-                    server.close();
-                  },
-                  "shutdown"));
+      metrics.closeAtShutdown(server::close);
       out.printf(
           "The Name Server boot success. serializeType=JSON, address %s:%s%n",
           server.address().getAddress().getHostAddress(), server.address().getPort());
       new CountDownLatch(1).await();
       return 0;
+    } catch (SettingsException e) {
+      err.println("mqnamesrv: " + e.getMessage());
+      return USAGE;
     } catch (IOException e) {
       err.println("mqnamesrv: " + e.getMessage());
       return NO_SERVICE;

@@ -217,17 +217,17 @@ final class Admission implements AutoCloseable {
     try {
       return message(Kind.KNOWN, identity.meet(asked.member(), asked.incarnation()));
     } catch (IOException e) {
-      return no("The store cannot be written: " + e.getMessage());
+      return refusal("The store cannot be written: " + e.getMessage());
     }
   }
 
   /** The leader is about to add this member. */
   synchronized IdentityMessage admit(IdentityMessage told) {
     if (!told.about().equals(identity.incarnation())) {
-      return no("This is not the store that is meant.");
+      return refusal("This is not the store that is meant.");
     }
     if (closed || starter == null) {
-      return no("It is starting or shutting down.");
+      return refusal("It is starting or shutting down.");
     }
     try {
       if (identity.standing() == Standing.FRESH) {
@@ -238,12 +238,12 @@ final class Admission implements AutoCloseable {
       return message(Kind.MEMBER, "");
     } catch (IOException e) {
       failed.accept("It cannot take part: " + e.getMessage());
-      return no("It did not start: " + e.getMessage());
+      return refusal("It did not start: " + e.getMessage());
     }
   }
 
-  /** An answer that says why not. */
-  IdentityMessage no(String sentence) {
+  /** Returns a refusal with its reason. */
+  IdentityMessage refusal(String sentence) {
     return new IdentityMessage(
         Kind.WAIT, config.group(), config.self(), identity.incarnation(), "", sentence);
   }

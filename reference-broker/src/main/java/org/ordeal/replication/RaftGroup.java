@@ -129,13 +129,13 @@ final class RaftGroup {
   private static IdentityMessage answer(
       ReplicaConfig config, Admission admission, Membership membership, IdentityMessage asked) {
     if (!asked.group().equals(config.group())) {
-      return admission.no("This is a member of %s.".formatted(config.group()));
+      return admission.refusal("This is a member of %s.".formatted(config.group()));
     }
     return switch (asked.kind()) {
       case ASK -> admission.answer(asked);
       case TAKE_IN -> membership.takeIn(asked);
       case ADMIT -> admission.admit(asked);
-      case KNOWN, WAIT, MEMBER -> admission.no("That is no question.");
+      case KNOWN, WAIT, MEMBER -> admission.refusal("That is no question.");
     };
   }
 

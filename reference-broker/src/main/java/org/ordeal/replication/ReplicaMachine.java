@@ -172,10 +172,9 @@ final class ReplicaMachine extends StateMachineAdapter {
 
   @Override
   public void onError(@Nullable RaftException error) {
-    roles.failed(error == null ? "JRaft has failed." : describe(error));
-  }
-
-  private static String describe(RaftException error) {
-    return "JRaft has halted this member: " + error.getStatus().getErrorMsg();
+    roles.failed(
+        error == null
+            ? "JRaft has failed."
+            : "JRaft has halted this member: " + error.getStatus().getErrorMsg());
   }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.RemotingCounters;
 
 /** Numbers of this process in Prometheus' text format, at {@code http://127.0.0.1:PORT/metrics}. */
-public final class MetricsPage implements AutoCloseable {
+public final class MetricsPage {
   private final @Nullable HttpServer server;
 
   private MetricsPage(@Nullable HttpServer server) {
@@ -51,11 +51,16 @@ public final class MetricsPage implements AutoCloseable {
     return new MetricsPage(server);
   }
 
-  @Override
-  public void close() {
-    if (server != null) {
-      server.stop(0);
-    }
+  /** Has the end of the process stop this page, and then the server that it shows. */
+  public void closeAtShutdown(Runnable closeServer) {
+    Runnable close =
+        () -> {
+          if (server != null) {
+            server.stop(0);
+          }
+          closeServer.run();
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(close, "shutdown"));
   }
 
   public static final class Writer {

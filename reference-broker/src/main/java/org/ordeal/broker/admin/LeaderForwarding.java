@@ -10,7 +10,6 @@ import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
-import org.ordeal.remoting.protocol.ResponseCode;
 
 /**
  * Passes requests on that a follower gets and only the leader can serve. Apache's admin API sends
@@ -55,19 +54,8 @@ final class LeaderForwarding {
         Command.request(exchange.request().code(), exchange.request().fields())
             .withField(FORWARDED, "true")
             .withBody(exchange.request().body());
-    var _ =
-        client
-            .ask(address, request, ANSWER_TIME)
-            .whenComplete(
-                (answer, failure) ->
-                    exchange.reply(
-                        failure == null
-                            ? answer
-                            : Command.answer(
-                                ResponseCode.SYSTEM_ERROR,
-                                AppendResponses.UNKNOWN
-                                    + "The leader %s did not answer: %s"
-                                        .formatted(address, failure))));
+    var answer = client.ask(address, request, ANSWER_TIME);
+    AppendResponses.relay(exchange, answer, AppendResponses.UNKNOWN + "The leader " + address);
   }
 
   /** Returns the leader's address by the first NameServer that knows one; empty where none does. */

@@ -11,9 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.broker.message.MessageFilter;
 import org.ordeal.broker.message.StoredMessage;
+import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.Clients;
-import org.ordeal.broker.node.SubscriptionGroups;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
@@ -58,7 +58,10 @@ final class ClientHandler {
       if (settings == null) {
         continue; // As with Apache's: the client's other groups are none the worse for it.
       }
-      created.add(ensureRetryTopic(group, settings));
+      if (node.leads()) {
+        created.add(
+            node.topics().ensure(Topics.RETRY_PREFIX + group, Math.max(1, settings.retryQueues())));
+      }
       node.clients()
           .consumer(
               group,
@@ -78,13 +81,6 @@ final class ClientHandler {
         CompletableFuture.allOf(created.toArray(CompletableFuture[]::new))
             .completeOnTimeout(null, CREATION_MILLIS, TimeUnit.MILLISECONDS)
             .whenComplete((_, _) -> exchange.reply(Command.success()));
-  }
-
-  private CompletableFuture<?> ensureRetryTopic(
-      String group, SubscriptionGroups.Settings settings) {
-    return node.leads()
-        ? node.topics().ensure(Topics.RETRY_PREFIX + group, Math.max(1, settings.retryQueues()))
-        : CompletableFuture.completedFuture(null);
   }
 
   private static List<Clients.Subscription> subscriptions(JsonNode set) {
@@ -273,20 +269,8 @@ final class ClientHandler {
           ResponseCode.SYSTEM_ERROR, "The Consumer <" + group + "> <" + id + "> not online");
       return;
     }
-    var _ =
-        target
-            .get()
-            .peer()
-            .ask(
-                Command.request(request.code(), request.fields()).withBody(request.body()),
-                FORWARD_TIME)
-            .whenComplete(
-                (answer, failure) ->
-                    exchange.reply(
-                        failure == null
-                            ? answer
-                            : Command.answer(
-                                ResponseCode.SYSTEM_ERROR,
-                                "The consumer " + id + " did not answer: " + failure)));
+    var passed = Command.request(request.code(), request.fields()).withBody(request.body());
+    AppendResponses.relay(
+        exchange, target.get().peer().ask(passed, FORWARD_TIME), "The consumer " + id);
   }
 }

@@ -72,4 +72,13 @@ public final class AppendResponses {
       case ILLEGAL -> ResponseCode.MESSAGE_ILLEGAL;
     };
   }
+
+  /** Answers with the answer of another process, or with an error that begins with this text. */
+  public static void relay(Exchange exchange, CompletableFuture<Command> asked, String other) {
+    var _ =
+        asked
+            .exceptionally(
+                e -> Command.answer(ResponseCode.SYSTEM_ERROR, other + " did not answer: " + e))
+            .thenAccept(exchange::reply);
+  }
 }

@@ -1,13 +1,11 @@
 package org.ordeal.broker.node;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.ordeal.remoting.Peer;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.Language;
@@ -107,16 +105,10 @@ public final class Clients {
 
   /** Forgets all that came over a connection. */
   public void disconnected(Peer peer) {
-    Set<String> consuming = new HashSet<>();
+    List<String> consuming;
     synchronized (this) {
-      producers.values().forEach(each -> each.remove(peer));
-      producers.values().removeIf(Map::isEmpty);
-      consumers.forEach(
-          (name, group) -> {
-            if (group.clients.containsKey(peer)) {
-              consuming.add(name);
-            }
-          });
+      removeProducers(client -> client.peer().equals(peer));
+      consuming = groupNames(group -> group.clients.containsKey(peer));
     }
     consuming.forEach(group -> unregisterConsumer(group, peer));
   }
@@ -125,23 +117,29 @@ public final class Clients {
    * Forgets clients that have been silent for too long; {@code now} is monotonic, in nanoseconds.
    */
   public void expire(long now) {
-    var silent = new ArrayList<Peer>();
+    Predicate<Client> expired = client -> now - client.lastHeard() > EXPIRY_NANOS;
+    List<Client> silent;
     synchronized (this) {
-      producers
-          .values()
-          .forEach(
-              each -> each.values().removeIf(client -> now - client.lastHeard() > EXPIRY_NANOS));
-      producers.values().removeIf(Map::isEmpty);
-      consumers
-          .values()
-          .forEach(
-              group ->
-                  group.clients.values().stream()
-                      .filter(client -> now - client.lastHeard() > EXPIRY_NANOS)
-                      .map(Client::peer)
-                      .forEach(silent::add));
+      removeProducers(expired);
+      silent =
+          consumers.values().stream()
+              .flatMap(group -> group.clients.values().stream())
+              .filter(expired)
+              .toList();
     }
-    silent.forEach(this::disconnected);
+    silent.forEach(client -> disconnected(client.peer()));
+  }
+
+  private void removeProducers(Predicate<Client> gone) {
+    producers.values().forEach(group -> group.values().removeIf(gone));
+    producers.values().removeIf(Map::isEmpty);
+  }
+
+  private List<String> groupNames(Predicate<Group> wanted) {
+    return consumers.entrySet().stream()
+        .filter(each -> wanted.test(each.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private static void notify(String group, List<Peer> peers) {
@@ -192,15 +190,8 @@ public final class Clients {
   }
 
   /** Consumer groups that subscribe to a topic now. */
-  public synchronized Set<String> groupsOf(String topic) {
-    var names = new HashSet<String>();
-    consumers.forEach(
-        (name, group) -> {
-          if (group.subscriptions.containsKey(topic)) {
-            names.add(name);
-          }
-        });
-    return names;
+  public synchronized List<String> groupsOf(String topic) {
+    return groupNames(group -> group.subscriptions.containsKey(topic));
   }
 
   public synchronized int consumerCount() {

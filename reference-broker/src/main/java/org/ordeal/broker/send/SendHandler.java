@@ -41,7 +41,6 @@ final class SendHandler {
 
   /** The header of a send, whichever of its two spellings came. */
   private record Header(
-      String group,
       String topic,
       String defaultTopic,
       int defaultQueues,
@@ -58,7 +57,6 @@ final class SendHandler {
       var fields = Fields.of(request);
       boolean brief = request.code() != RequestCode.SEND_MESSAGE;
       return new Header(
-          fields.text(brief ? "a" : "producerGroup", ""),
           fields.required(brief ? "b" : "topic"),
           fields.text(brief ? "c" : "defaultTopic", Topics.AUTO_CREATE_KEY),
           fields.number(brief ? "d" : "defaultTopicQueueNums", 4),
@@ -75,15 +73,8 @@ final class SendHandler {
 
   /** Takes the messages of a request. Refusals prove that nothing was stored. */
   void send(Exchange exchange) {
-    Header header;
     try {
-      header = Header.read(exchange.request());
-    } catch (BadRequestException e) {
-      node.counters().putRefused.increment();
-      exchange.reply(AppendResponses.refused(e.code(), e.sentence()));
-      return;
-    }
-    try {
+      var header = Header.read(exchange.request());
       if (!node.leads()) {
         refuse(exchange, node.notLeader());
         return;
