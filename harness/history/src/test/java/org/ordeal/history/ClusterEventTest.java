@@ -99,6 +99,8 @@ class ClusterEventTest {
                     List.of("n0"),
                     "attributes",
                     Map.of("data_age_ms", 5L),
+                    "traits",
+                    List.of("ends-process", "drops-unsynced"),
                     "flush_interval_ms",
                     60_000L),
                 null,
