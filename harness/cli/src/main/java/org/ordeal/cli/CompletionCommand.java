@@ -1,25 +1,21 @@
 package org.ordeal.cli;
 
-import java.util.concurrent.Callable;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.model.failure.ExitCode;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal completion}: a script by which bash and zsh complete commands and options. */
 @Command(
     name = "completion",
     description = "Prints a script that completes commands and options in bash and zsh.",
     footer = "  ordeal completion > ~/.local/share/bash-completion/completions/ordeal")
-final class CompletionCommand implements Callable<Integer> {
-
-  @Spec private CommandSpec spec;
+final class CompletionCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    spec.commandLine().getOut().print(AutoComplete.bash("ordeal", spec.root().commandLine()));
-    spec.commandLine().getOut().flush();
+    out().print(AutoComplete.bash("ordeal", spec.root().commandLine()));
+    out().flush();
     return ExitCode.PASS.number();
   }
 }

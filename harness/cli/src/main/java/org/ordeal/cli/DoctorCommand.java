@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.container.ContainerDoctor;
 import org.ordeal.cluster.container.ContainerRuntime;
 import org.ordeal.cluster.process.ProcessRuntime;
@@ -12,26 +12,22 @@ import org.ordeal.cluster.runtime.Doctor;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal doctor}. */
 @Command(
     name = "doctor",
     description = "Shows which features work on this machine, and what the others need.",
     footer = "  ordeal doctor")
-final class DoctorCommand implements Callable<Integer> {
+final class DoctorCommand extends Subcommand {
 
   @Option(names = "--json", description = "Print one JSON object.")
   boolean json;
 
-  @Spec CommandSpec spec;
-
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter out = out();
+    PrintWriter err = err();
     ProcessRuntime.sweep(json ? err::println : out::println);
     ContainerRuntime.sweep(json ? err::println : out::println);
     List<Doctor.Finding> findings = new ArrayList<>(Doctor.examine());

@@ -5,17 +5,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
 import org.ordeal.cluster.container.ImageShelf;
 import org.ordeal.cluster.container.ImageShelf.Shelved;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal images}. */
 @Command(
@@ -28,7 +26,7 @@ import picocli.CommandLine.Spec;
       "  ordeal images",
       "  docker run --rm ordeal/harness:TAG run durability --faults kill --time 20s"
     })
-final class ImagesCommand implements Callable<Integer> {
+final class ImagesCommand extends Subcommand {
 
   @Option(names = "--json", description = "Print one JSON object.")
   boolean json;
@@ -45,12 +43,10 @@ final class ImagesCommand implements Callable<Integer> {
       description = "Write archives for 'docker load' there instead; needs no engine.")
   @Nullable Path save;
 
-  @Spec CommandSpec spec;
-
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter out = out();
+    PrintWriter err = err();
     if (save != null) {
       List<String> archives = ImageShelf.save(tag, save).stream().map(Path::toString).toList();
       out.println(

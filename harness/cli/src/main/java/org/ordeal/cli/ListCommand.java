@@ -7,10 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.reproduce.KnownBug;
 import org.ordeal.checks.HistoryChecks;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.Fault;
@@ -22,17 +22,15 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal list}: the names that other commands take. */
 @Command(
     name = "list",
     description = "Lists workloads, faults, systems, topologies, runtimes, checks and known bugs.",
     footer = "  ordeal list faults")
-final class ListCommand implements Callable<Integer> {
+final class ListCommand extends Subcommand {
 
   private static final List<String> KINDS =
       List.of("workloads", "faults", "systems", "topologies", "runtimes", "checks", "bugs");
@@ -46,8 +44,6 @@ final class ListCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print one JSON object: kind -> names.")
   private boolean json;
-
-  @Spec private CommandSpec spec;
 
   /**
    * A name that a command takes.
@@ -93,7 +89,7 @@ final class ListCommand implements Callable<Integer> {
     for (String each : wanted == null ? KINDS : List.of(wanted)) {
       lists.put(each, items(each));
     }
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (json) {
       Map<String, Object> document = new LinkedHashMap<>();
       lists.forEach((name, items) -> document.put(name, documents(items)));

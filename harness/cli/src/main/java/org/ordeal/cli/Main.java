@@ -2,6 +2,7 @@ package org.ordeal.cli;
 
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
@@ -15,6 +16,7 @@ import org.ordeal.cli.files.ServeCommand;
 import org.ordeal.cli.live.AuditCommand;
 import org.ordeal.cli.live.ClusterCommand;
 import org.ordeal.cli.live.ClusterFaultCommand;
+import org.ordeal.cli.options.Durations;
 import org.ordeal.cli.run.CompareCommand;
 import org.ordeal.cli.run.ConformanceCommand;
 import org.ordeal.cli.run.MatrixCommand;
@@ -88,7 +90,7 @@ public final class Main implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "Which command? See below.");
+    throw new ParameterException(spec.commandLine(), "A command is missing.");
   }
 
   public static void main(String[] arguments) {
@@ -148,6 +150,7 @@ public final class Main implements Runnable {
         Flush.class, name -> UsageException.parse("flush mode", Flush.class, name));
     line.registerConverter(
         Requirement.class, name -> UsageException.parse("requirement", Requirement.class, name));
+    line.registerConverter(Duration.class, new Durations());
     line.setOut(out);
     line.setErr(err);
     Failures failures = new Failures(err, arguments);

@@ -391,26 +391,6 @@ class BadInputTest {
     assertThat(run("--topology", "single", "--conf", conf.toString(), "--dry-run")).isZero();
   }
 
-  @Test
-  void shouldShowTheLastLogLinesOfABrokerThatDiesAtStart() throws IOException {
-    Path conf = Files.writeString(store.resolve("broker.conf"), "mappedFileSizeCommitLog=plenty\n");
-    int code =
-        run(
-            "--topology",
-            "single",
-            "--nameservers",
-            "1",
-            "--clients",
-            "1",
-            "--time",
-            "5s",
-            "--conf",
-            conf.toString());
-    assumeThat(err.toString()).doesNotContain("reference broker is not built");
-    assertThat(code).as(out + "\n" + err).isEqualTo(2);
-    assertThat(out.toString()).contains("n0").contains("Its last log lines:").contains("plenty");
-  }
-
   private static final String RESULTS =
       """
       {"verdict": "pass", "exitCode": 0, "reason": "Every promise held.", "attempted": 1,

@@ -7,16 +7,15 @@ import java.util.function.Predicate;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.PluginCommand;
 import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal detect}: how many seeded bugs are caught, and how many alarms are false. */
 @Command(
@@ -35,7 +34,7 @@ import picocli.CommandLine.Spec;
       "  ordeal detect ack-before-fsync stale-leader",
       "  ordeal detect --blind --seeds 10"
     })
-public final class DetectCommand implements PluginCommand {
+public final class DetectCommand extends Subcommand implements PluginCommand {
 
   private static final String INTERRUPTED =
       "The benchmark was interrupted; the same command continues it.";
@@ -68,8 +67,6 @@ public final class DetectCommand implements PluginCommand {
       defaultValue = "store/detection",
       description = "Where results and runs go. Default: ${DEFAULT-VALUE}.")
   private Path directory;
-
-  @Spec private CommandSpec spec;
 
   @Override
   public Integer call() {

@@ -63,7 +63,8 @@ record DemandReview(KnownFindings known, List<Finding> findings) {
         demand.least().acknowledged(),
         "acknowledged messages",
         "");
-    bound(demand, passed.size(), counting.size() - passed.size());
+    int excused = counting.size() - passed.size();
+    demand.limits().bound().ifPresent(bound -> bound(demand, bound, passed.size(), excused));
     new LimitReview(demand, counting, findings).review(baseline);
     if (sound && !passed.isEmpty()) {
       add(
@@ -74,7 +75,7 @@ record DemandReview(KnownFindings known, List<Finding> findings) {
                   what,
                   runs(passed.size()),
                   acknowledged(passed),
-                  Confidence.sentence(passed.size(), counting.size() - passed.size())),
+                  Confidence.sentence(passed.size(), excused)),
           null);
     }
   }
@@ -117,26 +118,20 @@ record DemandReview(KnownFindings known, List<Finding> findings) {
         .formatted(free.size(), free.size() == 1 ? "does" : "do", promises.first());
   }
 
-  private void bound(Policy.Demand demand, int passed, int known) {
-    demand
-        .limits()
-        .bound()
-        .ifPresent(
-            bound -> {
-              boolean held = Confidence.share(passed) < bound;
-              add(
-                  demand.lineOf("bound"),
-                  held,
-                  "%s: %s%s"
-                      .formatted(
-                          demand.scope().words(),
-                          Confidence.sentence(passed, known),
-                          held
-                              ? ""
-                              : " For less than %s, %d are needed."
-                                  .formatted(Confidence.percent(bound), Confidence.runs(bound))),
-                  null);
-            });
+  private void bound(Policy.Demand demand, double bound, int passed, int known) {
+    boolean held = Confidence.share(passed) < bound;
+    add(
+        demand.lineOf("bound"),
+        held,
+        "%s: %s%s"
+            .formatted(
+                demand.scope().words(),
+                Confidence.sentence(passed, known),
+                held
+                    ? ""
+                    : " For less than %s, %d are needed."
+                        .formatted(Confidence.percent(bound), Confidence.runs(bound))),
+        null);
   }
 
   /**

@@ -32,15 +32,7 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
         .ifPresent(
             limit ->
                 groups.forEach(
-                    (like, group) ->
-                        hold(
-                            "unavailability",
-                            like,
-                            OUTAGE,
-                            group.stream()
-                                .mapToDouble(run -> run.results().longestOutageMillis())
-                                .toArray(),
-                            limit)));
+                    (like, group) -> hold("unavailability", like, OUTAGE, outages(group), limit)));
     if (limits.p99Millis().isEmpty() && limits.p99Factor().isEmpty()) {
       return;
     }
@@ -79,22 +71,19 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
       return;
     }
     Ratio ratio = Ratio.of(before, found, Comparison.CONFIDENCE);
-    findings.add(
-        new Finding(
-            demand.lineOf("p99Factor"),
-            ratio.median() <= factor,
-            "%s: %s is %.2f times the baseline's (95 %%: %.2f to %.2f, from %s and %s), the limit %s times."
-                .formatted(
-                    like.words(),
-                    P99,
-                    ratio.median(),
-                    ratio.low(),
-                    ratio.high(),
-                    DemandReview.runs(before.length),
-                    DemandReview.runs(found.length),
-                    factor),
-            null,
-            null));
+    add(
+        "p99Factor",
+        ratio.median() <= factor,
+        "%s: %s is %.2f times the baseline's (95 %%: %.2f to %.2f, from %s and %s), the limit %s times."
+            .formatted(
+                like.words(),
+                P99,
+                ratio.median(),
+                ratio.low(),
+                ratio.high(),
+                DemandReview.runs(before.length),
+                DemandReview.runs(found.length),
+                factor));
   }
 
   /** A slower build gets a lighter load from its warm-up, and may then answer just as fast. */
@@ -116,6 +105,10 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
     return rates.length == 0 ? 0 : Median.of(rates);
   }
 
+  private static double[] outages(List<StoredRun> runs) {
+    return runs.stream().mapToDouble(run -> run.results().longestOutageMillis()).toArray();
+  }
+
   private static double[] latencies(List<StoredRun> runs) {
     return runs.stream()
         .map(run -> RunCost.sendP99Millis(run.path()))
@@ -126,23 +119,24 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
 
   private void hold(String key, LikeRuns like, String what, double[] found, double limit) {
     double median = Median.of(found);
-    findings.add(
-        new Finding(
-            demand.lineOf(key),
-            median <= limit,
-            "%s: %s is %.1f ms (median of %s, %.1f ms at most), the limit %.1f ms."
-                .formatted(
-                    like.words(),
-                    what,
-                    median,
-                    DemandReview.runs(found.length),
-                    Arrays.stream(found).max().orElse(0),
-                    limit),
-            null,
-            null));
+    add(
+        key,
+        median <= limit,
+        "%s: %s is %.1f ms (median of %s, %.1f ms at most), the limit %.1f ms."
+            .formatted(
+                like.words(),
+                what,
+                median,
+                DemandReview.runs(found.length),
+                Arrays.stream(found).max().orElse(0),
+                limit));
   }
 
   private void refuse(String key, String sentence) {
-    findings.add(new Finding(demand.lineOf(key), false, sentence, null, null));
+    add(key, false, sentence);
+  }
+
+  private void add(String key, boolean held, String sentence) {
+    findings.add(new Finding(demand.lineOf(key), held, sentence, null, null));
   }
 }

@@ -1,6 +1,7 @@
 package org.ordeal.campaigns.gate;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -68,13 +69,10 @@ final class PolicyNames {
     return among("anomaly", name, known);
   }
 
-  static Optional<String> among(String kind, String name, Iterable<String> known) {
-    for (String each : known) {
-      if (each.equals(name)) {
-        return Optional.empty();
-      }
-    }
-    return Optional.of(
-        "there is no %s '%s'. %s".formatted(kind, name, Suggestions.sentence(name, known)));
+  static Optional<String> among(String kind, String name, Collection<String> known) {
+    return known.contains(name)
+        ? Optional.empty()
+        : Optional.of(
+            "there is no %s '%s'. %s".formatted(kind, name, Suggestions.sentence(name, known)));
   }
 }

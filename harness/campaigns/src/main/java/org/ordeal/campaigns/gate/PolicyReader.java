@@ -209,13 +209,14 @@ final class PolicyReader {
 
   /** Reads a name and refuses one that nothing has. */
   private String name(Node node, Function<String, Optional<String>> complaint) {
-    String name = text(node).strip();
-    complaint
-        .apply(name)
-        .ifPresent(
-            sentence -> {
-              throw error(node, sentence);
-            });
+    return checked(node, text(node).strip(), complaint);
+  }
+
+  private String checked(Node node, String name, Function<String, Optional<String>> complaint) {
+    Optional<String> sentence = complaint.apply(name);
+    if (sentence.isPresent()) {
+      throw error(node, sentence.get());
+    }
     return name;
   }
 
@@ -238,16 +239,9 @@ final class PolicyReader {
     if (node instanceof SequenceNode sequence) {
       return sequence.getValue().stream().map(entry -> name(entry, complaint)).toList();
     }
-    List<String> names = List.of(text(node).strip().split("\\s*,\\s*"));
-    for (String name : names) {
-      complaint
-          .apply(name)
-          .ifPresent(
-              sentence -> {
-                throw error(node, sentence);
-              });
-    }
-    return names;
+    return Stream.of(text(node).strip().split("\\s*,\\s*"))
+        .map(name -> checked(node, name, complaint))
+        .toList();
   }
 
   private long number(@Nullable Node node, long otherwise) {

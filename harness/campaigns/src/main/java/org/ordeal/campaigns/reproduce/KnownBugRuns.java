@@ -34,23 +34,15 @@ public record KnownBugRuns(
     for (KnownBug bug : bugs) {
       output.say(bug.name() + ": " + bug.summary());
       List<String> systems = system == null ? bug.systems() : List.of(system);
-      List<List<Attempt>> attempts = new ArrayList<>();
+      List<Frequency> seen = new ArrayList<>();
       for (String each : systems) {
-        attempts.add(repeat(bug, each, record));
-      }
-      for (int i = 0; i < systems.size(); i++) {
+        List<Attempt> now = repeat(bug, each, record);
+        seen.add(TrackRecord.frequency(now));
         // What a build does now says nothing about the next one of the same name.
-        output.result(
-            bug.name()
-                + " "
-                + (bug.systems().contains(systems.get(i))
-                    ? record.line(bug, systems.get(i))
-                    : TrackRecord.line(bug, systems.get(i), attempts.get(i))));
+        List<Attempt> all = bug.systems().contains(each) ? record.attempts(bug, each) : now;
+        output.result(bug.name() + " " + TrackRecord.line(bug, each, all));
       }
-      codes.add(
-          exitCode(
-              TrackRecord.frequency(attempts.getFirst()),
-              attempts.size() > 1 ? TrackRecord.frequency(attempts.getLast()) : null));
+      codes.add(exitCode(seen.getFirst(), seen.size() > 1 ? seen.getLast() : null));
     }
 
     output.result("track record " + record.page());

@@ -97,31 +97,17 @@ public final class TrackRecord {
     return file.resolveSibling("track-record.md");
   }
 
-  /** Returns how often a system failed, in all runs of the bug's present command. */
-  public Frequency of(KnownBug bug, String system) {
-    List<Entry> runs = runs(bug, system);
-    return new Frequency((int) runs.stream().filter(Entry::failed).count(), runs.size());
-  }
-
-  /** Returns the result of a system in a line, of all runs of the bug's present command. */
-  public String line(KnownBug bug, String system) {
-    return line(bug, system, of(bug, system), seconds(bug, system));
+  /** Returns the runs of a bug's present command on a system. */
+  List<Attempt> attempts(KnownBug bug, String system) {
+    return runs(bug, system).stream()
+        .map(run -> new Attempt(run.failed() ? Result.FAILED : Result.HELD, run.seconds()))
+        .toList();
   }
 
   /** Returns the result of some runs in a line; none of them may be inconclusive. */
-  public static String line(KnownBug bug, String system, List<Attempt> runs) {
-    double seconds = runs.stream().mapToDouble(Attempt::seconds).average().orElse(0);
-    return line(bug, system, frequency(runs), seconds);
-  }
-
-  /** Returns how often some runs failed; none of them may be inconclusive. */
-  public static Frequency frequency(List<Attempt> runs) {
-    long failures = runs.stream().filter(run -> run.result() == Result.FAILED).count();
-    return new Frequency((int) failures, runs.size());
-  }
-
-  private static String line(KnownBug bug, String system, Frequency frequency, double seconds) {
-    return frequency.runs() == 0
+  static String line(KnownBug bug, String system, List<Attempt> runs) {
+    Frequency frequency = frequency(runs);
+    return runs.isEmpty()
         ? system + ": no conclusive run"
         : "%s: %d of %d runs failed with '%s' (95 %%: %.2f to %.2f), %.0f s a run"
             .formatted(
@@ -131,7 +117,13 @@ public final class TrackRecord {
                 bug.anomaly(),
                 frequency.low(),
                 frequency.high(),
-                seconds);
+                seconds(runs));
+  }
+
+  /** Returns how often some runs failed; none of them may be inconclusive. */
+  static Frequency frequency(List<Attempt> runs) {
+    long failures = runs.stream().filter(run -> run.result() == Result.FAILED).count();
+    return new Frequency((int) failures, runs.size());
   }
 
   /** Returns the page of the documentation, as Markdown. */
@@ -161,7 +153,8 @@ public final class TrackRecord {
   }
 
   private String cell(KnownBug bug, String system) {
-    Frequency frequency = of(bug, system);
+    List<Attempt> runs = attempts(bug, system);
+    Frequency frequency = frequency(runs);
     String version = Systems.traits(system).release();
     return frequency.runs() == 0
         ? version + ": not run"
@@ -172,7 +165,7 @@ public final class TrackRecord {
                 frequency.runs(),
                 frequency.low(),
                 frequency.high(),
-                seconds(bug, system));
+                seconds(runs));
   }
 
   private String lastReproduced(KnownBug bug) {
@@ -184,8 +177,8 @@ public final class TrackRecord {
         .orElse("never");
   }
 
-  private double seconds(KnownBug bug, String system) {
-    return runs(bug, system).stream().mapToDouble(Entry::seconds).average().orElse(0);
+  private static double seconds(List<Attempt> runs) {
+    return runs.stream().mapToDouble(Attempt::seconds).average().orElse(0);
   }
 
   private List<Entry> runs(KnownBug bug, String system) {

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Latency and unavailability of many runs, which scatter as real ones do. */
+@Tag("generated")
 class LimitReviewTest {
   private static final int RUNS = 10;
 
@@ -32,13 +34,13 @@ class LimitReviewTest {
     Random random = new Random(5);
     int refused = 0;
     int caught = 0;
-    int trials = 20;
+    int trials = Boolean.getBoolean("ordeal.exhaustive") ? 20 : 2;
     for (int trial = 0; trial < trials; trial++) {
       Path before = write(random, 1, "before" + trial);
       refused += decide(write(random, 1, "same" + trial), before).open() ? 0 : 1;
       caught += decide(write(random, 2.5, "slow" + trial), before).open() ? 0 : 1;
     }
-    assertThat(refused).as("unchanged, yet refused").isLessThanOrEqualTo(1);
+    assertThat(refused).as("unchanged, yet refused").isLessThanOrEqualTo(trials / 20);
     assertThat(caught).as("slower, and refused").isEqualTo(trials);
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,9 +50,12 @@ import org.ordeal.runner.pool.ClusterPool;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.RunOutcome;
 
+@Tag("generated")
 class MatrixTrialsTest {
 
   private static final MatrixCell KILL = new MatrixCell(Topology.SINGLE, Flush.SYNC, "kill:all");
+
+  private static final int SEEDS = Boolean.getBoolean("ordeal.exhaustive") ? 5 : 1;
 
   @TempDir private Path directory;
 
@@ -113,7 +117,7 @@ class MatrixTrialsTest {
       Topology topology, Flush flush, boolean hardened, String fault, boolean keeps) {
     MatrixCell cell = new MatrixCell(topology, flush, fault);
     for (long seconds = 12; seconds <= 240; seconds *= 2) {
-      for (long seed = 1; seed <= 5; seed++) {
+      for (long seed = 1; seed <= SEEDS; seed++) {
         RunPlan plan = trials(Duration.ofSeconds(seconds), hardened).plan(cell, seed);
         assertThat(plan.promise().keeps())
             .as("%d s, seed %d: %s", seconds, seed, plan.schedule())

@@ -30,8 +30,9 @@ class TrackRecordTest {
 
     TrackRecord record = TrackRecord.in(store);
 
-    assertThat(record.of(bug, "rocketmq:1")).isEqualTo(new Frequency(1, 2));
-    assertThat(record.line(bug, "rocketmq:1"))
+    assertThat(TrackRecord.frequency(record.attempts(bug, "rocketmq:1")))
+        .isEqualTo(new Frequency(1, 2));
+    assertThat(TrackRecord.line(bug, "rocketmq:1", record.attempts(bug, "rocketmq:1")))
         .isEqualTo("rocketmq:1: 1 of 2 runs failed with 'lost' (95 %: 0.01 to 0.99), 40 s a run");
     assertThat(record.page(List.of(bug)))
         .endsWith(
@@ -45,8 +46,9 @@ class TrackRecordTest {
     TrackRecord record = TrackRecord.in(store);
     record.add(bug(" log"), "rocketmq:1", DAY, new Attempt(Result.FAILED, 30));
 
-    assertThat(record.of(bug, "rocketmq:1")).isEqualTo(Frequency.NONE);
-    assertThat(record.line(bug, "rocketmq:1")).isEqualTo("rocketmq:1: no conclusive run");
+    assertThat(TrackRecord.frequency(record.attempts(bug, "rocketmq:1"))).isEqualTo(Frequency.NONE);
+    assertThat(TrackRecord.line(bug, "rocketmq:1", record.attempts(bug, "rocketmq:1")))
+        .isEqualTo("rocketmq:1: no conclusive run");
     assertThat(record.page(List.of(bug)))
         .endsWith("| `lost` | 1: not run | 2: not run | never |\n");
   }

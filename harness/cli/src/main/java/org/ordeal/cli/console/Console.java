@@ -1,8 +1,6 @@
 package org.ordeal.cli.console;
 
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -125,13 +123,6 @@ public final class Console implements Output {
       out.println(Documents.text(results));
     }
     return outcome.exitCode();
-  }
-
-  /** Returns the whole command line, word by word. */
-  public static List<String> command(CommandSpec spec) {
-    List<String> command = new ArrayList<>(List.of("ordeal"));
-    command.addAll(spec.root().commandLine().getParseResult().originalArgs());
-    return command;
   }
 
   /** Returns the signal that Ctrl-C gives within {@link #interruptible}. */

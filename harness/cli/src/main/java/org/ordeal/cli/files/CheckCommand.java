@@ -13,10 +13,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.file.CheckRequest;
@@ -25,7 +23,7 @@ import org.ordeal.checks.file.Convention;
 import org.ordeal.checks.file.FileCheck;
 import org.ordeal.checks.knossos.KnossosMissingException;
 import org.ordeal.checks.linearizability.Models;
-import org.ordeal.cli.options.Durations;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Results;
@@ -35,10 +33,8 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal check}. */
 @Command(
@@ -55,7 +51,7 @@ import picocli.CommandLine.Spec;
       "  ordeal check store/latest --model log --json",
       "  ordeal check *.edn --model cas-register --engine both --knossos-classpath knossos/"
     })
-public final class CheckCommand implements Callable<Integer> {
+public final class CheckCommand extends Subcommand {
 
   @Parameters(arity = "1..*", paramLabel = "FILE|RUN", description = "Histories or runs.")
   private List<Path> inputs = List.of();
@@ -101,7 +97,6 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--budget",
       defaultValue = "30s",
-      converter = Durations.class,
       paramLabel = "TIME",
       description =
           "Time limit for each history; after it the verdict is unknown. Default: ${DEFAULT-VALUE}.")
@@ -113,11 +108,9 @@ public final class CheckCommand implements Callable<Integer> {
           "Print one JSON object for each history, or for each check of a run and its verdict.")
   private boolean json;
 
-  @Spec private @Nullable CommandSpec spec;
-
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+    PrintWriter out = out();
     String named = model;
     if (named != null && !Models.names().contains(named)) {
       throw UsageException.unknownName("model", named, Models.names());

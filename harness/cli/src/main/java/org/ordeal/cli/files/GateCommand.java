@@ -5,14 +5,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.ordeal.campaigns.gate.Gate;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.model.failure.ExitCode;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal gate}. */
 @Command(
@@ -23,7 +21,7 @@ import picocli.CommandLine.Spec;
           + " the policy or a run is missing or corrupt."
     },
     footer = "  ordeal gate store --policy harness/policies/release.yaml")
-public final class GateCommand implements Callable<Integer> {
+public final class GateCommand extends Subcommand {
 
   @Parameters(
       arity = "1..*",
@@ -55,12 +53,10 @@ public final class GateCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the decision as one JSON object.")
   boolean json;
 
-  @Spec CommandSpec spec;
-
   @Override
   public Integer call() throws JsonProcessingException {
     Gate.Decision decision = new Gate().decide(policy, runs, baseline, builds);
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (json) {
       out.println(new ObjectMapper().writeValueAsString(decision));
     } else {

@@ -6,9 +6,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.ordeal.campaigns.reproduce.ShellWords;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.lint.Lint;
@@ -18,10 +18,8 @@ import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal lint}. */
 @Command(
@@ -33,7 +31,7 @@ import picocli.CommandLine.Spec;
       "Exit code: 0 no errors or warnings, 1 an error or a warning, 64 a file cannot be read."
     },
     footer = "  ordeal lint broker-n0.conf broker-n1.conf broker-n2.conf namesrv-n0.conf")
-public final class LintCommand implements Callable<Integer> {
+public final class LintCommand extends Subcommand {
 
   @Parameters(
       arity = "1..*",
@@ -51,11 +49,9 @@ public final class LintCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object for each finding, one a line.")
   boolean json;
 
-  @Spec CommandSpec spec;
-
   @Override
   public Integer call() throws JsonProcessingException {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     ObjectMapper mapper = new ObjectMapper();
     boolean sound = true;
     List<Lint.Report> reports = new Lint(version()).check(files);
@@ -68,7 +64,7 @@ public final class LintCommand implements Callable<Integer> {
       sound &= report.findings().stream().allMatch(f -> f.severity() == Severity.NOTE);
       boolean broken = report.findings().stream().anyMatch(f -> f.severity() == Severity.ERROR);
       if (json || report.cluster().isEmpty()) {
-        report.unread().forEach(spec.commandLine().getErr()::println);
+        report.unread().forEach(err()::println);
       }
       if (!json) {
         out.println(

@@ -2,26 +2,22 @@ package org.ordeal.cli.files;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.RunResults;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal report}: the reports of a run, written again. */
 @Command(
     name = "report",
     description = "Rewrites report.html and junit.xml of a run.",
     footer = "  ordeal report store/latest")
-public final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand extends Subcommand {
 
   @Parameters(paramLabel = "RUN", description = "A run directory.")
   private Path run;
-
-  @Spec private CommandSpec spec;
 
   @Override
   public Integer call() {
@@ -37,7 +33,7 @@ public final class ReportCommand implements Callable<Integer> {
           "The report of %s cannot be written: %s.".formatted(run, unwritable.getMessage()),
           unwritable);
     }
-    spec.commandLine().getOut().println(stored.report());
+    out().println(stored.report());
     return 0;
   }
 }

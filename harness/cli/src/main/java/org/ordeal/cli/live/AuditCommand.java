@@ -3,10 +3,9 @@ package org.ordeal.cli.live;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
-import org.ordeal.cli.options.Durations;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.Audits;
 import org.ordeal.model.configuration.Requirement;
@@ -15,9 +14,7 @@ import org.ordeal.model.run.Promise;
 import org.ordeal.verdict.promise.Promises;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal audit}: messages through a cluster that others run and others break. */
 @Command(
@@ -35,7 +32,7 @@ import picocli.CommandLine.Spec;
       "  ordeal audit resume store/latest"
     },
     subcommands = AuditResumeCommand.class)
-public final class AuditCommand implements Callable<Integer> {
+public final class AuditCommand extends Subcommand {
 
   private static final int MOST_RATE = 10_000;
   private static final Duration LEAST_TIME = Duration.ofSeconds(5);
@@ -46,7 +43,6 @@ public final class AuditCommand implements Callable<Integer> {
       names = "--time",
       paramLabel = "TIME",
       defaultValue = "30m",
-      converter = Durations.class,
       description =
           "How long messages are sent, such as 90s, 30m or 2h. Default: ${DEFAULT-VALUE}.")
   private Duration time;
@@ -85,8 +81,6 @@ public final class AuditCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
   private boolean json;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() {
     AuditRequest.Target target = where.target(System.getenv());
@@ -107,7 +101,7 @@ public final class AuditCommand implements Callable<Integer> {
     Promise _ = Promises.required(require, new Promise(true, "")); // refuses an unknown word now
     AuditRequest request =
         new AuditRequest(
-            Console.command(spec),
+            commandLine(),
             target,
             new AuditRequest.Load(where.topic, where.group, time, rate, where.recovery),
             new AuditRequest.Breaker(during, log),

@@ -2,18 +2,16 @@ package org.ordeal.cli.live;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.Audits;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.store.RunDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal audit resume}: the messages of an audit, read back later. */
 @Command(
@@ -27,7 +25,7 @@ import picocli.CommandLine.Spec;
       "  ordeal audit resume store/audit/20261218T172710.945",
       "  ordeal audit resume store/latest --namesrv other-cluster:9876"
     })
-final class AuditResumeCommand implements Callable<Integer> {
+final class AuditResumeCommand extends Subcommand {
 
   @Parameters(paramLabel = "LEDGER", description = "The run directory of an audit.")
   private Path ledger;
@@ -44,14 +42,12 @@ final class AuditResumeCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
   private boolean json;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() {
     RunDirectory run = RunDirectory.existing(ledger);
     AuditRequest request =
         new AuditRequest(
-            Console.command(spec),
+            commandLine(),
             where.target(System.getenv()),
             new AuditRequest.Load(where.topic, where.group, Duration.ZERO, 0, where.recovery),
             new AuditRequest.Breaker(null, null),

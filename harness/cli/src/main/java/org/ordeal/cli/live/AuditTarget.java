@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cli.options.Durations;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
@@ -59,7 +58,6 @@ final class AuditTarget {
       names = "--recovery",
       paramLabel = "TIME",
       defaultValue = "5m",
-      converter = Durations.class,
       description =
           "Time limit for the cluster to be whole again after the load. Default: ${DEFAULT-VALUE}.")
   Duration recovery;

@@ -1,13 +1,11 @@
 package org.ordeal.cli.live;
 
 import java.util.Map;
-import java.util.concurrent.Callable;
+import org.ordeal.cli.console.Subcommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal cluster}. */
 @Command(
@@ -29,12 +27,10 @@ import picocli.CommandLine.Spec;
       "  ordeal cluster heal",
       "  ordeal cluster read"
     })
-public final class ClusterCommand implements Callable<Integer> {
+public final class ClusterCommand extends Subcommand {
 
   /** Names the configuration of the log of Apache's client: a file, or a resource. */
   public static final String CLIENT_LOG = "rmq.logback.configurationFile";
-
-  @Spec CommandSpec spec;
 
   @Override
   public Integer call() {

@@ -3,10 +3,10 @@ package org.ordeal.cli.live;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.container.ContainerRuntime;
 import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.live.manual.ClusterFile;
@@ -14,24 +14,21 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal cluster down}. */
 @Command(
     name = "down",
     description = "Stops a cluster and keeps its files.",
     footer = "  ordeal cluster down")
-final class ClusterDownCommand implements Callable<Integer> {
+final class ClusterDownCommand extends Subcommand {
 
   private static final Duration BOUND = Duration.ofMinutes(1);
 
   @Mixin ClusterDirectory place;
-  @Spec CommandSpec spec;
 
   @Override
   public Integer call() throws InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     Optional<ClusterFile> running = place.running();
     if (running.isPresent()) {
       ProcessHandle keeper = ProcessHandle.of(running.get().keeper()).orElseThrow();

@@ -3,7 +3,7 @@ package org.ordeal.cli.live;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.Fault;
 import org.ordeal.history.FaultTarget;
@@ -11,13 +11,11 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal cluster FAULT}: one command for every fault that there is. */
 @Command
-public final class ClusterFaultCommand implements Callable<Integer> {
+public final class ClusterFaultCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "WORD",
@@ -26,7 +24,6 @@ public final class ClusterFaultCommand implements Callable<Integer> {
   private List<String> words = new ArrayList<>();
 
   @Mixin private ClusterDirectory place;
-  @Spec private CommandSpec spec;
 
   /** Adds a command for every fault of the class path. */
   public static void addAll(CommandLine cluster) {

@@ -7,8 +7,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.ClientPrograms;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
@@ -31,16 +31,14 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.runner.plan.FaultCatalogue;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal cluster keep}: keeps a cluster until it is told to end; what {@code up} starts. */
 @Command(
     name = "keep",
     description = "Starts a cluster and keeps it in the foreground until Ctrl-C.",
     footer = "  ordeal cluster keep --system rocketmq:5.1.0")
-final class ClusterKeepCommand implements Callable<Integer> {
+final class ClusterKeepCommand extends Subcommand {
 
   @Option(
       names = "--attached",
@@ -49,12 +47,11 @@ final class ClusterKeepCommand implements Callable<Integer> {
 
   @Mixin ClusterOptions options;
   @Mixin ClusterDirectory place;
-  @Spec CommandSpec spec;
 
   @Override
   public Integer call() throws InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter out = out();
+    PrintWriter err = err();
     Path directory = place.path();
     // The Apache client of the live page must not log into the user's home.
     System.setProperty(ClusterCommand.CLIENT_LOG, "rmq.client.logback.xml");

@@ -4,31 +4,28 @@ import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.history.NodeKind;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.failure.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal cluster status}. */
 @Command(
     name = "status",
     description = "Shows the nodes of a running cluster, its leaders and its addresses.",
     footer = "  ordeal cluster status")
-final class ClusterStatusCommand implements Callable<Integer> {
+final class ClusterStatusCommand extends Subcommand {
 
   private static final Duration BOUND = Duration.ofSeconds(2);
 
   @Mixin ClusterDirectory place;
-  @Spec CommandSpec spec;
 
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     Optional<ClusterFile> running = place.running();
     if (running.isEmpty()) {
       out.println("No cluster runs in " + place.directory + ".");

@@ -8,29 +8,26 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal cluster up}. */
 @Command(
     name = "up",
     description = "Starts a cluster in the background and prints its addresses.",
     footer = "  ordeal cluster up --system rocketmq:5.1.0 --topology dledger")
-final class ClusterUpCommand implements Callable<Integer> {
+final class ClusterUpCommand extends Subcommand {
 
   private static final long LOOK_MILLIS = 100;
 
   @Mixin ClusterOptions options;
   @Mixin ClusterDirectory place;
-  @Spec CommandSpec spec;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -41,10 +38,10 @@ final class ClusterUpCommand implements Callable<Integer> {
           "A cluster runs in %s already: 'ordeal cluster down' stops it, --dir names another place."
               .formatted(place.directory));
     }
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     Path log = directory.resolve("cluster.log");
     Process keeper = startKeeper(directory, log);
-    spec.commandLine().getErr().println("Starting a cluster; its log is " + log);
+    err().println("Starting a cluster; its log is " + log);
     while (!keeper.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
       Optional<ClusterFile> ready = place.running();
       if (ready.isPresent()) {
@@ -52,7 +49,7 @@ final class ClusterUpCommand implements Callable<Integer> {
         return ExitCode.PASS.number();
       }
     }
-    spec.commandLine().getErr().println(text(log).strip());
+    err().println(text(log).strip());
     return keeper.exitValue();
   }
 

@@ -62,7 +62,6 @@ public final class RunOptions {
       names = "--time",
       paramLabel = "DURATION",
       defaultValue = "60s",
-      converter = Durations.class,
       description =
           "How long the load runs; on Apache RocketMQ longer if a partition or pause needs more time to be noticed. Default: ${DEFAULT-VALUE}.")
   Duration time;
@@ -136,7 +135,6 @@ public final class RunOptions {
       names = "--recovery",
       paramLabel = "DURATION",
       defaultValue = "60s",
-      converter = Durations.class,
       description =
           "Time that the cluster may take to recover after all faults are healed. Default:"
               + " ${DEFAULT-VALUE}.")

@@ -1,10 +1,10 @@
 package org.ordeal.cli.run;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.compare.PairedRuns;
 import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.RunOptions;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
@@ -15,7 +15,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal compare}: whether one system is slower than another. */
 @Command(
@@ -28,7 +27,7 @@ import picocli.CommandLine.Spec;
           + " decide: give more --pairs."
     },
     footer = "  ordeal compare rocketmq:5.1.0 rocketmq:5.5.0 --topology single --time 20s")
-public final class CompareCommand implements Callable<Integer> {
+public final class CompareCommand extends Subcommand {
 
   private static final int FEWEST_PAIRS = 4;
 
@@ -70,8 +69,6 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Mixin private RunOptions options;
 
-  @Spec private CommandSpec spec;
-
   /** Leaves out the option that the two arguments stand for. */
   static final class WithoutSystem implements CommandLine.IModelTransformer {
     @Override
@@ -95,7 +92,7 @@ public final class CompareCommand implements Callable<Integer> {
     Trials trials = console.trials();
     // Downloads come first: Ctrl-C ends them at once, and no run is made in vain.
     List.of(runs.before(), runs.after()).forEach(trials::system);
-    Invocation invocation = new Invocation(Console.command(spec), options.store);
+    Invocation invocation = new Invocation(commandLine(), options.store);
     return console.interruptible(
         "The comparison was interrupted.", () -> runs.run(trials, invocation));
   }

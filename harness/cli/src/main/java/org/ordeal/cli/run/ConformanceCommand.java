@@ -2,20 +2,18 @@ package org.ordeal.cli.run;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
@@ -25,14 +23,13 @@ import org.ordeal.conformance.Targets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
 import org.ordeal.reports.ConformancePage;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.reports.ConformanceXml;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal conformance}. */
 @Command(
@@ -49,7 +46,7 @@ import picocli.CommandLine.Spec;
       "  ordeal conformance --namesrv 10.0.0.5:9876 --area sending,pulling",
       "  ordeal conformance --system 'exec:./my-broker --quiet'"
     })
-public final class ConformanceCommand implements Callable<Integer> {
+public final class ConformanceCommand extends Subcommand {
 
   private static final int PASSES = 3;
   private static final List<String> ORACLES = List.of("rocketmq:5.1.0", "rocketmq:5.5.0");
@@ -119,8 +116,6 @@ public final class ConformanceCommand implements Callable<Integer> {
       description = "Write the pages of the documentation into this directory, and no more.")
   @Nullable Path pages;
 
-  @Spec CommandSpec spec;
-
   /** Something that is done with a broker. */
   private interface Work<T> {
     T with(Target target) throws InterruptedException;
@@ -128,8 +123,11 @@ public final class ConformanceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (pages != null) {
-      return document(pages);
+    Path folder = pages;
+    if (folder != null) {
+      ConformanceSuite.pages()
+          .forEach((name, text) -> Documents.saveText(folder.resolve(name), text));
+      return ExitCode.PASS.number();
     }
     if (record != null) {
       return record(record);
@@ -167,26 +165,13 @@ public final class ConformanceCommand implements Callable<Integer> {
     return cases.isEmpty() ? ConformanceSuite.of(areas) : ConformanceSuite.ofCases(cases);
   }
 
-  private static int document(Path directory) {
-    try {
-      Files.createDirectories(directory);
-      for (Map.Entry<String, String> page : ConformanceSuite.pages().entrySet()) {
-        Files.writeString(directory.resolve(page.getKey()), page.getValue());
-      }
-      return ExitCode.PASS.number();
-    } catch (IOException e) {
-      throw new EnvironmentException(
-          "The pages could not be written to %s: %s.".formatted(directory, e), e);
-    }
-  }
-
   private int record(Path directory) throws InterruptedException {
     if (!cases.isEmpty()) {
       throw new UsageException(
           "--record and --case cannot be combined: a file has the answers of a whole area.");
     }
     ConformanceSuite suite = suite();
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     List<String> problems = new ArrayList<>();
     for (String name : system == null ? ORACLES : List.of(system)) {
       String release = Systems.traits(name).release();
@@ -219,7 +204,7 @@ public final class ConformanceCommand implements Callable<Integer> {
       return work.with(
           Targets.discover(name, address(nameServer), broker == null ? null : address(broker)));
     }
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     try (RunningCluster cluster =
         Targets.launch(Systems.resolve(name, err::println), properties, directory, err::println)) {
       return work.with(Targets.of(cluster));
@@ -229,7 +214,7 @@ public final class ConformanceCommand implements Callable<Integer> {
   }
 
   private void print(Case result) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (json) {
       try {
         out.println(new ObjectMapper().writeValueAsString(result));
@@ -242,14 +227,11 @@ public final class ConformanceCommand implements Callable<Integer> {
   }
 
   private void write(ConformanceReport report, Path directory) {
+    Documents.save(directory.resolve("conformance.json"), report);
     try {
-      Files.createDirectories(directory);
-      new ObjectMapper()
-          .enable(SerializationFeature.INDENT_OUTPUT)
-          .writeValue(directory.resolve("conformance.json").toFile(), report);
       ConformanceXml.write(report, directory.resolve("junit.xml"));
       Path page = ConformancePage.write(report, directory.resolve("report.html"));
-      PrintWriter summary = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+      PrintWriter summary = json ? err() : out();
       summary.println();
       summary.println(report.headline() + " " + report.versions());
       summary.println("report " + page);

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.matrix.ChoosingPage;
@@ -20,8 +19,8 @@ import org.ordeal.campaigns.matrix.MatrixSession;
 import org.ordeal.campaigns.matrix.MatrixSettings;
 import org.ordeal.campaigns.matrix.MatrixTrials;
 import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
-import org.ordeal.cli.options.Durations;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.model.configuration.Flush;
@@ -32,10 +31,8 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.pool.ClusterPool;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal matrix}: topology x flush x fault, promised and measured. */
 @Command(
@@ -52,7 +49,7 @@ import picocli.CommandLine.Spec;
       "  ordeal matrix --merge shard1,shard2,shard3,shard4 --dir whole",
       "  ordeal matrix --dir whole --page choosing.md"
     })
-public final class MatrixCommand implements Callable<Integer> {
+public final class MatrixCommand extends Subcommand {
 
   private static final int PROCESSORS_OF_A_CLUSTER = 4;
   private static final long MEMORY_OF_A_CLUSTER = 3L << 30;
@@ -112,7 +109,6 @@ public final class MatrixCommand implements Callable<Integer> {
       names = "--time",
       paramLabel = "DURATION",
       defaultValue = "30s",
-      converter = Durations.class,
       description = "Load of each run. Default: ${DEFAULT-VALUE}.")
   private Duration time;
 
@@ -120,7 +116,6 @@ public final class MatrixCommand implements Callable<Integer> {
       names = "--recovery",
       paramLabel = "DURATION",
       defaultValue = "60s",
-      converter = Durations.class,
       description = "Time that a cluster may take to recover. Default: ${DEFAULT-VALUE}.")
   private Duration recovery;
 
@@ -193,8 +188,6 @@ public final class MatrixCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print matrix.json to standard output at the end.")
   private boolean json;
-
-  @Spec private CommandSpec spec;
 
   @Override
   public Integer call() {

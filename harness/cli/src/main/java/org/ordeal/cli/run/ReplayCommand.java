@@ -3,9 +3,9 @@ package org.ordeal.cli.run;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.store.RunDirectory;
@@ -14,10 +14,8 @@ import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.run.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal replay}: the executed schedule of a run, once more. */
 @Command(
@@ -28,7 +26,7 @@ import picocli.CommandLine.Spec;
           + " distance and hits the nodes that now have the same roles. The interleaving differs."
     },
     footer = "  ordeal replay store/latest")
-public final class ReplayCommand implements Callable<Integer> {
+public final class ReplayCommand extends Subcommand {
 
   @Parameters(paramLabel = "RUN", description = "A run directory.")
   private Path run;
@@ -63,8 +61,6 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Mixin private SecretOptions secrets;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() {
     RunDirectory stored = RunDirectory.existing(run);
@@ -80,7 +76,7 @@ public final class ReplayCommand implements Callable<Integer> {
     Console console = Console.of(spec, json || dryRun);
     List<Note> caveats = caveats(stored);
     caveats.forEach(note -> console.say(note.sentence()));
-    Invocation invocation = new Invocation(Console.command(spec), store);
+    Invocation invocation = new Invocation(commandLine(), store);
     SingleRun replay = new SingleRun(console, plan, invocation, caveats);
     return dryRun ? replay.dryRun() : replay.run(console.progress());
   }

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.reproduce.Candidate;
@@ -18,7 +17,7 @@ import org.ordeal.campaigns.reproduce.ReproductionReport;
 import org.ordeal.campaigns.reproduce.Signature;
 import org.ordeal.campaigns.reproduce.Variants;
 import org.ordeal.cli.console.Console;
-import org.ordeal.cli.options.Durations;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
@@ -32,10 +31,8 @@ import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.run.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal reproduce}: the smallest schedule that fails as a run did, and how often. */
 @Command(
@@ -51,7 +48,7 @@ import picocli.CommandLine.Spec;
           + " failure did not occur, or the command was interrupted."
     },
     footer = {"  ordeal reproduce store/latest --time 30m", "  ordeal reproduce rocketmq-2706"})
-public final class ReproduceCommand implements Callable<Integer> {
+public final class ReproduceCommand extends Subcommand {
 
   private static final String ALL_BUGS = "known-bugs";
 
@@ -66,7 +63,6 @@ public final class ReproduceCommand implements Callable<Integer> {
       names = "--time",
       paramLabel = "DURATION",
       defaultValue = "1h",
-      converter = Durations.class,
       description = "Time for all runs together. Default: ${DEFAULT-VALUE}.")
   private Duration time;
 
@@ -91,8 +87,6 @@ public final class ReproduceCommand implements Callable<Integer> {
   private @Nullable Path store;
 
   @Mixin private SecretOptions secrets;
-
-  @Spec private CommandSpec spec;
 
   @Override
   public Integer call() {

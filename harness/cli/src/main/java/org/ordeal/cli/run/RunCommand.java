@@ -1,9 +1,9 @@
 package org.ordeal.cli.run;
 
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.RunOptions;
 import org.ordeal.live.manual.LiveServer;
 import org.ordeal.live.manual.RunWatch;
@@ -11,10 +11,8 @@ import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal run}: one workload on one cluster under faults, to a verdict. */
 @Command(
@@ -27,7 +25,7 @@ import picocli.CommandLine.Spec;
       "",
       "The same seed gives the same schedule and messages, but not the same interleaving."
     })
-public final class RunCommand implements Callable<Integer> {
+public final class RunCommand extends Subcommand {
 
   @Parameters(paramLabel = "WORKLOAD", description = "See 'ordeal list workloads'.")
   private String workload;
@@ -52,15 +50,13 @@ public final class RunCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
   private boolean json;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() {
     RunPlan plan = Trials.plan(options.request(workload, seed));
     // A schedule on standard output is one that --schedule reads: nothing else goes there.
     Console console = Console.of(spec, json || dryRun);
     options.likeness().forEach(console::say);
-    Invocation invocation = new Invocation(Console.command(spec), options.store);
+    Invocation invocation = new Invocation(commandLine(), options.store);
     SingleRun run = new SingleRun(console, plan, invocation, options.caveats());
     if (dryRun) {
       return run.dryRun();

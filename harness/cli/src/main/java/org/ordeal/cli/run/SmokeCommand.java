@@ -2,9 +2,9 @@ package org.ordeal.cli.run;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.disk.FuseSupport;
@@ -16,9 +16,7 @@ import org.ordeal.runner.plan.SmokeSchedule;
 import org.ordeal.runner.run.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ordeal smoke}: one fault of each kind on one cluster, for a first verdict. */
 @Command(
@@ -29,7 +27,7 @@ import picocli.CommandLine.Spec;
           + " disk. Each fault waits until the cluster has recovered from the one before."
     },
     footer = "  ordeal smoke --system rocketmq:5.5.0 --topology controller")
-public final class SmokeCommand implements Callable<Integer> {
+public final class SmokeCommand extends Subcommand {
 
   @Mixin private SystemOptions tested;
 
@@ -56,8 +54,6 @@ public final class SmokeCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
   private boolean json;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() {
     Systems.check(tested.system);
@@ -69,7 +65,7 @@ public final class SmokeCommand implements Callable<Integer> {
               + disks.reason());
     }
     Schedule schedule = SmokeSchedule.of(seed, tested.topology != Topology.SINGLE, !withoutDisks);
-    Invocation invocation = new Invocation(Console.command(spec), store);
+    Invocation invocation = new Invocation(commandLine(), store);
     return new SingleRun(console, Trials.plan(request(schedule)), invocation, List.of())
         .run(console.progress());
   }

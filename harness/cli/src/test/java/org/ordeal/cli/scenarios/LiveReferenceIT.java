@@ -21,7 +21,7 @@ import org.ordeal.history.Results;
 import org.ordeal.model.store.RunDirectory;
 
 /** The whole way over the wire, on a NameServer and a broker that the harness did not start. */
-class LiveReferenceTest {
+class LiveReferenceIT {
 
   private static final Path REFERENCE = Path.of("../../reference-broker/target").toAbsolutePath();
 

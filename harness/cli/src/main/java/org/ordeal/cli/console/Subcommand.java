@@ -1,0 +1,29 @@
+package org.ordeal.cli.console;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** A command of {@code ordeal}. Its call returns the exit code. */
+public abstract class Subcommand implements Callable<Integer> {
+
+  @Spec protected CommandSpec spec;
+
+  protected final PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+
+  protected final PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  /** Returns the whole command line, word by word. */
+  protected final List<String> commandLine() {
+    List<String> command = new ArrayList<>(List.of("ordeal"));
+    command.addAll(spec.root().commandLine().getParseResult().originalArgs());
+    return command;
+  }
+}
