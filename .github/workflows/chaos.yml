@@ -23,7 +23,10 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: "25", cache: maven }
-      - run: .ci/run
+      - run: sudo -E env "PATH=$PATH" .ci/run && sudo chown -R "$USER" .
+        env:
+          # It needs the versions of PostgreSQL and RocksDB that Debian 12 has.
+          ORDEAL_CI_MAY_SKIP: DatabasesUnderPowerLossIT
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

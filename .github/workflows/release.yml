@@ -24,7 +24,10 @@ jobs:
           else
             [ -z "$(git ls-remote --tags origin "v$version")" ]
           fi
-      - run: .ci/run
+      - run: sudo -E env "PATH=$PATH" .ci/run && sudo chown -R "$USER" .
+        env:
+          # It needs the versions of PostgreSQL and RocksDB that Debian 12 has.
+          ORDEAL_CI_MAY_SKIP: DatabasesUnderPowerLossIT
       - name: Images, for docker load
         shell: bash
         run: |

@@ -1,0 +1,53 @@
+"""Sums up the reports of all tiers of tests. Ends with 1 where Maven was content, but the gate is not."""
+
+import collections
+import glob
+import os
+import sys
+import xml.etree.ElementTree as tree
+
+OUTCOMES = {
+    "skipped": "SKIPPED",
+    "flakyFailure": "FAILED ONCE, and passed when repeated:",
+    "flakyError": "FAILED ONCE, and passed when repeated:",
+    "failure": "FAILED",
+    "error": "FAILED",
+}
+
+
+def tier(report, name):
+    if "surefire-reports" in report:
+        return "first tier"
+    return "chaos" if "ChaosIT" in name else "integration"
+
+
+def closes_gate(outcome, name):
+    if outcome == "skipped":
+        # Knossos is no dependency of the default build.
+        allowed = ["KnossosTest", *os.environ.get("ORDEAL_CI_MAY_SKIP", "").split()]
+        return name.rpartition(".")[2] not in allowed
+    # A scenario that broke a promise once has found a bug, whatever its second run showed.
+    return outcome in ("failure", "error") or (outcome == "flakyFailure" and "Scenarios" in name)
+
+
+def reason(element):
+    # Surefire has the reason as a message or, with the exception's class before it, as text.
+    said = (element.get("message") or element.text or "").removeprefix("org.opentest4j.TestAbortedException:")
+    return " ".join(said.split())[:500] or "no reason given"
+
+
+tests = collections.Counter()
+lines = []
+for report in sorted(glob.glob("**/target/*-reports/TEST-*.xml", recursive=True)):
+    for case in tree.parse(report).getroot().iter("testcase"):
+        name = case.get("classname")
+        tests[tier(report, name)] += 1
+        for outcome, words in OUTCOMES.items():
+            for found in case.findall(outcome)[:1]:
+                line = f"[ci] {words} {name}.{case.get('name')}: {reason(found)}"
+                lines.append((closes_gate(outcome, name), line))
+
+print("[ci] tests: " + ", ".join(f"{name} {count}" for name, count in tests.items()))
+for _, line in sorted(lines):
+    print(line)
+sys.exit(1 if len(tests) < 3 or any(closes for closes, _ in lines) else 0)

@@ -1,0 +1,13 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directory: /
+    schedule: { interval: weekly }
+    groups:
+      libraries: { patterns: ["*"], update-types: [minor, patch] }
+    ignore:
+      # The tests need these exact releases.
+      - dependency-name: "org.apache.rocketmq:*"
+  - package-ecosystem: github-actions
+    directory: /
+    schedule: { interval: monthly }
