@@ -1,6 +1,7 @@
 package org.ordeal.faults;
 
 import eu.rekawek.toxiproxy.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,4 +84,9 @@ public interface FaultEnvironment {
 
   /** Nanoseconds since the start of the run. */
   long nanos();
+
+  /** Lets time pass on the clock of {@link #nanos}. */
+  default void sleep(Duration time) throws InterruptedException {
+    Thread.sleep(time);
+  }
 }

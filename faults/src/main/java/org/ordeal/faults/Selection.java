@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
@@ -24,7 +23,7 @@ public final class Selection {
   /** Time that a fault waits for a group to have a leader that it can hit. */
   private static final Duration LEADER_BOUND = Duration.ofSeconds(15);
 
-  private static final long LOOK_NANOS = Duration.ofMillis(50).toNanos();
+  private static final Duration LOOK = Duration.ofMillis(50);
 
   private static final List<TargetOption> OPTIONS =
       List.of(
@@ -207,6 +206,7 @@ public final class Selection {
           "The target new-leader selects nobody: no other fault has hit a broker yet.");
     }
     return await(
+        environment,
         () -> environment.leader(group.get()).filter(name -> !order.hitByOthers().contains(name)),
         "No broker of %s took the place of %s"
             .formatted(group.get(), String.join(", ", order.hitByOthers())));
@@ -214,7 +214,7 @@ public final class Selection {
 
   private static String controllerLeader(FaultEnvironment environment)
       throws FaultException, InterruptedException {
-    return await(environment::controllerLeader, "No controller claimed to lead");
+    return await(environment, environment::controllerLeader, "No controller claimed to lead");
   }
 
   /** The leader of a group that is drawn; waits a while for there to be one. */
@@ -232,6 +232,7 @@ public final class Selection {
   public static String leaderOf(FaultEnvironment environment, String group)
       throws FaultException, InterruptedException {
     return await(
+        environment,
         () -> environment.leader(group),
         "The group %s has no leader: no broker claimed to lead it".formatted(group));
   }
@@ -255,21 +256,18 @@ public final class Selection {
     Optional<String> ask() throws InterruptedException;
   }
 
-  private static String await(Question question, String complaint)
+  private static String await(FaultEnvironment environment, Question question, String complaint)
       throws FaultException, InterruptedException {
-    long deadline = System.nanoTime() + LEADER_BOUND.toNanos();
+    long deadline = environment.nanos() + LEADER_BOUND.toNanos();
     while (true) {
       Optional<String> answer = question.ask();
       if (answer.isPresent()) {
         return answer.get();
       }
-      if (System.nanoTime() > deadline) {
+      if (environment.nanos() > deadline) {
         throw new FaultException("%s within %d s.".formatted(complaint, LEADER_BOUND.toSeconds()));
       }
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
-      LockSupport.parkNanos(LOOK_NANOS);
+      environment.sleep(LOOK);
     }
   }
 

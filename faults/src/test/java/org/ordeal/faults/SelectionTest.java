@@ -3,6 +3,7 @@ package org.ordeal.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -82,6 +83,7 @@ class SelectionTest {
   }
 
   private static final class Group implements FaultEnvironment {
+    private long nanos;
 
     /** The leaders of the next questions; n1 after these. */
     final List<String> leaders = new ArrayList<>();
@@ -122,7 +124,12 @@ class SelectionTest {
 
     @Override
     public long nanos() {
-      return 0;
+      return nanos;
+    }
+
+    @Override
+    public void sleep(Duration time) {
+      nanos += time.toNanos();
     }
   }
 

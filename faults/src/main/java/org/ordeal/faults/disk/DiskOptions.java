@@ -142,22 +142,6 @@ public record DiskOptions(
         link);
   }
 
-  /** The same, with or without the flush on replace. */
-  public DiskOptions withFlushOnReplace(boolean flush) {
-    return new DiskOptions(
-        name,
-        backing,
-        mountPoint,
-        metadata,
-        dataAgeMillis,
-        metadataAgeMillis,
-        dirtyBytes,
-        flush,
-        hostSync,
-        capacityBytes,
-        link);
-  }
-
   /** The same, with or without a host's sync behind each of the disk's. */
   public DiskOptions withHostSync(boolean sync) {
     return new DiskOptions(
@@ -171,22 +155,6 @@ public record DiskOptions(
         flushOnReplace,
         sync,
         capacityBytes,
-        link);
-  }
-
-  /** The same with a size. */
-  public DiskOptions withCapacity(long bytes) {
-    return new DiskOptions(
-        name,
-        backing,
-        mountPoint,
-        metadata,
-        dataAgeMillis,
-        metadataAgeMillis,
-        dirtyBytes,
-        flushOnReplace,
-        hostSync,
-        bytes,
         link);
   }
 

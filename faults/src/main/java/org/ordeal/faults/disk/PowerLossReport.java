@@ -17,11 +17,6 @@ public record PowerLossReport(long beganNanos, long cutNanos, long endedNanos, L
     disks = List.copyOf(disks);
   }
 
-  /** Returns whether anything at all was lost. */
-  public boolean lostAnything() {
-    return disks.stream().anyMatch(d -> d.pagesLost() > 0 || d.metadataLost() > 0);
-  }
-
   /**
    * Losses of one disk. Dirty pages of memory maps that the kernel had not yet handed to the disk
    * are not in these counts: they arrive after the cut and are counted in {@link

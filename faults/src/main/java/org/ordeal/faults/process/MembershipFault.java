@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.GroupCommands;
@@ -100,7 +99,7 @@ public final class MembershipFault extends GroupFault {
      */
     private void change(boolean belongs) throws FaultException, InterruptedException {
       GroupCommands commands = commands(environment);
-      long begun = System.nanoTime();
+      long begun = environment.nanos();
       while (true) {
         try {
           // While the member is out, a group without a leader may be the fault's own doing.
@@ -111,7 +110,7 @@ public final class MembershipFault extends GroupFault {
           if (members.containsKey(member.name()) == belongs) {
             return;
           }
-          if (System.nanoTime() - begun > bound.toNanos()) {
+          if (environment.nanos() - begun > bound.toNanos()) {
             throw new FaultException(
                 "%s %s %s as a member after %d s."
                     .formatted(
@@ -129,10 +128,10 @@ public final class MembershipFault extends GroupFault {
           }
         } catch (FaultException refused) {
           log.add(member.name(), String.valueOf(refused.getMessage()));
-          if (System.nanoTime() - begun > bound.toNanos()) {
+          if (environment.nanos() - begun > bound.toNanos()) {
             throw refused;
           }
-          TimeUnit.SECONDS.sleep(1);
+          environment.sleep(Duration.ofSeconds(1));
         }
       }
     }

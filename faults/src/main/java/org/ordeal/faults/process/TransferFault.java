@@ -3,7 +3,6 @@ package org.ordeal.faults.process;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
@@ -25,7 +24,7 @@ public final class TransferFault extends GroupFault {
   /** Time after a command until the group has a leader again, whoever that is. */
   private static final Duration SETTLED = Duration.ofSeconds(3);
 
-  private static final long LOOK_MILLIS = 50;
+  private static final Duration LOOK = Duration.ofMillis(50);
 
   public TransferFault() {
     super(
@@ -78,32 +77,32 @@ public final class TransferFault extends GroupFault {
 
     /** Asks again where the group went back to a leader of before, as one that is busy does. */
     private boolean handOver(PlannedNode successor) throws FaultException, InterruptedException {
-      long begun = System.nanoTime();
+      long begun = environment.nanos();
       PlannedNode leader = leaderOf(environment, successor);
       boolean accepted = false; // Else the successor has won an election that had another cause.
-      while (!leader.equals(successor) && System.nanoTime() - begun < BOUND.toNanos()) {
+      while (!leader.equals(successor) && environment.nanos() - begun < BOUND.toNanos()) {
         try {
           commands(environment).transferLeadership(leader, successor);
           accepted = true;
           awaitLeader(successor);
         } catch (FaultException refused) {
           log.add(leader.name(), String.valueOf(refused.getMessage()));
-          TimeUnit.SECONDS.sleep(1);
+          environment.sleep(Duration.ofSeconds(1));
         }
         leader = recoveredLeaderOf(environment, successor);
       }
       log.add(
           successor.group(),
           "is led by %s %.1f s after the command"
-              .formatted(leader.name(), (System.nanoTime() - begun) / 1e9));
+              .formatted(leader.name(), (environment.nanos() - begun) / 1e9));
       return accepted && leader.equals(successor);
     }
 
     private void awaitLeader(PlannedNode successor) throws InterruptedException {
-      long begun = System.nanoTime();
+      long begun = environment.nanos();
       while (environment.leader(successor.group()).filter(successor.name()::equals).isEmpty()
-          && System.nanoTime() - begun < SETTLED.toNanos()) {
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+          && environment.nanos() - begun < SETTLED.toNanos()) {
+        environment.sleep(LOOK);
       }
     }
 

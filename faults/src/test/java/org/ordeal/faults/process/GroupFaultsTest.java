@@ -143,6 +143,7 @@ class GroupFaultsTest {
   }
 
   private static final class Group implements FaultEnvironment, GroupCommands {
+    private long nanos;
     private final List<Node> nodes = List.of(new Node("n0"), new Node("n1"), new Node("n2"));
     private final Map<String, String> members =
         new TreeMap<>(Map.of("n0", "n0:40911", "n1", "n1:40911", "n2", "n2:40911"));
@@ -220,7 +221,12 @@ class GroupFaultsTest {
 
     @Override
     public long nanos() {
-      return System.nanoTime();
+      return nanos;
+    }
+
+    @Override
+    public void sleep(Duration time) {
+      nanos += time.toNanos();
     }
   }
 

@@ -19,7 +19,6 @@ public final class Libc {
   public static final int O_CREAT = 0x40;
   public static final int O_EXCL = 0x80;
   public static final int O_CLOEXEC = 0x80000;
-  public static final int SEEK_SET = 0;
   public static final int SEEK_DATA = 3;
   public static final int SEEK_HOLE = 4;
   public static final int FALLOC_FL_KEEP_SIZE = 1;

@@ -1,6 +1,7 @@
 package org.ordeal.runner.nemesis;
 
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -71,5 +72,10 @@ public final class Brokers implements FaultEnvironment {
   @Override
   public long nanos() {
     return clock.nanos();
+  }
+
+  @Override
+  public void sleep(Duration time) throws InterruptedException {
+    clock.sleep(time);
   }
 }

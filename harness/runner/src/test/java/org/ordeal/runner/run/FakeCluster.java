@@ -2,6 +2,7 @@ package org.ordeal.runner.run;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -182,6 +183,11 @@ final class FakeCluster implements RunningCluster {
   @Override
   public long nanos() {
     return world.clock.nanos();
+  }
+
+  @Override
+  public void sleep(Duration time) throws InterruptedException {
+    world.clock.sleep(time);
   }
 
   @Override
