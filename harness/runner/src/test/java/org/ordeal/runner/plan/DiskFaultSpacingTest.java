@@ -1,4 +1,6 @@
 package org.ordeal.runner.plan;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.faults.storage.DiskLinkFault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +21,16 @@ class DiskFaultSpacingTest {
 
   private static List<Entry> apart(Entry... entries) {
     return DiskFaultSpacing.of(new Schedule(1, 100_000, List.of(entries))).faults();
+  }
+
+@Test
+  void shouldSpaceExactlyTheFaultsThatThePromiseCountsAsOne() {
+    Entry first = entry(10_000, 1_000, "disk-link", "n0");
+    Entry soon = entry(20_000, 1_000, "disk-link", "n1");
+    FaultTraits breaking = new DiskLinkFault().traits(Map.of("toxic", "timeout"));
+
+    assertThat(apart(first, soon)).hasSize(2);
+    assertThat(apart(first.declaring(breaking), soon.declaring(breaking))).hasSize(1);
   }
 
   @Test

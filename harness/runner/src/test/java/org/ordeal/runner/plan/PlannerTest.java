@@ -1,4 +1,7 @@
 package org.ordeal.runner.plan;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.FaultTraits;
+import java.io.IOException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -32,6 +35,22 @@ class PlannerTest {
 
   private final Planner planner =
       new Planner(CATALOGUE, FakeFault.members(3), EnumSet.allOf(FaultRequirement.class));
+
+@Test
+  void shouldTakeTraitsFromTheFaultAndNotFromAScheduleFile() {
+    Schedule.Entry edited = new Schedule.Entry(1_000, 500, "kill", FaultTarget.ONE, List.of("n0"), Map.of()).declaring(FaultTraits.of(Trait.LOSES_DISK));
+
+    Schedule declared = planner.declare(new Schedule(1, 10_000, List.of(edited)));
+
+    assertThat(declared.faults().getFirst().traits().effects()).containsExactly(Trait.ENDS_PROCESS);
+  }
+
+  @Test
+  void shouldRefuseAnUnknownTargetInAScheduleFile(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("schedule.json"), GOLDEN.replace("halves", "halfs"));
+
+    assertThatThrownBy(() -> ScheduleFile.read(file)).hasMessageContaining("has the unknown target 'halfs'");
+  }
 
   @Test
   void shouldGiveTheSameScheduleForTheSameSeed() {

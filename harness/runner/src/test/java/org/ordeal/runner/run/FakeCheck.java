@@ -19,6 +19,18 @@ import org.ordeal.history.Verdict;
 
 /** Which acknowledged sends did the drain not return? Every fault explains each of them. */
 final class FakeCheck implements HistoryCheck {
+
+  private final String fault;
+
+  FakeCheck() {
+    this("power-loss");
+  }
+
+  /** Makes one that names this fault as the explanation. */
+  FakeCheck(String fault) {
+    this.fault = fault;
+  }
+
   @Override
   public String name() {
     return "durability";
@@ -71,6 +83,6 @@ final class FakeCheck implements HistoryCheck {
                     AnomalyKind.LOST,
                     missing.size(),
                     List.of(
-                        new Explanation.Candidate(LossCause.UNSYNCED, "power-loss", 0, 0, 1)))));
+                        new Explanation.Candidate(LossCause.UNSYNCED, fault, 0, 0, 1)))));
   }
 }

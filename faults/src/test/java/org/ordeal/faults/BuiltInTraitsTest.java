@@ -1,0 +1,61 @@
+package org.ordeal.faults;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.OlderFaults;
+import org.ordeal.history.FaultTraits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.Map;
+
+
+/** Tests the traits that the built-in faults declare. */
+class BuiltInTraitsTest {
+
+  @Test
+  void shouldDeclareTraitsAndAWordingForEveryFault() {
+    assertThat(FaultRegistry.all()).isNotEmpty().allSatisfy(fault -> {
+      FaultTraits traits = fault.traits(Map.of());
+      assertThat(traits.effects()).as(fault.name()).doesNotContain(Trait.UNKNOWN);
+      assertThat(traits.wording()).as(fault.name()).contains("{nodes}");
+    });
+  }
+
+  @Test
+  void shouldGiveOlderRunsTheSameTraits() {
+    assertThat(FaultRegistry.all())
+        .filteredOn(fault -> !OlderFaults.traits(fault.name(), Map.of()).has(Trait.UNKNOWN))
+        .hasSize(25)
+        .allSatisfy(fault -> assertThat(OlderFaults.traits(fault.name(), Map.of()).effects()).as(fault.name()).isEqualTo(fault.traits(Map.of()).effects()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "disk-error, operation, fsync, nothing, true, false",
+    "disk-error, operation, write, restart, true, true",
+    "disk-error, operation, read, reboot, true, true",
+    "disk-error, operation, read, restart, false, true",
+    "disk-error, operation, read, nothing, false, false",
+    "disk-link, toxic, latency, reboot, false, false",
+    "disk-link, toxic, bandwidth, reboot, false, false",
+    "disk-link, toxic, timeout, nothing, true, false",
+    "disk-link, toxic, reset_peer, reboot, true, true"
+  })
+  void shouldDropDataOnlyWhereSyncsFailOrTheDiskIsReplaced(String fault, String attribute, String value, String after, boolean drops, boolean kills) {
+    Map<String, Object> attributes = Map.of(attribute, value, "after", after);
+    FaultTraits traits = FaultRegistry.named(fault).orElseThrow().traits(attributes);
+
+    assertThat(traits.dropsUnsynced()).isEqualTo(drops);
+    assertThat(traits.has(Trait.ENDS_PROCESS)).isEqualTo(kills);
+    assertThat(OlderFaults.traits(fault, attributes).effects()).isEqualTo(traits.effects());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"fsync, Syncs", "write, Writes", "read, Reads"})
+  void shouldNameTheOperationsThatFailed(String operation, String word) {
+    Fault fault = FaultRegistry.named("disk-error").orElseThrow();
+
+    assertThat(fault.traits(Map.of("operation", operation)).wording()).startsWith(word + " of the disk");
+  }
+}

@@ -1,0 +1,127 @@
+package org.ordeal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.function.UnaryOperator;
+import java.util.List;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.Results;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.checks.CheckBudget;
+
+
+/** Judges two stored runs, each with a loss in a fail-over, under faults of different traits. */
+class JudgeOfTraitsTest {
+
+  @TempDir private Path scratch;
+
+  @ParameterizedTest
+  @CsvSource({
+    "deposes-leader, PASS, This is permitted",
+    "silences, PASS, This is permitted",
+    "slows-network, PASS, This is permitted",
+    "unknown, UNKNOWN, does not say what the fault gc-pause can do",
+    "of-a-later-version, UNKNOWN, does not say what the fault gc-pause can do"
+  })
+  void shouldJudgeAPlugInByTheTraitsThatTheRunStored(String trait, Verdict verdict, String why) throws IOException {
+    Results results = judge("gc-pause", declaring(trait));
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
+    assertThat(results.reason()).contains(why);
+  }
+
+  @Test
+  void shouldLeaveALossOpenUnderAPlugInOfAnOlderRun() throws IOException {
+    assertThat(judge("gc-pause", text -> text).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldLeaveItOpenAlsoWhereThePromiseWasToKeep() throws IOException {
+    Results results = judge("gc-pause", text -> text.replace("\"promiseKeeps\": false", "\"promiseKeeps\": true"));
+
+    assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"keeps, true, FAIL", "none, false, PASS"})
+  void shouldNeedNoTraitsWhereTheRequirementDecides(String requirement, boolean keeps, Verdict verdict) throws IOException {
+    Results results = judge("gc-pause", text -> text.replace("documented", requirement).replace("\"promiseKeeps\": false", "\"promiseKeeps\": " + keeps));
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
+  }
+
+  @Test
+  void shouldFailALossThatNotEvenAnUnknownFaultCanExplain() throws IOException {
+    // The fault hits a follower, and the leader stays.
+    Results results = judge("gc-pause", text -> withoutFailOver(text).replace("\"nodes\": [\"n0\"]", "\"nodes\": [\"n2\"]"));
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.FAIL);
+  }
+
+  @Test
+  void shouldKnowTheBuiltInFaultsOfAnOlderRun() throws IOException {
+    Results results = judge("gc-pause", text -> text.replace("gc-pause", "pause"));
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
+    assertThat(results.reason()).startsWith("n0 was frozen from 5.0 to 30.1 s.");
+  }
+
+  @Test
+  void shouldPreferStoredTraitsToThoseOfTheName() throws IOException {
+    Results results = judge("gc-pause", text -> declaring("unknown").apply(text).replace("gc-pause", "pause"));
+
+    assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"latency", "bandwidth", "slow-fsync", "disk-slow", "disk-full", "pause"})
+  void shouldPermitALossInAFailOverWhateverFaultCausedIt(String fault) throws IOException {
+    Results results = judge("latency", text -> text.replace("latency", fault));
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
+    assertThat(results.reason()).contains("This is permitted");
+  }
+
+  @Test
+  void shouldFailALossUnderLatencyWhereNoFailOverWasSeen() throws IOException {
+    Results results = judge("latency", JudgeOfTraitsTest::withoutFailOver);
+
+    assertThat(results.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(results.reason()).contains("No fault explains it");
+  }
+
+  @Test
+  void shouldNotBlameTheLatencyOfAClientForAFailOver() throws IOException {
+    Results results = judge("latency", text -> text.replace("\"nodes\":[\"n0\"]", "\"nodes\":[\"c0\"]"));
+
+    assertThat(results.verdict()).isEqualTo(Verdict.FAIL);
+  }
+
+  /** Makes n0 the leader in every report of a role, and the others followers. */
+  private static String withoutFailOver(String text) {
+    return text.replaceAll("(\"n0\",[^}\n]*\"role\": ?)\"\\w+\"", "$1\"leader\"")
+        .replaceAll("(\"n1\",[^}\n]*\"role\": ?)\"\\w+\"", "$1\"follower\"");
+  }
+
+  /** Adds a trait to the fault's events and to its record. */
+  private static UnaryOperator<String> declaring(String trait) {
+    String list = "[\"" + trait + "\"]";
+    return text -> text.replace("\"stage\":", "\"traits\": " + list + ", \"stage\":")
+        .replace("\"took\":", "\"traits\": {\"effects\": " + list + "}, \"took\":");
+  }
+
+  private Results judge(String name, UnaryOperator<String> change) throws IOException {
+    Path stored = Path.of("src/test/resources/org/ordeal/verdict/traits", name);
+    for (String file : List.of("run.json", "results.json", "history.jsonl")) {
+      Files.writeString(scratch.resolve(file), change.apply(Files.readString(stored.resolve(file))));
+    }
+    return Judge.of(RunDirectory.existing(scratch)).judge(CheckBudget.standard());
+  }
+}
