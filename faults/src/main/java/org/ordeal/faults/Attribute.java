@@ -1,6 +1,7 @@
 package org.ordeal.faults;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,11 @@ public record Attribute(
       throw new IllegalArgumentException(
           "The attribute %s must be a number, not '%s'.".formatted(name, given), e);
     }
+  }
+
+  /** Returns a whole number among the values of attributes; 0 where there is none of that name. */
+  public static long longValue(Map<String, Object> values, String name) {
+    return values.get(name) instanceof Number number ? number.longValue() : 0;
   }
 
   private static String plain(@Nullable Double bound) {

@@ -89,6 +89,16 @@ public interface Fault {
   }
 
   /**
+   * Returns an order with the nodes that it means now, and with every attribute.
+   *
+   * @throws FaultException where it wants a leader and there is none for a while
+   */
+  default Order resolve(FaultEnvironment environment, Order order)
+      throws FaultException, InterruptedException {
+    return order.with(complete(order.attributes()), Selection.resolve(environment, order));
+  }
+
+  /**
    * Injects the fault and returns once it is in force and its first evidence was taken.
    *
    * @throws FaultException where it could not be injected; whatever was half done has been undone

@@ -39,4 +39,9 @@ public record Order(
       long seed) {
     this(id, target, nodes, attributes, seed, List.of());
   }
+
+  /** Returns the same order with other attributes and nodes. */
+  public Order with(Map<String, Object> otherAttributes, List<String> otherNodes) {
+    return new Order(id, target, otherNodes, otherAttributes, seed, hitByOthers);
+  }
 }

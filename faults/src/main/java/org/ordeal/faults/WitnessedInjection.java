@@ -19,18 +19,19 @@ public abstract class WitnessedInjection implements Injection {
   /** Takes down what is seen of it. */
   protected final EvidenceLog log;
 
-  private final Map<String, Object> attributes;
+  /** The order that it carries out, as {@link Fault#resolve} returns it. */
+  protected final Order order;
+
   private volatile long startNanos;
   private volatile boolean took;
   private volatile boolean healed;
 
   /** In force from now on, as long as {@link #began} is not called. */
-  protected WitnessedInjection(
-      FaultEnvironment environment, List<String> nodes, Map<String, Object> attributes) {
+  protected WitnessedInjection(FaultEnvironment environment, Order order) {
     this.environment = environment;
-    this.hit = nodes.stream().<TargetNode>map(environment::target).toList();
+    this.hit = order.nodes().stream().<TargetNode>map(environment::target).toList();
     this.log = new EvidenceLog(environment);
-    this.attributes = Map.copyOf(attributes);
+    this.order = order;
     this.startNanos = environment.nanos();
   }
 
@@ -57,7 +58,7 @@ public abstract class WitnessedInjection implements Injection {
 
   @Override
   public final Map<String, Object> attributes() {
-    return attributes;
+    return order.attributes();
   }
 
   @Override
@@ -78,6 +79,12 @@ public abstract class WitnessedInjection implements Injection {
   @Override
   public final List<Evidence> evidence() {
     return log.entries();
+  }
+
+  /** Waits until these nodes serve again, see {@link NodeActions#awaitServing}. */
+  protected final void awaitServing(List<? extends TargetNode> nodes)
+      throws NotRecoveredException, InterruptedException {
+    NodeActions.awaitServing(nodes, "every port", log);
   }
 
   /** The fault is in force from now on. */

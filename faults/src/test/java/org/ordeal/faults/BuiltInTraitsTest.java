@@ -1,25 +1,28 @@
 package org.ordeal.faults;
-import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.OlderFaults;
-import org.ordeal.history.FaultTraits;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Map;
-
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.OlderFaults;
 
 /** Tests the traits that the built-in faults declare. */
 class BuiltInTraitsTest {
 
   @Test
   void shouldDeclareTraitsAndAWordingForEveryFault() {
-    assertThat(FaultRegistry.all()).isNotEmpty().allSatisfy(fault -> {
-      FaultTraits traits = fault.traits(Map.of());
-      assertThat(traits.effects()).as(fault.name()).doesNotContain(Trait.UNKNOWN);
-      assertThat(traits.wording()).as(fault.name()).contains("{nodes}");
-    });
+    assertThat(FaultRegistry.all())
+        .isNotEmpty()
+        .allSatisfy(
+            fault -> {
+              FaultTraits traits = fault.traits(Map.of());
+              assertThat(traits.effects()).as(fault.name()).doesNotContain(Trait.UNKNOWN);
+              assertThat(traits.wording()).as(fault.name()).contains("{nodes}");
+            });
   }
 
   @Test
@@ -27,7 +30,11 @@ class BuiltInTraitsTest {
     assertThat(FaultRegistry.all())
         .filteredOn(fault -> !OlderFaults.traits(fault.name(), Map.of()).has(Trait.UNKNOWN))
         .hasSize(25)
-        .allSatisfy(fault -> assertThat(OlderFaults.traits(fault.name(), Map.of()).effects()).as(fault.name()).isEqualTo(fault.traits(Map.of()).effects()));
+        .allSatisfy(
+            fault ->
+                assertThat(OlderFaults.traits(fault.name(), Map.of()).effects())
+                    .as(fault.name())
+                    .isEqualTo(fault.traits(Map.of()).effects()));
   }
 
   @ParameterizedTest
@@ -42,7 +49,8 @@ class BuiltInTraitsTest {
     "disk-link, toxic, timeout, nothing, true, false",
     "disk-link, toxic, reset_peer, reboot, true, true"
   })
-  void shouldDropDataOnlyWhereSyncsFailOrTheDiskIsReplaced(String fault, String attribute, String value, String after, boolean drops, boolean kills) {
+  void shouldDropDataOnlyWhereSyncsFailOrTheDiskIsReplaced(
+      String fault, String attribute, String value, String after, boolean drops, boolean kills) {
     Map<String, Object> attributes = Map.of(attribute, value, "after", after);
     FaultTraits traits = FaultRegistry.named(fault).orElseThrow().traits(attributes);
 
@@ -56,6 +64,7 @@ class BuiltInTraitsTest {
   void shouldNameTheOperationsThatFailed(String operation, String word) {
     Fault fault = FaultRegistry.named("disk-error").orElseThrow();
 
-    assertThat(fault.traits(Map.of("operation", operation)).wording()).startsWith(word + " of the disk");
+    assertThat(fault.traits(Map.of("operation", operation)).wording())
+        .startsWith(word + " of the disk");
   }
 }

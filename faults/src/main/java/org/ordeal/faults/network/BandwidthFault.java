@@ -26,6 +26,6 @@ public final class BandwidthFault extends NodeLinksFault {
 
   @Override
   Effect effect(Map<String, Object> attributes) {
-    return new Effect.Narrowing(number(attributes, RATE));
+    return new Effect.Narrowing(Attribute.longValue(attributes, RATE));
   }
 }

@@ -28,6 +28,7 @@ public final class LatencyFault extends NodeLinksFault {
 
   @Override
   Effect effect(Map<String, Object> attributes) {
-    return new Effect.Delay(number(attributes, LATENCY), number(attributes, JITTER));
+    return new Effect.Delay(
+        Attribute.longValue(attributes, LATENCY), Attribute.longValue(attributes, JITTER));
   }
 }

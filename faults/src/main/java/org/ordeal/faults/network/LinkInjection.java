@@ -11,16 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Link;
+import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
+import org.ordeal.faults.Order;
 import org.ordeal.faults.WitnessedInjection;
 
 /** One effect on some streams of some links. */
@@ -30,7 +28,6 @@ final class LinkInjection extends WitnessedInjection {
   private static final Duration HEALED_BOUND = Duration.ofSeconds(20);
   private static final String SEPARATOR = "-";
 
-  private final String id;
   private final Effect effect;
   private final Map<Link, Set<ToxicDirection>> streams;
 
@@ -41,25 +38,18 @@ final class LinkInjection extends WitnessedInjection {
 
   private LinkInjection(
       FaultEnvironment environment,
-      String id,
-      List<String> nodes,
-      Map<String, Object> attributes,
+      Order order,
       Effect effect,
       Map<Link, Set<ToxicDirection>> streams) {
-    super(environment, nodes, attributes);
-    this.id = id;
+    super(environment, order);
+
     this.effect = effect;
     this.streams = streams;
   }
 
   /** Puts an effect on every stream that carries what is said on some ways. */
   static LinkInjection onWays(
-      FaultEnvironment environment,
-      String id,
-      List<String> nodes,
-      Map<String, Object> attributes,
-      Effect effect,
-      Set<DirectedLink> ways)
+      FaultEnvironment environment, Order order, Effect effect, Set<DirectedLink> ways)
       throws FaultException, InterruptedException {
     Map<Link, Set<ToxicDirection>> streams = new LinkedHashMap<>();
     for (DirectedLink way : ways) {
@@ -77,10 +67,9 @@ final class LinkInjection extends WitnessedInjection {
     if (streams.isEmpty()) {
       throw new FaultException(
           "There is no link between the nodes that the fault should separate: %s."
-              .formatted(String.join(", ", nodes)));
+              .formatted(String.join(", ", order.nodes())));
     }
-    LinkInjection injection =
-        new LinkInjection(environment, id, nodes, attributes, effect, streams);
+    LinkInjection injection = new LinkInjection(environment, order, effect, streams);
     injection.apply();
     return injection;
   }
@@ -97,7 +86,6 @@ final class LinkInjection extends WitnessedInjection {
             for (ToxicDirection stream : streams.getOrDefault(link, Set.of())) {
               effect.apply(link.proxy().toxics(), toxicName(stream), stream);
             }
-            return link;
           });
     } catch (FaultException e) {
       removeToxics();
@@ -177,11 +165,10 @@ final class LinkInjection extends WitnessedInjection {
           // Asked for first: one that was never added, or is gone already, must not hinder the
           // rest.
           for (Toxic toxic : link.proxy().toxics().getAll()) {
-            if (toxic.getName().startsWith(id + SEPARATOR)) {
+            if (toxic.getName().startsWith(order.id() + SEPARATOR)) {
               toxic.remove();
             }
           }
-          return link;
         });
   }
 
@@ -190,7 +177,7 @@ final class LinkInjection extends WitnessedInjection {
     Observations settled = new Observations();
     for (Link link : streams.keySet()) {
       List<String> toxics = toxicsOn(link);
-      if (toxics.stream().anyMatch(name -> name.startsWith(id + SEPARATOR))) {
+      if (toxics.stream().anyMatch(name -> name.startsWith(order.id() + SEPARATOR))) {
         throw new FaultException(
             "%s is not healed: its proxy still has the toxics %s."
                 .formatted(link.label(), String.join(", ", toxics)));
@@ -257,55 +244,29 @@ final class LinkInjection extends WitnessedInjection {
 
   private static Map<Link, Link.Probe> probe(List<Link> links, int payloadBytes, Duration atMost)
       throws FaultException, InterruptedException {
-    Map<Link, Link.Probe> probes = new LinkedHashMap<>();
-    List<Callable<Link.Probe>> calls =
-        links.stream()
-            .<Callable<Link.Probe>>map(link -> () -> link.probe(payloadBytes, atMost))
-            .toList();
-    List<Link.Probe> results = all(calls);
-    for (int i = 0; i < links.size(); i++) {
-      probes.put(links.get(i), results.get(i));
-    }
-    return probes;
+    Map<Link, Link.Probe> results = new ConcurrentHashMap<>();
+    NodeActions.<Link>onEach(links, link -> results.put(link, link.probe(payloadBytes, atMost)));
+    Map<Link, Link.Probe> inOrder = new LinkedHashMap<>();
+    links.forEach(link -> inOrder.put(link, results.get(link)));
+    return inOrder;
   }
 
   private interface OnLink {
-    Link on(Link link) throws IOException;
+    void on(Link link) throws IOException;
   }
 
   private void onEachLink(OnLink action) throws FaultException, InterruptedException {
-    all(
-        streams.keySet().stream()
-            .<Callable<Link>>map(
-                link ->
-                    () -> {
-                      try {
-                        return action.on(link);
-                      } catch (IOException e) {
-                        throw new FaultException(
-                            "The proxy of %s could not be changed: %s."
-                                .formatted(link.label(), e.getMessage()),
-                            e);
-                      }
-                    })
-            .toList());
-  }
-
-  /** Calls all at once and waits for every one; the first failure is thrown when all have ended. */
-  private static <T> List<T> all(List<Callable<T>> calls)
-      throws FaultException, InterruptedException {
-    List<T> results = new ArrayList<>();
-    try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<T> done : each.invokeAll(calls)) {
-        results.add(done.get());
-      }
-      return results;
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof FaultException cause) {
-        throw cause;
-      }
-      throw new FaultException("A link could not be reached: " + e.getCause(), e);
-    }
+    NodeActions.<Link>onEach(
+        streams.keySet(),
+        link -> {
+          try {
+            action.on(link);
+          } catch (IOException e) {
+            throw new FaultException(
+                "The proxy of %s could not be changed: %s.".formatted(link.label(), e.getMessage()),
+                e);
+          }
+        });
   }
 
   private static long swallowed(Link link) {
@@ -313,7 +274,7 @@ final class LinkInjection extends WitnessedInjection {
   }
 
   private String toxicName(ToxicDirection stream) {
-    return id + SEPARATOR + stream.name().toLowerCase(java.util.Locale.ROOT);
+    return order.id() + SEPARATOR + stream.name().toLowerCase(java.util.Locale.ROOT);
   }
 
   private static String words(Link.Probe probe) {

@@ -32,20 +32,13 @@ abstract class NodeLinksFault extends DescribedFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    List<String> nodes = Selection.resolve(environment, order);
+    Order resolved = resolve(environment, order);
     List<String> everybody =
         Selection.members(environment).stream().map(PlannedNode::name).toList();
     return LinkInjection.onWays(
         environment,
-        order.id(),
-        nodes,
-        attributes,
-        effect(attributes),
-        DirectedLink.between(nodes, everybody));
-  }
-
-  static long number(Map<String, Object> attributes, String name) {
-    return ((Number) attributes.getOrDefault(name, 0L)).longValue();
+        resolved,
+        effect(resolved.attributes()),
+        DirectedLink.between(resolved.nodes(), everybody));
   }
 }

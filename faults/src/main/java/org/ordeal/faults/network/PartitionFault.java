@@ -167,9 +167,7 @@ public final class PartitionFault extends DescribedFault {
     }
     return LinkInjection.onWays(
         environment,
-        order.id(),
-        nodes,
-        attributes,
+        order.with(attributes, nodes),
         new Effect.Silence(),
         ways(members, order.target(), nodes));
   }

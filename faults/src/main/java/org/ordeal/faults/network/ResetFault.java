@@ -26,6 +26,6 @@ public final class ResetFault extends NodeLinksFault {
 
   @Override
   Effect effect(Map<String, Object> attributes) {
-    return new Effect.Reset(number(attributes, AFTER));
+    return new Effect.Reset(Attribute.longValue(attributes, AFTER));
   }
 }

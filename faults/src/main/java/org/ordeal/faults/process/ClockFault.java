@@ -16,6 +16,7 @@ import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.WallClock;
+import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
@@ -61,9 +62,7 @@ public final class ClockFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Shifting shifting =
-        new Shifting(environment, order.id(), Selection.resolve(environment, order), attributes);
+    Shifting shifting = new Shifting(environment, resolve(environment, order));
     shifting.apply();
     return shifting;
   }
@@ -72,26 +71,18 @@ public final class ClockFault extends ProcessFault {
   @Override
   public Map<String, Object> complete(Map<String, Object> given) {
     Map<String, Object> complete = super.complete(given);
-    if (number(complete, OFFSET) == 0 && number(complete, DRIFT) == 0) {
+    if (Attribute.longValue(complete, OFFSET) == 0 && Attribute.longValue(complete, DRIFT) == 0) {
       throw new IllegalArgumentException(
           "A clock with offset_ms=0 and drift_ppm=0 is right: give one of them another value.");
     }
     return complete;
   }
 
-  private static long number(Map<String, Object> attributes, String name) {
-    return ((Number) attributes.getOrDefault(name, 0L)).longValue();
-  }
-
-  private static final class Shifting extends ProcessInjection {
+  private static final class Shifting extends WitnessedInjection {
     private final Map<String, Long> before = new HashMap<>();
 
-    Shifting(
-        FaultEnvironment environment,
-        String id,
-        List<String> nodes,
-        Map<String, Object> attributes) {
-      super(environment, id, nodes, attributes);
+    Shifting(FaultEnvironment environment, Order order) {
+      super(environment, order);
     }
 
     private static WallClock clock(TargetNode node) throws FaultException {
@@ -101,9 +92,9 @@ public final class ClockFault extends ProcessFault {
     }
 
     void apply() throws FaultException {
-      long offset = number(attributes(), OFFSET);
-      long drift = number(attributes(), DRIFT);
-      environment.holds().holdAlone(nodes(), SHIFTED, id);
+      long offset = Attribute.longValue(attributes(), OFFSET);
+      long drift = Attribute.longValue(attributes(), DRIFT);
+      environment.holds().holdAlone(nodes(), SHIFTED, order.id());
       began();
       try {
         for (TargetNode node : hit) {
@@ -127,7 +118,7 @@ public final class ClockFault extends ProcessFault {
     }
 
     private void release() {
-      nodes().forEach(node -> environment.holds().release(node, SHIFTED, id));
+      nodes().forEach(node -> environment.holds().release(node, SHIFTED, order.id()));
     }
 
     @Override

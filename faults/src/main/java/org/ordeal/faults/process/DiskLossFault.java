@@ -2,7 +2,6 @@ package org.ordeal.faults.process;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -39,21 +38,15 @@ public final class DiskLossFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Emptying emptying =
-        new Emptying(environment, order.id(), Selection.resolve(environment, order), attributes);
+    Emptying emptying = new Emptying(environment, resolve(environment, order));
     emptying.apply();
     return emptying;
   }
 
   private static final class Emptying extends KillFault.Killing {
 
-    Emptying(
-        FaultEnvironment environment,
-        String id,
-        List<String> nodes,
-        Map<String, Object> attributes) {
-      super(environment, id, nodes, attributes);
+    Emptying(FaultEnvironment environment, Order order) {
+      super(environment, order);
     }
 
     /** Returns whether every node had something to lose. */

@@ -2,14 +2,14 @@ package org.ordeal.faults.process;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 
@@ -31,22 +31,16 @@ public final class KillFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Killing killing =
-        new Killing(environment, order.id(), Selection.resolve(environment, order), attributes);
+    Killing killing = new Killing(environment, resolve(environment, order));
     killing.apply();
     return killing;
   }
 
   /** Nodes that are down until they are let go. */
-  static class Killing extends ProcessInjection {
+  static class Killing extends WitnessedInjection {
 
-    Killing(
-        FaultEnvironment environment,
-        String id,
-        List<String> nodes,
-        Map<String, Object> attributes) {
-      super(environment, id, nodes, attributes);
+    Killing(FaultEnvironment environment, Order order) {
+      super(environment, order);
     }
 
     /**
@@ -65,16 +59,16 @@ public final class KillFault extends ProcessFault {
         if (node.state() != NodeState.GONE) {
           alive.add(node);
         }
-        environment.holds().hold(node.name(), DOWN, id);
+        environment.holds().hold(node.name(), DOWN, order.id());
       }
       began();
       boolean more;
       try {
-        onEach(hit, TargetNode::kill);
+        NodeActions.onEach(hit, TargetNode::kill);
         more = whileDown();
       } catch (FaultException | InterruptedException e) {
         for (TargetNode node : hit) {
-          if (environment.holds().release(node.name(), DOWN, id)) {
+          if (environment.holds().release(node.name(), DOWN, order.id())) {
             node.start();
           }
         }
@@ -93,13 +87,13 @@ public final class KillFault extends ProcessFault {
     protected final void mend() throws FaultException, InterruptedException {
       List<TargetNode> mine = new ArrayList<>();
       for (TargetNode node : hit) {
-        if (environment.holds().release(node.name(), DOWN, id)) {
+        if (environment.holds().release(node.name(), DOWN, order.id())) {
           mine.add(node);
         } else {
           log.add(node.name(), "stays down: another fault holds it there");
         }
       }
-      onEach(mine, TargetNode::start);
+      NodeActions.onEach(mine, TargetNode::start);
       awaitServing(mine);
     }
   }

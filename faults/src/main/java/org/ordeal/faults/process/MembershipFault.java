@@ -56,8 +56,7 @@ public final class MembershipFault extends GroupFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Removal removal = new Removal(environment, Selection.resolve(environment, order), attributes);
+    Removal removal = new Removal(environment, resolve(environment, order));
     removal.apply();
     return removal;
   }
@@ -67,8 +66,8 @@ public final class MembershipFault extends GroupFault {
     private String address = "";
     private boolean added;
 
-    Removal(FaultEnvironment environment, List<String> nodes, Map<String, Object> attributes) {
-      super(environment, nodes, attributes);
+    Removal(FaultEnvironment environment, Order order) {
+      super(environment, order);
       this.member = hit.getFirst().member();
     }
 

@@ -2,14 +2,14 @@ package org.ordeal.faults.process;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 
@@ -31,21 +31,15 @@ public final class PauseFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Pausing pausing =
-        new Pausing(environment, order.id(), Selection.resolve(environment, order), attributes);
+    Pausing pausing = new Pausing(environment, resolve(environment, order));
     pausing.apply();
     return pausing;
   }
 
-  private static final class Pausing extends ProcessInjection {
+  private static final class Pausing extends WitnessedInjection {
 
-    Pausing(
-        FaultEnvironment environment,
-        String id,
-        List<String> nodes,
-        Map<String, Object> attributes) {
-      super(environment, id, nodes, attributes);
+    Pausing(FaultEnvironment environment, Order order) {
+      super(environment, order);
     }
 
     void apply() throws FaultException, InterruptedException {
@@ -53,14 +47,14 @@ public final class PauseFault extends ProcessFault {
       for (TargetNode node : hit) {
         log.add(node.name(), "before: " + node.stateEvidence());
         anyRan |= node.state() == NodeState.RUNNING;
-        environment.holds().hold(node.name(), PAUSED, id);
+        environment.holds().hold(node.name(), PAUSED, order.id());
       }
       began();
       try {
-        onEach(hit, TargetNode::pause);
+        NodeActions.onEach(hit, TargetNode::pause);
       } catch (FaultException | InterruptedException e) {
         for (TargetNode node : hit) {
-          if (environment.holds().release(node.name(), PAUSED, id)) {
+          if (environment.holds().release(node.name(), PAUSED, order.id())) {
             node.resume();
           }
         }
@@ -83,13 +77,13 @@ public final class PauseFault extends ProcessFault {
           // Somebody else let it go on: nobody knows for how long it really stood still.
           took(false);
         }
-        if (!environment.holds().release(node.name(), PAUSED, id)) {
+        if (!environment.holds().release(node.name(), PAUSED, order.id())) {
           log.add(node.name(), "stays frozen: another fault holds it there");
         } else if (node.state() != NodeState.GONE) {
           mine.add(node);
         }
       }
-      onEach(mine, TargetNode::resume);
+      NodeActions.onEach(mine, TargetNode::resume);
       for (TargetNode node : mine) {
         log.add(node.name(), "after SIGCONT: " + node.stateEvidence());
       }

@@ -2,13 +2,14 @@ package org.ordeal.faults.process;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
@@ -31,26 +32,20 @@ public final class RestartFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Restarting restarting =
-        new Restarting(environment, order.id(), Selection.resolve(environment, order), attributes);
-    restarting.apply(List.of(restarting.hit()));
+    Restarting restarting = new Restarting(environment, resolve(environment, order));
+    restarting.apply(false);
     return restarting;
   }
 
   /** Waves of nodes that are restarted one wave after the other. */
-  static class Restarting extends ProcessInjection {
+  static class Restarting extends WitnessedInjection {
 
-    Restarting(
-        FaultEnvironment environment,
-        String id,
-        List<String> nodes,
-        Map<String, Object> attributes) {
-      super(environment, id, nodes, attributes);
+    Restarting(FaultEnvironment environment, Order order) {
+      super(environment, order);
     }
 
-    final void apply(List<? extends List<TargetNode>> waves)
-        throws FaultException, InterruptedException {
+    final void apply(boolean inTurn) throws FaultException, InterruptedException {
+      List<List<TargetNode>> waves = inTurn ? hit.stream().map(List::of).toList() : List.of(hit);
       began();
       boolean all = true;
       for (List<TargetNode> wave : waves) {
@@ -64,12 +59,12 @@ public final class RestartFault extends ProcessFault {
         throws FaultException, InterruptedException {
       List<Long> before = pids(wave);
       wave.forEach(node -> log.add(node.name(), "before: " + node.stateEvidence()));
-      onEach(wave, TargetNode::stop);
+      NodeActions.onEach(wave, TargetNode::stop);
       for (TargetNode node : wave) {
         log.add(node.name(), "after SIGTERM: " + node.stateEvidence());
         whileDown(node);
       }
-      onEach(wave, TargetNode::start);
+      NodeActions.onEach(wave, TargetNode::start);
       awaitServing(wave);
       List<Long> after = pids(wave);
       boolean all = true;
@@ -103,7 +98,7 @@ public final class RestartFault extends ProcessFault {
 
     @Override
     protected void mend() throws FaultException, InterruptedException {
-      onEach(hit, TargetNode::start);
+      NodeActions.onEach(hit, TargetNode::start);
       awaitServing(hit);
     }
 

@@ -1,7 +1,6 @@
 package org.ordeal.faults.process;
 
 import java.util.List;
-import java.util.Map;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
@@ -39,11 +38,9 @@ public final class RollingRestartFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
     RestartFault.Restarting restarting =
-        new RestartFault.Restarting(
-            environment, order.id(), Selection.resolve(environment, order), attributes);
-    restarting.apply(restarting.hit().stream().map(List::of).toList());
+        new RestartFault.Restarting(environment, resolve(environment, order));
+    restarting.apply(true);
     return restarting;
   }
 }

@@ -9,9 +9,9 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.Throttle;
+import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 
@@ -40,28 +40,22 @@ public final class ThrottleFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Throttling throttling =
-        new Throttling(environment, order.id(), Selection.resolve(environment, order), attributes);
+    Throttling throttling = new Throttling(environment, resolve(environment, order));
     throttling.apply();
     return throttling;
   }
 
-  private static final class Throttling extends ProcessInjection {
+  private static final class Throttling extends WitnessedInjection {
 
     private final Map<TargetNode, Throttle> throttles = new LinkedHashMap<>();
 
-    Throttling(
-        FaultEnvironment environment,
-        String id,
-        List<String> nodes,
-        Map<String, Object> attributes) {
-      super(environment, id, nodes, attributes);
+    Throttling(FaultEnvironment environment, Order order) {
+      super(environment, order);
     }
 
     void apply() throws FaultException, InterruptedException {
       double share = ((Number) attributes().getOrDefault(SHARE, 1)).doubleValue();
-      environment.holds().holdAlone(nodes(), THROTTLED, id);
+      environment.holds().holdAlone(nodes(), THROTTLED, order.id());
       began();
       try {
         for (TargetNode node : hit) {
@@ -81,7 +75,7 @@ public final class ThrottleFault extends ProcessFault {
     }
 
     private void release() {
-      nodes().forEach(node -> environment.holds().release(node, THROTTLED, id));
+      nodes().forEach(node -> environment.holds().release(node, THROTTLED, order.id()));
     }
 
     /** A node that had nothing to do was not held back: then nothing shows that it would be. */

@@ -2,7 +2,6 @@ package org.ordeal.faults.process;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
@@ -41,9 +40,7 @@ public final class TransferFault extends GroupFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Handover handover =
-        new Handover(environment, Selection.resolve(environment, order), attributes);
+    Handover handover = new Handover(environment, resolve(environment, order));
     handover.apply();
     return handover;
   }
@@ -52,8 +49,8 @@ public final class TransferFault extends GroupFault {
 
     private volatile List<String> formerLeader = List.of();
 
-    Handover(FaultEnvironment environment, List<String> nodes, Map<String, Object> attributes) {
-      super(environment, nodes, attributes);
+    Handover(FaultEnvironment environment, Order order) {
+      super(environment, order);
     }
 
     void apply() throws FaultException, InterruptedException {

@@ -81,12 +81,7 @@ public final class UpgradeFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Upgrading upgrading =
-        new Upgrading(
-            environment,
-            order.id(),
-            Selection.resolve(environment, order),
-            complete(order.attributes()));
+    Upgrading upgrading = new Upgrading(environment, resolve(environment, order));
     upgrading.upgrade();
     return upgrading;
   }
@@ -99,17 +94,13 @@ public final class UpgradeFault extends ProcessFault {
     private boolean back;
     private volatile long completeNanos;
 
-    Upgrading(
-        FaultEnvironment environment,
-        String id,
-        List<String> nodes,
-        Map<String, Object> attributes) {
-      super(environment, id, nodes, attributes);
+    Upgrading(FaultEnvironment environment, Order order) {
+      super(environment, order);
     }
 
     void upgrade() throws FaultException, InterruptedException {
       try {
-        apply(hit.stream().map(List::of).toList());
+        apply(true);
         completeNanos = environment.nanos();
       } catch (FaultException failed) {
         String sentence = sentence(failed);

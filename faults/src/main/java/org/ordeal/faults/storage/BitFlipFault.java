@@ -27,6 +27,6 @@ public final class BitFlipFault extends DamageFault {
   @Override
   Corruption corruption(Map<String, Object> attributes, @Nullable String prepared, long seed) {
     return new Corruption.BitFlip(
-        word(attributes, PATH.name()), null, (int) number(attributes, "bits"), seed);
+        word(attributes, PATH.name()), null, (int) Attribute.longValue(attributes, "bits"), seed);
   }
 }

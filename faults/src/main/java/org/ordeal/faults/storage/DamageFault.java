@@ -10,7 +10,6 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.Corruption;
@@ -62,18 +61,9 @@ abstract class DamageFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Damaged injection =
-        new Damaged(
-            environment,
-            order,
-            Selection.resolve(environment, order),
-            complete(order.attributes()));
+    Damaged injection = new Damaged(environment, resolve(environment, order));
     injection.apply();
     return injection;
-  }
-
-  static long number(Map<String, Object> attributes, String name) {
-    return attributes.get(name) instanceof Number number ? number.longValue() : 0;
   }
 
   static String word(Map<String, Object> attributes, String name) {
@@ -82,21 +72,14 @@ abstract class DamageFault extends DiskFault {
 
   private final class Damaged extends WitnessedInjection {
     private final DiskControl disks;
-    private final Order order;
     private final Outage outage;
     private final Map<String, String> prepared = new java.util.TreeMap<>();
     private final Map<String, Map<String, Long>> places = new ConcurrentHashMap<>();
     private boolean damaged;
 
-    Damaged(
-        FaultEnvironment environment,
-        Order order,
-        List<String> nodes,
-        Map<String, Object> attributes)
-        throws FaultException {
-      super(environment, nodes, attributes);
+    Damaged(FaultEnvironment environment, Order order) throws FaultException {
+      super(environment, order);
       this.disks = disks(environment);
-      this.order = order;
       this.outage = new Outage(environment, order.id(), hit, log);
     }
 

@@ -51,7 +51,7 @@ public final class DiskErrorFault extends ToxicFault {
           "The attribute persistent is about syncs, and with operation '%s' none fails; leave out one of the two."
               .formatted(complete.get("operation")));
     }
-    if (number(complete, "count") > 0) {
+    if (Attribute.longValue(complete, "count") > 0) {
       throw new IllegalArgumentException(
           "Syncs that fail persistently have no count; leave out persistent or count.");
     }
@@ -85,7 +85,7 @@ public final class DiskErrorFault extends ToxicFault {
       return DiskToxic.persistentSyncError(name);
     }
     DiskToxic toxic = DiskToxic.error(name, String.valueOf(attributes.get("operation")));
-    long count = number(attributes, "count");
+    long count = Attribute.longValue(attributes, "count");
     return count == 0 ? toxic : toxic.with("count", count);
   }
 }

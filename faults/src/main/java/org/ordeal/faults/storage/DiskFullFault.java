@@ -25,6 +25,6 @@ public final class DiskFullFault extends ToxicFault {
 
   @Override
   DiskToxic toxic(String name, Map<String, Object> attributes) {
-    return DiskToxic.full(name, number(attributes, "free_bytes"));
+    return DiskToxic.full(name, Attribute.longValue(attributes, "free_bytes"));
   }
 }

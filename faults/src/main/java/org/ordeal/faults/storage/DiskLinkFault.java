@@ -16,7 +16,6 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.Selection;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -63,14 +62,7 @@ public final class DiskLinkFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Poisoned injection =
-        new Poisoned(
-            environment,
-            order,
-            Selection.resolve(environment, order),
-            attributes,
-            LinkToxic.of(attributes));
+    Poisoned injection = new Poisoned(environment, resolve(environment, order));
     injection.apply();
     return injection;
   }
@@ -89,23 +81,17 @@ public final class DiskLinkFault extends DiskFault {
     private boolean looked;
     private boolean all = true;
 
-    Poisoned(
-        FaultEnvironment environment,
-        Order order,
-        List<String> nodes,
-        Map<String, Object> attributes,
-        LinkToxic toxic)
-        throws FaultException {
-      super(environment, nodes, attributes);
+    Poisoned(FaultEnvironment environment, Order order) throws FaultException {
+      super(environment, order);
       this.prefix = order.id() + "-";
-      this.toxic = toxic;
+      this.toxic = LinkToxic.of(attributes());
       this.disks = disks(environment);
       this.replacement =
           new Replacement(
-              toxic.breaks() ? Replacement.After.of(attributes) : Replacement.After.NOTHING,
+              toxic.breaks() ? Replacement.After.of(attributes()) : Replacement.After.NOTHING,
               new Outage(environment, order.id(), hit, log),
               disks,
-              nodes,
+              nodes(),
               order.seed());
     }
 

@@ -29,6 +29,6 @@ public final class DiskSlowFault extends ToxicFault {
 
   @Override
   DiskToxic toxic(String name, Map<String, Object> attributes) {
-    return aimed(DiskToxic.slow(name, number(attributes, "rate_kbps")), attributes);
+    return aimed(DiskToxic.slow(name, Attribute.longValue(attributes, "rate_kbps")), attributes);
   }
 }

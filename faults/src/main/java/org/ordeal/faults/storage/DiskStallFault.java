@@ -38,7 +38,7 @@ public final class DiskStallFault extends ToxicFault {
             DiskToxic.DISK_STALL,
             "both",
             1,
-            Map.of("latency", number(attributes, "latency_ms"))),
+            Map.of("latency", Attribute.longValue(attributes, "latency_ms"))),
         attributes);
   }
 }

@@ -84,10 +84,10 @@ record LinkToxic(
     return new LinkToxic(
         String.valueOf(attributes.get(TYPE.name())),
         streams,
-        ToxicFault.number(attributes, LATENCY.name()),
-        ToxicFault.number(attributes, JITTER.name()),
-        ToxicFault.number(attributes, TIMEOUT.name()),
-        ToxicFault.number(attributes, RATE.name()));
+        Attribute.longValue(attributes, LATENCY.name()),
+        Attribute.longValue(attributes, JITTER.name()),
+        Attribute.longValue(attributes, TIMEOUT.name()),
+        Attribute.longValue(attributes, RATE.name()));
   }
 
   /**

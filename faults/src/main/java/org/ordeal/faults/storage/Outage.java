@@ -1,17 +1,12 @@
 package org.ordeal.faults.storage;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.ordeal.faults.EvidenceLog;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
-import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -23,7 +18,6 @@ import org.ordeal.faults.disk.PowerLossReport;
  * again. For use by one thread.
  */
 final class Outage {
-  private static final Duration SERVING_BOUND = Duration.ofSeconds(60);
   private static final String DOWN = "down";
 
   private final FaultEnvironment environment;
@@ -48,25 +42,7 @@ final class Outage {
    */
   boolean kill() throws FaultException, InterruptedException {
     hit.forEach(node -> environment.holds().hold(node.name(), DOWN, id));
-    List<Future<?>> kills = new ArrayList<>();
-    try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (TargetNode node : hit) {
-        kills.add(
-            each.submit(
-                () -> {
-                  node.kill();
-                  return null;
-                }));
-      }
-      for (Future<?> kill : kills) {
-        kill.get();
-      }
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof FaultException refused) {
-        throw refused;
-      }
-      throw new FaultException("A node could not be killed: " + e.getCause(), e);
-    }
+    NodeActions.onEach(hit, TargetNode::kill);
     boolean gone = true;
     for (TargetNode node : hit) {
       log.add(node.name(), "after SIGKILL: " + node.stateEvidence());
@@ -118,23 +94,9 @@ final class Outage {
    * Starts the nodes and waits until they serve.
    *
    * @param onWhat completes the sentence "serves again on ..."
-   * @throws NotRecoveredException naming those that do not
+   * @throws FaultException naming those that do not
    */
   void end(String onWhat) throws FaultException, InterruptedException {
-    List<String> missing = new ArrayList<>();
-    for (TargetNode node : start()) {
-      if (node.awaitServing(SERVING_BOUND)) {
-        log.add(node.name(), "serves again on " + onWhat);
-      } else {
-        log.add(node.name(), "does not serve again: " + node.stateEvidence());
-        missing.add(node.name());
-      }
-    }
-    if (!missing.isEmpty()) {
-      throw new NotRecoveredException(
-          missing,
-          "%s did not serve again within %d s of its start on %s."
-              .formatted(String.join(", ", missing), SERVING_BOUND.toSeconds(), onWhat));
-    }
+    NodeActions.awaitServing(start(), onWhat, log);
   }
 }

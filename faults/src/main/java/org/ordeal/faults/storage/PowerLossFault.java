@@ -10,7 +10,6 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.Selection;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -112,8 +111,8 @@ public final class PowerLossFault extends DiskFault {
     WriteBackPolicy writeBack =
         new WriteBackPolicy(
             MetadataMode.of(String.valueOf(attributes.get(METADATA.name()))),
-            ToxicFault.number(attributes, DATA_AGE.name()),
-            ToxicFault.number(attributes, METADATA_AGE.name()));
+            Attribute.longValue(attributes, DATA_AGE.name()),
+            Attribute.longValue(attributes, METADATA_AGE.name()));
     return Optional.of(new DiskSetup(writeBack, DURABLE.equals(attributes.get(SETUP.name()))));
   }
 
@@ -121,7 +120,7 @@ public final class PowerLossFault extends DiskFault {
   @Override
   public Map<String, Object> complete(Map<String, Object> given) {
     Map<String, Object> complete = super.complete(given);
-    long age = ToxicFault.number(complete, DATA_AGE.name());
+    long age = Attribute.longValue(complete, DATA_AGE.name());
     if (age >= 0 && age < LEAST_DATA_AGE_MILLIS) {
       throw new IllegalArgumentException(
           "The attribute data_age_ms must be -1 or at least %d, not %d: nothing could be lost, nor proven to be."
@@ -133,8 +132,7 @@ public final class PowerLossFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    Cut cut = new Cut(environment, order, Selection.resolve(environment, order), attributes);
+    Cut cut = new Cut(environment, resolve(environment, order));
     cut.apply();
     return cut;
   }
@@ -144,16 +142,10 @@ public final class PowerLossFault extends DiskFault {
   }
 
   private static final class Cut extends WitnessedInjection {
-    private final Order order;
     private final Outage outage;
 
-    Cut(
-        FaultEnvironment environment,
-        Order order,
-        List<String> nodes,
-        Map<String, Object> attributes) {
-      super(environment, nodes, attributes);
-      this.order = order;
+    Cut(FaultEnvironment environment, Order order) {
+      super(environment, order);
       this.outage = new Outage(environment, order.id(), hit, log);
     }
 
@@ -165,7 +157,7 @@ public final class PowerLossFault extends DiskFault {
       try {
         DiskControl disks = disks(environment);
         try (HeldSyncs syncs = HeldSyncs.on(disks, nodes(), order.id())) {
-          TimeUnit.MILLISECONDS.sleep(ToxicFault.number(attributes(), LAST_SYNC));
+          TimeUnit.MILLISECONDS.sleep(Attribute.longValue(attributes(), LAST_SYNC));
           boolean gone = outage.kill();
           took(outage.cut(disks, spec) == hit.size() && gone);
           syncs

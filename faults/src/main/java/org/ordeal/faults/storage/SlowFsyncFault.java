@@ -42,6 +42,6 @@ public final class SlowFsyncFault extends ToxicFault {
         DiskToxic.SLOW_FSYNC,
         "upstream",
         1,
-        Map.of("latency", number(attributes, "latency_ms")));
+        Map.of("latency", Attribute.longValue(attributes, "latency_ms")));
   }
 }

@@ -10,7 +10,6 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.Selection;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -68,27 +67,19 @@ abstract class ToxicFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
-    DiskControl disks = disks(environment);
-    List<String> nodes = Selection.resolve(environment, order);
+    Order resolved = resolve(environment, order);
+    Map<String, Object> attributes = resolved.attributes();
     DiskToxic toxic = toxic(name() + "-" + order.id(), attributes);
     String path = String.valueOf(attributes.get(PATH.name()));
     Poisoned injection =
         new Poisoned(
             environment,
-            order,
-            disks,
-            nodes,
-            attributes,
+            resolved,
             path.equals("**") ? toxic : toxic.onPath(path),
             after(attributes));
     injection.apply();
     injection.awaitFirstHits(firstHitBound());
     return injection;
-  }
-
-  static long number(Map<String, Object> attributes, String name) {
-    return attributes.get(name) instanceof Number number ? number.longValue() : 0;
   }
 
   private static final class Poisoned extends WitnessedInjection {
@@ -99,20 +90,14 @@ abstract class ToxicFault extends DiskFault {
     private final DiskToxic toxic;
     private boolean all = true;
 
-    Poisoned(
-        FaultEnvironment environment,
-        Order order,
-        DiskControl disks,
-        List<String> nodes,
-        Map<String, Object> attributes,
-        DiskToxic toxic,
-        Replacement.After after) {
-      super(environment, nodes, attributes);
-      this.disks = disks;
+    Poisoned(FaultEnvironment environment, Order order, DiskToxic toxic, Replacement.After after)
+        throws FaultException {
+      super(environment, order);
+      this.disks = disks(environment);
       this.toxic = toxic;
       this.replacement =
           new Replacement(
-              after, new Outage(environment, order.id(), hit, log), disks, nodes, order.seed());
+              after, new Outage(environment, order.id(), hit, log), disks, nodes(), order.seed());
     }
 
     void apply() throws FaultException, InterruptedException {

@@ -1,13 +1,13 @@
 package org.ordeal.history;
-import org.ordeal.history.FaultTraits.Trait;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-
+import org.junit.jupiter.api.Test;
+import org.ordeal.history.FaultTraits.Trait;
 
 /** Tests the stored form of a fault's traits and target, and the names of nodes. */
 class FaultRecordTest {
@@ -17,13 +17,16 @@ class FaultRecordTest {
   private static String stored(String fault, String target) {
     return """
         {"fault": "%s", "target": "%s", "nodes": [], "attributes": {}, "startNanos": 1,
-         "took": true, "evidence": []}""".formatted(fault, target);
+         "took": true, "evidence": []}"""
+        .formatted(fault, target);
   }
 
   @Test
   void shouldReadWhatItWrites() throws IOException {
     FaultTraits traits = FaultTraits.of(Trait.DROPS_UNSYNCED, Trait.ENDS_PROCESS).worded("{nodes}");
-    FaultRecord record = new FaultRecord("x", traits, FaultTarget.NEW_LEADER, List.of(), Map.of(), 1, 2L, true, List.of());
+    FaultRecord record =
+        new FaultRecord(
+            "x", traits, FaultTarget.NEW_LEADER, List.of(), Map.of(), 1, 2L, true, List.of());
     String text = json.writeValueAsString(record);
 
     assertThat(text).contains("[\"ends-process\",\"drops-unsynced\"]", "\"target\":\"new-leader\"");
@@ -51,9 +54,12 @@ class FaultRecordTest {
   @Test
   void shouldTellTheKindOfANodeByItsWholeName() {
     for (NodeKind kind : NodeKind.values()) {
-      assertThat(NodeKind.values()).filteredOn(each -> each.names(kind.node(12))).containsExactly(kind);
+      assertThat(NodeKind.values())
+          .filteredOn(each -> each.names(kind.node(12)))
+          .containsExactly(kind);
       assertThat(kind.number(kind.node(12))).isEqualTo(12);
     }
-    assertThat(List.of("ctl-broker", "ns0.example.org:10911", "n0")).noneMatch(NodeKind::isNoBroker);
+    assertThat(List.of("ctl-broker", "ns0.example.org:10911", "n0"))
+        .noneMatch(NodeKind::isNoBroker);
   }
 }

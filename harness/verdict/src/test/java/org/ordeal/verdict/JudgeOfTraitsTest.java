@@ -1,21 +1,21 @@
 package org.ordeal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.function.UnaryOperator;
-import java.util.List;
-import org.ordeal.history.Verdict;
-import org.ordeal.history.Results;
-import org.ordeal.model.store.RunDirectory;
 import org.ordeal.checks.CheckBudget;
-
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.store.RunDirectory;
 
 /** Judges two stored runs, each with a loss in a fail-over, under faults of different traits. */
 class JudgeOfTraitsTest {
@@ -30,7 +30,8 @@ class JudgeOfTraitsTest {
     "unknown, UNKNOWN, does not say what the fault gc-pause can do",
     "of-a-later-version, UNKNOWN, does not say what the fault gc-pause can do"
   })
-  void shouldJudgeAPlugInByTheTraitsThatTheRunStored(String trait, Verdict verdict, String why) throws IOException {
+  void shouldJudgeAPlugInByTheTraitsThatTheRunStored(String trait, Verdict verdict, String why)
+      throws IOException {
     Results results = judge("gc-pause", declaring(trait));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
@@ -44,15 +45,23 @@ class JudgeOfTraitsTest {
 
   @Test
   void shouldLeaveItOpenAlsoWhereThePromiseWasToKeep() throws IOException {
-    Results results = judge("gc-pause", text -> text.replace("\"promiseKeeps\": false", "\"promiseKeeps\": true"));
+    Results results =
+        judge(
+            "gc-pause", text -> text.replace("\"promiseKeeps\": false", "\"promiseKeeps\": true"));
 
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
   @ParameterizedTest
   @CsvSource({"keeps, true, FAIL", "none, false, PASS"})
-  void shouldNeedNoTraitsWhereTheRequirementDecides(String requirement, boolean keeps, Verdict verdict) throws IOException {
-    Results results = judge("gc-pause", text -> text.replace("documented", requirement).replace("\"promiseKeeps\": false", "\"promiseKeeps\": " + keeps));
+  void shouldNeedNoTraitsWhereTheRequirementDecides(
+      String requirement, boolean keeps, Verdict verdict) throws IOException {
+    Results results =
+        judge(
+            "gc-pause",
+            text ->
+                text.replace("documented", requirement)
+                    .replace("\"promiseKeeps\": false", "\"promiseKeeps\": " + keeps));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
   }
@@ -60,7 +69,10 @@ class JudgeOfTraitsTest {
   @Test
   void shouldFailALossThatNotEvenAnUnknownFaultCanExplain() throws IOException {
     // The fault hits a follower, and the leader stays.
-    Results results = judge("gc-pause", text -> withoutFailOver(text).replace("\"nodes\": [\"n0\"]", "\"nodes\": [\"n2\"]"));
+    Results results =
+        judge(
+            "gc-pause",
+            text -> withoutFailOver(text).replace("\"nodes\": [\"n0\"]", "\"nodes\": [\"n2\"]"));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.FAIL);
   }
@@ -75,7 +87,8 @@ class JudgeOfTraitsTest {
 
   @Test
   void shouldPreferStoredTraitsToThoseOfTheName() throws IOException {
-    Results results = judge("gc-pause", text -> declaring("unknown").apply(text).replace("gc-pause", "pause"));
+    Results results =
+        judge("gc-pause", text -> declaring("unknown").apply(text).replace("gc-pause", "pause"));
 
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
   }
@@ -99,7 +112,8 @@ class JudgeOfTraitsTest {
 
   @Test
   void shouldNotBlameTheLatencyOfAClientForAFailOver() throws IOException {
-    Results results = judge("latency", text -> text.replace("\"nodes\":[\"n0\"]", "\"nodes\":[\"c0\"]"));
+    Results results =
+        judge("latency", text -> text.replace("\"nodes\":[\"n0\"]", "\"nodes\":[\"c0\"]"));
 
     assertThat(results.verdict()).isEqualTo(Verdict.FAIL);
   }
@@ -113,14 +127,16 @@ class JudgeOfTraitsTest {
   /** Adds a trait to the fault's events and to its record. */
   private static UnaryOperator<String> declaring(String trait) {
     String list = "[\"" + trait + "\"]";
-    return text -> text.replace("\"stage\":", "\"traits\": " + list + ", \"stage\":")
-        .replace("\"took\":", "\"traits\": {\"effects\": " + list + "}, \"took\":");
+    return text ->
+        text.replace("\"stage\":", "\"traits\": " + list + ", \"stage\":")
+            .replace("\"took\":", "\"traits\": {\"effects\": " + list + "}, \"took\":");
   }
 
   private Results judge(String name, UnaryOperator<String> change) throws IOException {
     Path stored = Path.of("src/test/resources/org/ordeal/verdict/traits", name);
     for (String file : List.of("run.json", "results.json", "history.jsonl")) {
-      Files.writeString(scratch.resolve(file), change.apply(Files.readString(stored.resolve(file))));
+      Files.writeString(
+          scratch.resolve(file), change.apply(Files.readString(stored.resolve(file))));
     }
     return Judge.of(RunDirectory.existing(scratch)).judge(CheckBudget.standard());
   }

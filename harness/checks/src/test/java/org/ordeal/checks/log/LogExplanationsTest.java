@@ -43,32 +43,51 @@ class LogExplanationsTest {
     return history.nemesis(OperationType.INFO, "recovery", Map.of());
   }
 
-@ParameterizedTest
+  @ParameterizedTest
   @CsvSource({"bandwidth, latency bandwidth", "kill, kill"})
-  void shouldBlameLatencyForAFailOverOnlyIfNoOtherFaultCanEndALeadership(String other, String blamed) {
+  void shouldBlameLatencyForAFailOverOnlyIfNoOtherFaultCanEndALeadership(
+      String other, String blamed) {
     Map<String, Object> begun = Map.of("stage", "inject", "nodes", List.of("n0"));
-    List<Explanation> explanations = new LogHistory()
-            .nemesis(OperationType.INFO, "role", Map.of("node", "n0", "group", "g0", "role", "leader"))
+    List<Explanation> explanations =
+        new LogHistory()
+            .nemesis(
+                OperationType.INFO, "role", Map.of("node", "n0", "group", "g0", "role", "leader"))
             .sent("a", 0)
             .nemesis(OperationType.INVOKE, "latency", begun)
             .nemesis(OperationType.INVOKE, other, begun)
-            .nemesis(OperationType.INFO, "role", Map.of("node", "n1", "group", "g0", "role", "leader"))
+            .nemesis(
+                OperationType.INFO, "role", Map.of("node", "n1", "group", "g0", "role", "leader"))
             .drain("n1")
             .durability()
             .explanations();
 
-    assertThat(explanations.stream().flatMap(explanation -> explanation.faults().stream()).map(Explanation.Candidate::fault).distinct()).containsExactly(blamed.split(" "));
+    assertThat(
+            explanations.stream()
+                .flatMap(explanation -> explanation.faults().stream())
+                .map(Explanation.Candidate::fault)
+                .distinct())
+        .containsExactly(blamed.split(" "));
   }
 
   @ParameterizedTest
   @CsvSource({"fails-syncs, true", "reboots-when-healed, true", "stalls-syncs, false"})
   void shouldReadTheCausesFromTheTraitsInTheEvent(String trait, boolean unsynced) {
-    List<Explanation> explanations = new LogHistory().sent("a", 0)
-            .nemesis(OperationType.INVOKE, "a-plug-in", Map.of("stage", "inject", "traits", List.of(trait)))
-            .drain("n0").durability().explanations();
+    List<Explanation> explanations =
+        new LogHistory()
+            .sent("a", 0)
+            .nemesis(
+                OperationType.INVOKE,
+                "a-plug-in",
+                Map.of("stage", "inject", "traits", List.of(trait)))
+            .drain("n0")
+            .durability()
+            .explanations();
 
-    assertThat(explanations).anyMatch(explanation -> explanation.anomaly() == AnomalyKind.LOST)
-        .allMatch(explanation -> explanation.holdsWith(fault -> fault.cause() == LossCause.UNSYNCED) == unsynced);
+    assertThat(explanations)
+        .anyMatch(explanation -> explanation.anomaly() == AnomalyKind.LOST)
+        .allMatch(
+            explanation ->
+                explanation.holdsWith(fault -> fault.cause() == LossCause.UNSYNCED) == unsynced);
   }
 
   @Test

@@ -1,13 +1,13 @@
 package org.ordeal.runner.plan;
-import org.ordeal.history.FaultTraits;
-import org.ordeal.faults.storage.DiskLinkFault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.ordeal.faults.storage.DiskLinkFault;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
@@ -23,7 +23,7 @@ class DiskFaultSpacingTest {
     return DiskFaultSpacing.of(new Schedule(1, 100_000, List.of(entries))).faults();
   }
 
-@Test
+  @Test
   void shouldSpaceExactlyTheFaultsThatThePromiseCountsAsOne() {
     Entry first = entry(10_000, 1_000, "disk-link", "n0");
     Entry soon = entry(20_000, 1_000, "disk-link", "n1");

@@ -1,11 +1,9 @@
 package org.ordeal.runner.plan;
-import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.FaultTraits;
-import java.io.IOException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +18,8 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
@@ -36,9 +36,11 @@ class PlannerTest {
   private final Planner planner =
       new Planner(CATALOGUE, FakeFault.members(3), EnumSet.allOf(FaultRequirement.class));
 
-@Test
+  @Test
   void shouldTakeTraitsFromTheFaultAndNotFromAScheduleFile() {
-    Schedule.Entry edited = new Schedule.Entry(1_000, 500, "kill", FaultTarget.ONE, List.of("n0"), Map.of()).declaring(FaultTraits.of(Trait.LOSES_DISK));
+    Schedule.Entry edited =
+        new Schedule.Entry(1_000, 500, "kill", FaultTarget.ONE, List.of("n0"), Map.of())
+            .declaring(FaultTraits.of(Trait.LOSES_DISK));
 
     Schedule declared = planner.declare(new Schedule(1, 10_000, List.of(edited)));
 
@@ -47,9 +49,11 @@ class PlannerTest {
 
   @Test
   void shouldRefuseAnUnknownTargetInAScheduleFile(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("schedule.json"), GOLDEN.replace("halves", "halfs"));
+    Path file =
+        Files.writeString(folder.resolve("schedule.json"), GOLDEN.replace("halves", "halfs"));
 
-    assertThatThrownBy(() -> ScheduleFile.read(file)).hasMessageContaining("has the unknown target 'halfs'");
+    assertThatThrownBy(() -> ScheduleFile.read(file))
+        .hasMessageContaining("has the unknown target 'halfs'");
   }
 
   @Test

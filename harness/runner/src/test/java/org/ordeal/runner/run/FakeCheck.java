@@ -82,7 +82,6 @@ final class FakeCheck implements HistoryCheck {
                 new Explanation(
                     AnomalyKind.LOST,
                     missing.size(),
-                    List.of(
-                        new Explanation.Candidate(LossCause.UNSYNCED, fault, 0, 0, 1)))));
+                    List.of(new Explanation.Candidate(LossCause.UNSYNCED, fault, 0, 0, 1)))));
   }
 }

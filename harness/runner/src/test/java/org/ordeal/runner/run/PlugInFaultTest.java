@@ -1,48 +1,48 @@
 package org.ordeal.runner.run;
-import org.ordeal.faults.Selection;
-import org.ordeal.faults.DescribedFault;
-import org.ordeal.faults.TargetOption;
-import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.NodeKind;
-import org.ordeal.history.FaultTraits;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.time.Duration;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.faults.DescribedFault;
 import org.ordeal.faults.Fault;
-import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
-import org.ordeal.runner.plan.FakeFault;
-import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.configuration.Flush;
-import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.DiskFaultSpacing;
-import org.ordeal.runner.plan.LaggingReplicas;
-import org.ordeal.history.Schedule;
-import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.history.Verdict;
-import org.ordeal.history.Results;
+import org.ordeal.faults.Selection;
+import org.ordeal.faults.TargetOption;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.model.store.RunDirectory;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.NodeKind;
+import org.ordeal.history.Results;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.FaultRequest;
-
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.DiskFaultSpacing;
+import org.ordeal.runner.plan.FakeFault;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.LaggingReplicas;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.ScheduleFile;
 
 /** A plug-in that drops unsynced data is planned, judged and reported like {@code power-loss}. */
 class PlugInFaultTest {
@@ -56,7 +56,11 @@ class PlugInFaultTest {
   public static final class HardReset extends DescribedFault {
 
     public HardReset() {
-      super(PLUG_IN, "resets machines", FaultTraits.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED).worded("{nodes} {was} reset {at}."));
+      super(
+          PLUG_IN,
+          "resets machines",
+          FaultTraits.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED)
+              .worded("{nodes} {was} reset {at}."));
     }
 
     @Override
@@ -81,7 +85,8 @@ class PlugInFaultTest {
     Files.writeString(services.resolve(Fault.class.getName()), HardReset.class.getName());
     Thread thread = Thread.currentThread();
     ClassLoader usual = thread.getContextClassLoader();
-    try (var plugins = new URLClassLoader(new URL[] {directory.resolve("plugin").toUri().toURL()}, usual)) {
+    try (var plugins =
+        new URLClassLoader(new URL[] {directory.resolve("plugin").toUri().toURL()}, usual)) {
       thread.setContextClassLoader(plugins);
       catalogue = FaultCatalogue.ofClassPath();
     } finally {
@@ -111,9 +116,16 @@ class PlugInFaultTest {
 
   @Test
   void shouldBeSpacedAndHaveReplicasHeldBack() {
-    RunPlan plan = plan(new FakeWorld(FakeWorld.Flaw.NONE), Topology.DLEDGER, Flush.SYNC, PLUG_IN + ":leader", 60);
+    RunPlan plan =
+        plan(
+            new FakeWorld(FakeWorld.Flaw.NONE),
+            Topology.DLEDGER,
+            Flush.SYNC,
+            PLUG_IN + ":leader",
+            60);
 
-    assertThat(DiskFaultSpacing.of(plan.schedule()).faults()).hasSizeLessThan(plan.schedule().faults().size());
+    assertThat(DiskFaultSpacing.of(plan.schedule()).faults())
+        .hasSizeLessThan(plan.schedule().faults().size());
     assertThat(inMatrix(plan).faults()).extracting(Schedule.Entry::fault).contains("partition");
   }
 
@@ -122,9 +134,19 @@ class PlugInFaultTest {
   void shouldBeJudgedAndReportedLikeAPowerLoss(Flush flush, Verdict verdict) throws IOException {
     FakeWorld world = new FakeWorld(FakeWorld.Flaw.LOSES_MESSAGES);
     RunPlan plan = plan(world, Topology.SINGLE, flush, PLUG_IN + ":all", 8);
-    RunContext context = new RunContext(world.runtime(), world.system(), null, catalogue, Map.of("durability", new FakeCheck(PLUG_IN)), world::fleet, List.of());
+    RunContext context =
+        new RunContext(
+            world.runtime(),
+            world.system(),
+            null,
+            catalogue,
+            Map.of("durability", new FakeCheck(PLUG_IN)),
+            world::fleet,
+            List.of());
 
-    RunOutcome outcome = new Run(plan, context, Progress.silent(), new Interruption(), world.clock).execute(new Invocation(List.of("ordeal", "run"), directory.resolve("store")));
+    RunOutcome outcome =
+        new Run(plan, context, Progress.silent(), new Interruption(), world.clock)
+            .execute(new Invocation(List.of("ordeal", "run"), directory.resolve("store")));
 
     RunDirectory run = outcome.directory();
     Results results = run.readResults();
@@ -132,12 +154,17 @@ class PlugInFaultTest {
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
     assertThat(results.reason()).contains("n0 was reset at ");
     assertThat(results.faults()).extracting(FaultRecord::traits).containsExactly(traits);
-    assertThat(ScheduleFile.read(run.executed()).faults()).extracting(Schedule.Entry::traits).containsExactly(traits);
-    assertThat(Files.readString(run.history())).contains("\"traits\":[\"ends-process\",\"drops-unsynced\"]");
+    assertThat(ScheduleFile.read(run.executed()).faults())
+        .extracting(Schedule.Entry::traits)
+        .containsExactly(traits);
+    assertThat(Files.readString(run.history()))
+        .contains("\"traits\":[\"ends-process\",\"drops-unsynced\"]");
   }
 
-  private RunPlan plan(FakeWorld world, Topology topology, Flush flush, String faults, int seconds) {
-    RunSpec spec = RunSpec.of("durability")
+  private RunPlan plan(
+      FakeWorld world, Topology topology, Flush flush, String faults, int seconds) {
+    RunSpec spec =
+        RunSpec.of("durability")
             .withCluster(RunSpec.Cluster.of(topology, flush).withNameServers(1))
             .withFaults(FaultRequest.parse(List.of(faults.split(" "))), Duration.ofSeconds(seconds))
             .withRate(100)
@@ -146,13 +173,17 @@ class PlugInFaultTest {
   }
 
   private static Schedule inMatrix(RunPlan plan) {
-    return LaggingReplicas.around(DiskFaultSpacing.of(plan.schedule()), RunPlan.groups(plan.spec()).getFirst());
+    return LaggingReplicas.around(
+        DiskFaultSpacing.of(plan.schedule()), RunPlan.groups(plan.spec()).getFirst());
   }
 
   /** Returns everything about the entries but their names and attributes. */
   private static List<List<Object>> outline(Schedule schedule) {
     return schedule.faults().stream()
-        .map(e -> List.<Object>of(e.atMillis(), e.durationMillis(), e.target(), e.nodes(), e.traits().effects()))
+        .map(
+            e ->
+                List.<Object>of(
+                    e.atMillis(), e.durationMillis(), e.target(), e.nodes(), e.traits().effects()))
         .toList();
   }
 }
