@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -58,6 +60,7 @@ class OperationsTest {
   }
 
   private static NettyServerConfig loopback() {
+    TlsSystemConfig.tlsMode = TlsMode.DISABLED; // Otherwise each server generates a key.
     NettyServerConfig config = new NettyServerConfig();
     config.setBindAddress("127.0.0.1");
     config.setListenPort(0);

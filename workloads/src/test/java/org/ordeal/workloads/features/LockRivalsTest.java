@@ -14,9 +14,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.junit.jupiter.api.AfterEach;
@@ -130,6 +132,7 @@ class LockRivalsTest {
   }
 
   private static NettyServerConfig loopback() {
+    TlsSystemConfig.tlsMode = TlsMode.DISABLED; // Otherwise each server generates a key.
     NettyServerConfig config = new NettyServerConfig();
     config.setBindAddress("127.0.0.1");
     config.setListenPort(0);
