@@ -2,7 +2,7 @@ package org.ordeal.checks;
 
 import java.io.IOException;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * Something that judges a history. Implementations are found by {@link java.util.ServiceLoader},

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 /** Histories of runs that once passed and must not. */
 class KnownRunsTest {

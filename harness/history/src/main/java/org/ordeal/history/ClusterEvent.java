@@ -17,7 +17,7 @@ public sealed interface ClusterEvent {
   /**
    * Returns the event that an operation of the process {@link Operation#NEMESIS} stands for.
    *
-   * @throws HistoryFormatException if it is malformed; {@link WellFormedness} refuses a history
+   * @throws HistoryFormatException if it is malformed; {@code WellFormedness} refuses a history
    *     with such an event, since a fault whose end is skipped would excuse every later loss
    */
   static ClusterEvent of(Operation operation) {

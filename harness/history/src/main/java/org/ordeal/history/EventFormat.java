@@ -33,7 +33,7 @@ import org.ordeal.history.ClusterEvent.ThreadsDumped;
  *
  * @param source name of the history, for messages
  */
-record EventFormat(Operation operation, String source, long line) {
+public record EventFormat(Operation operation, String source, long line) {
 
   static Operation write(ClusterEvent event, long index, long nanos) {
     Map<String, Object> value = new TreeMap<>();
@@ -136,7 +136,7 @@ record EventFormat(Operation operation, String source, long line) {
     };
   }
 
-  ClusterEvent read() {
+  public ClusterEvent read() {
     if (value().containsKey("stage")) {
       return faultChanged();
     }

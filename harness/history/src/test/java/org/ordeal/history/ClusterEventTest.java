@@ -30,6 +30,8 @@ import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.format.HistoryReader;
+import org.ordeal.history.format.HistoryWriter;
 
 class ClusterEventTest {
 

@@ -9,8 +9,8 @@ import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * The checks that a workload names.

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.HistoryReader;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistoryReader;
 
 /**
  * Summary of a history for a report: counts per operation, rates over time, who led when. Made in

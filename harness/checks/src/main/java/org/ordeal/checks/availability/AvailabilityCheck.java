@@ -8,9 +8,9 @@ import java.util.Map;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Unavailability;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * {@code availability}: measures how long queues could not be written. It promises nothing, so it

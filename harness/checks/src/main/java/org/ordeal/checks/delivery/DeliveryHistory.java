@@ -16,11 +16,11 @@ import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.log.ReplicaDrains;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * One reading of a history by a check of deliveries, within its budget of time.

@@ -10,10 +10,10 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.ReplicaDrains;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * {@code displacement}: what a client was told of its own message holds when it looks. An operation

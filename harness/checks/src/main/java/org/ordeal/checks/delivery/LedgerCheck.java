@@ -13,12 +13,12 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * {@code ledger}: whatever was acknowledged is there when it is read back later, in whichever queue

@@ -15,10 +15,10 @@ import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * {@code pops}: a message that a consumer popped is hidden from its group for the time that was

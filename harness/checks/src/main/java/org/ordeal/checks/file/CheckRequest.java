@@ -17,8 +17,8 @@ import org.ordeal.checks.linearizability.LinearizabilityCheck;
 import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * Request of {@code ordeal check}: history files, model and engine.

@@ -1,8 +1,8 @@
 package org.ordeal.checks.file;
 
-import org.ordeal.history.HistorySource;
-import org.ordeal.history.IndependentHistory;
-import org.ordeal.history.UnrecordedReads;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.format.IndependentHistory;
+import org.ordeal.history.format.UnrecordedReads;
 
 /**
  * Convention of Jepsen's tests that a history file follows without telling so. Where both hold, the

@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
-import org.ordeal.history.HistoryWriter;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.format.HistoryWriter;
 
 /**
  * Knossos, loaded at run time. One instance keeps one Clojure runtime; safe for use by several

@@ -10,8 +10,8 @@ import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.Values;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * Values that a register returned and that nobody wrote. They are reported beside the failed

@@ -16,11 +16,11 @@ import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * Tells which objects that are not linearizable would be so if the faults of the history had taken

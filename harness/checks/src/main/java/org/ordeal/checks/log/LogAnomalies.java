@@ -19,10 +19,10 @@ import org.ordeal.checks.explanation.OccurrenceTimes;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Occurrences;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * Counts anomalies by name, and keeps the first of each name with the positions of its witnesses.

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * {@code log}: every anomaly of queues seen as logs. Losses are looked for where the history has a

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * Drains of a history, for checks whose messages are no plain log: tells whether every replica was

@@ -23,8 +23,8 @@ import org.ordeal.checks.linearizability.LinearizabilityCheck;
 import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 class CheckRequestTest {
 

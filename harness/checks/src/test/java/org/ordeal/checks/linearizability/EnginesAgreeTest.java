@@ -18,10 +18,10 @@ import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * Every engine against trying all orders: small histories that a real object made, some of them

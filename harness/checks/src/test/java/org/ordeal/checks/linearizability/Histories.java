@@ -11,10 +11,10 @@ import java.util.Objects;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
-import org.ordeal.history.HistoryReader;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
+import org.ordeal.history.format.HistoryReader;
+import org.ordeal.history.format.HistorySource;
 
 /** Test support: histories with known verdicts, and short ways to check. */
 final class Histories {

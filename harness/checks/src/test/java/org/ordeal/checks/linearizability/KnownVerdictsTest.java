@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 class KnownVerdictsTest {
 

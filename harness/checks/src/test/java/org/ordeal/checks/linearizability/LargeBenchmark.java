@@ -10,10 +10,10 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
-import org.ordeal.history.HistoryWriter;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.format.HistoryWriter;
 
 /**
  * Times the engines on large generated histories, parsing left out; with {@code file N} as

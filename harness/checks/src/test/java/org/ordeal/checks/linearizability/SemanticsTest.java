@@ -13,10 +13,10 @@ import org.ordeal.checks.HistoryChecks;
 import org.ordeal.checks.file.FileCheck;
 import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 /** Tests the meaning of the models in small histories: one operation a line. */
 class SemanticsTest {

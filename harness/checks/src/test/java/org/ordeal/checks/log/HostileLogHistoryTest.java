@@ -14,10 +14,10 @@ import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.availability.Availability;
 import org.ordeal.checks.availability.AvailabilityCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 /** Histories made to lead the checks of logs into a false pass, a false alarm, or no end. */
 class HostileLogHistoryTest {

@@ -16,10 +16,10 @@ import org.ordeal.checks.HistoryChecks;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 class LogChecksTest {
 

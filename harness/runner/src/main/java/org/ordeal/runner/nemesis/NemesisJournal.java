@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.ordeal.history.ClusterEvent;
-import org.ordeal.history.HistoryWriter;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistoryWriter;
 
 /**
  * Journal of the nemesis, in order of time: kept in memory for the merge, and on disk line by line,

@@ -10,12 +10,12 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 
 /** Which acknowledged sends did the drain not return? Every fault explains each of them. */
 final class FakeCheck implements HistoryCheck {

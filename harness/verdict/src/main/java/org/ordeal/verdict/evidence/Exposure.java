@@ -16,11 +16,11 @@ import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.HistorySource;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistorySource;
 
 /**
  * The load of a run around its faults: how much was at stake. A run in which nothing was at stake

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.HistorySource;
-import org.ordeal.history.HistoryWriter;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.format.HistoryWriter;
 
 /** A history that a test writes operation by operation; all of one process. */
 final class Histories {

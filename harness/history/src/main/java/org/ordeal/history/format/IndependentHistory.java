@@ -1,4 +1,4 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
+import org.ordeal.history.OperationType;
 
 /**
  * A history whose values are the tuples {@code [key value]} of Jepsen's {@code independent}, as one

@@ -1,4 +1,4 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
+import org.ordeal.history.Operation;
 
 /**
  * Writes a history, one operation a line, as JSON or as Jepsen's EDN. Not thread-safe.

@@ -1,4 +1,4 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.io.EOFException;
 import java.io.FilterInputStream;
@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.ordeal.history.HistoryFormatException;
 
 /**
  * A gzip stream that ends early instead of failing where it was cut off, and remembers that. Not

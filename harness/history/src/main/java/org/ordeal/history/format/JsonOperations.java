@@ -1,4 +1,4 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
 
 /**
  * Reads one JSON object into an operation, by Jackson. {@link FastJson} is tried first; whatever it

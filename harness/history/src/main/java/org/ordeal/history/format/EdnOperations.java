@@ -1,7 +1,9 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
 
 /** Turns an EDN map, as Jepsen writes them, into an operation. */
 final class EdnOperations {

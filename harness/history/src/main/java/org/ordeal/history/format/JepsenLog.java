@@ -1,4 +1,4 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -6,6 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
 
 /**
  * Reads operations as Jepsen prints them into its log and {@code history.txt}: a process, a type, a

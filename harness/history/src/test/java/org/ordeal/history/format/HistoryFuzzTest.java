@@ -1,4 +1,4 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +13,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
+import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
 
 @Tag("generated")
 class HistoryFuzzTest {

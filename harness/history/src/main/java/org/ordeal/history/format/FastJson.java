@@ -1,10 +1,12 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
 
 /**
  * Reads the plain majority of history lines several times faster than a general JSON parser: known

@@ -1,8 +1,10 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
 
 /**
  * Operations of another stream, each replaced by another one. Not thread-safe.

@@ -1,4 +1,4 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +11,9 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
 
 /**
  * Reads a history file, one operation at a time, and holds it to the rules of {@link

@@ -1,6 +1,9 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.io.IOException;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
+import org.ordeal.history.OperationType;
 
 /**
  * A history in which a {@code read} that returned nil says nothing, as in Knossos' models: the test

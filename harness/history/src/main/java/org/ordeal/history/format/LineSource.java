@@ -1,8 +1,9 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import org.ordeal.history.HistoryFormatException;
 
 /**
  * Splits a stream of bytes into lines without copying them: the current line is {@code buffer()}

@@ -1,4 +1,4 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.util.Arrays;
 import java.util.HashMap;
@@ -6,7 +6,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.EventFormat;
+import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
 
 /**
  * The rules that every history obeys, checked one operation at a time.

@@ -1,10 +1,12 @@
-package org.ordeal.history;
+package org.ordeal.history.format;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
 
 /** A history that can be read as often as needed. Thread-safe as far as its origin is. */
 public interface HistorySource {

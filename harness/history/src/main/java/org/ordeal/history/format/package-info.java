@@ -1,0 +1,5 @@
+/** Reads and writes histories: JSON lines, EDN and Jepsen's logs. */
+@NullMarked
+package org.ordeal.history.format;
+
+import org.jspecify.annotations.NullMarked;
