@@ -19,5 +19,12 @@
       <groupId>org.ordeal</groupId>
       <artifactId>ordeal-runner</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-runner</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

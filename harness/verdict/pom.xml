@@ -23,5 +23,12 @@
       <groupId>org.ordeal</groupId>
       <artifactId>ordeal-model</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-model</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
