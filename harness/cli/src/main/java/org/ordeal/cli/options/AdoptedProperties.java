@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -90,20 +91,12 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
                     .formatted(name));
           } else if (GivenProperties.decided(name) || name.equals("flushDiskType")) {
             laidOut.add(name);
-          } else if (SIZES.contains(name)) {
-            changes.add(
-                "%s=%s is left out: sizes are those of a test on one machine."
-                    .formatted(name, value));
-          } else if (FOREIGN.matcher(name).matches()) {
-            changes.add(
-                "%s=%s is left out: it belongs to your machines and services."
-                    .formatted(name, value));
-          } else if (ACCESS.contains(name)) {
-            changes.add(
-                "%s=%s is left out: the clients of a run have no credentials."
-                    .formatted(name, value));
           } else {
-            GivenProperties.refusal(name, value, files.topology(), files.flush(), workload, time)
+            unfit(name)
+                .or(
+                    () ->
+                        GivenProperties.refusal(
+                            name, value, files.topology(), files.flush(), workload, time))
                 .ifPresentOrElse(
                     why -> changes.add("%s=%s is left out: %s".formatted(name, value, why)),
                     () -> kept.put(name, value));
@@ -128,6 +121,19 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
           "Laid out anew, with the same roles: %s.".formatted(String.join(", ", laidOut)));
     }
     return new AdoptedProperties(kept, changes);
+  }
+
+  /** Returns why a property does not fit a cluster on one machine; empty where it does. */
+  private static Optional<String> unfit(String name) {
+    if (SIZES.contains(name)) {
+      return Optional.of("sizes are those of a test on one machine.");
+    }
+    if (FOREIGN.matcher(name).matches()) {
+      return Optional.of("it belongs to your machines and services.");
+    }
+    return ACCESS.contains(name)
+        ? Optional.of("the clients of a run have no credentials.")
+        : Optional.empty();
   }
 
   private static boolean weakens(String name, String value) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -256,39 +257,29 @@ public record Deployment(
 
   /** Returns the settings of the controllers; any of them may lead, and elect uncleanly. */
   private static Map<String, String> controllers(List<PropertyLines> files) {
-    Map<String, String> properties = firstControllers(files);
-    if (files.stream()
-        .anyMatch(
-            file -> file.kind() != Kind.BROKER && file.isTrue(Configuration.UNCLEAN_ELECTION))) {
-      properties.put(Configuration.UNCLEAN_ELECTION, "true");
+    Map<String, String> properties =
+        new TreeMap<>(first(files, file -> file.isTrue(Configuration.EMBEDDED_CONTROLLERS)));
+    if (properties.remove(Configuration.EMBEDDED_CONTROLLERS) == null) {
+      properties.putAll(first(files, file -> file.kind() == Kind.NAMESRV));
+      properties.putAll(first(files, file -> file.kind() == Kind.CONTROLLER));
+      if (files.stream().anyMatch(file -> file.kind() == Kind.CONTROLLER)) {
+        properties.put(Configuration.EMBEDDED_CONTROLLERS, "false");
+      }
+    }
+    String unclean = Configuration.UNCLEAN_ELECTION;
+    if (files.stream().anyMatch(file -> file.kind() != Kind.BROKER && file.isTrue(unclean))) {
+      properties.put(unclean, "true");
     }
     return Map.copyOf(properties);
   }
 
-  private static Map<String, String> firstControllers(List<PropertyLines> files) {
-    Optional<PropertyLines> embedded =
-        files.stream().filter(file -> file.isTrue(Configuration.EMBEDDED_CONTROLLERS)).findFirst();
-    Map<String, String> properties = new TreeMap<>();
-    if (embedded.isPresent()) {
-      properties.putAll(embedded.get().properties());
-      properties.remove(Configuration.EMBEDDED_CONTROLLERS);
-      return properties;
-    }
-    first(files, Kind.NAMESRV).ifPresent(properties::putAll);
-    first(files, Kind.CONTROLLER)
-        .ifPresent(
-            standalone -> {
-              properties.putAll(standalone);
-              properties.put(Configuration.EMBEDDED_CONTROLLERS, "false");
-            });
-    return properties;
-  }
-
-  private static Optional<Map<String, String>> first(List<PropertyLines> files, Kind kind) {
+  private static Map<String, String> first(
+      List<PropertyLines> files, Predicate<PropertyLines> wanted) {
     return files.stream()
-        .filter(file -> file.kind() == kind)
+        .filter(wanted)
         .findFirst()
-        .map(PropertyLines::properties);
+        .map(PropertyLines::properties)
+        .orElse(Map.of());
   }
 
   private static int nameServers(List<PropertyLines> files, PropertyLines master) {

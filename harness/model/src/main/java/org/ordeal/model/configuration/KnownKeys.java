@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.Suggestions;
 
@@ -78,7 +79,7 @@ public final class KnownKeys {
     versions =
         keys.values().stream()
             .flatMap(table -> table.values().stream())
-            .flatMap(key -> java.util.stream.Stream.of(key.since(), key.until()))
+            .flatMap(key -> Stream.of(key.since(), key.until()))
             .distinct()
             .sorted(Comparator.comparing(KnownKeys::number))
             .toList();
@@ -125,13 +126,8 @@ public final class KnownKeys {
     return Set.copyOf(table(kind).keySet());
   }
 
-  /** Returns the key of the newest version whose name is nearest to one that it does not know. */
-  public Optional<String> nearest(Kind kind, String name) {
-    return nearest(kind, name, newest());
-  }
-
   /**
-   * Returns the nearest key of a version.
+   * Returns the key of a version whose name is nearest to an unknown one.
    *
    * @param version empty for the newest
    */

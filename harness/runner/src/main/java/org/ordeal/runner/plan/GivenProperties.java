@@ -249,7 +249,7 @@ public final class GivenProperties {
                             name,
                             keys.oldest(),
                             keys.newest(),
-                            keys.nearest(Kind.BROKER, name)
+                            keys.nearest(Kind.BROKER, name, "")
                                 .map(near -> " Did you mean %s?".formatted(near))
                                 .orElse("")))
             .toList();
