@@ -1,7 +1,6 @@
 package org.ordeal.cli;
 
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.reproduce.KnownBug;
+import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.Runtimes;
@@ -82,9 +82,7 @@ final class ListCommand extends Subcommand {
   @Override
   public Integer call() {
     String wanted = kind;
-    if (wanted != null && !KINDS.contains(wanted)) {
-      throw UsageException.unknownName("list", wanted, KINDS);
-    }
+
     Map<String, List<Item>> lists = new LinkedHashMap<>();
     for (String each : wanted == null ? KINDS : List.of(wanted)) {
       lists.put(each, items(each));
@@ -92,7 +90,8 @@ final class ListCommand extends Subcommand {
     PrintWriter out = out();
     if (json) {
       Map<String, Object> document = new LinkedHashMap<>();
-      lists.forEach((name, items) -> document.put(name, documents(items)));
+      lists.forEach(
+          (name, items) -> document.put(name, items.stream().map(Item::document).toList()));
       out.println(Documents.text(document));
       return 0;
     }
@@ -107,10 +106,6 @@ final class ListCommand extends Subcommand {
           }
         });
     return 0;
-  }
-
-  private static List<Map<String, Object>> documents(List<Item> items) {
-    return items.stream().map(Item::document).toList();
   }
 
   private static Item fault(Fault fault) {
@@ -150,23 +145,17 @@ final class ListCommand extends Subcommand {
       case "runtimes" ->
           Runtimes.all().stream().map(r -> new Item(r.name(), r.description())).toList();
       case "bugs" -> KnownBug.all().stream().map(ListCommand::bug).toList();
-      default -> {
-        List<Item> checks = new ArrayList<>();
-        HistoryChecks.byName()
-            .forEach(
-                (name, check) ->
-                    checks.add(
-                        new Item(
-                            name, check.description(), Map.of("anomalies", anomaliesOf(name)))));
-        yield checks;
-      }
+      case "checks" -> HistoryChecks.byName().entrySet().stream().map(ListCommand::check).toList();
+      default -> throw UsageException.unknownName("list", kind, KINDS);
     };
   }
 
-  private static List<String> anomaliesOf(String check) {
-    return Arrays.stream(AnomalyKind.values())
-        .filter(anomaly -> anomaly.isReportedBy(check))
-        .map(AnomalyKind::id)
-        .toList();
+  private static Item check(Map.Entry<String, HistoryCheck> check) {
+    List<String> anomalies =
+        Arrays.stream(AnomalyKind.values())
+            .filter(anomaly -> anomaly.isReportedBy(check.getKey()))
+            .map(AnomalyKind::id)
+            .toList();
+    return new Item(check.getKey(), check.getValue().description(), Map.of("anomalies", anomalies));
   }
 }

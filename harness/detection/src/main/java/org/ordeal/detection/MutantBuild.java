@@ -25,7 +25,7 @@ import org.ordeal.model.store.Documents;
 public final class MutantBuild {
 
   /** Classes that edits may use; {@code Reached} counts how often the wrong code ran. */
-  private static final String PARTS = "test/java/org/ordeal/mutants";
+  private static final String HELPERS = "test/java/org/ordeal/mutants";
 
   private MutantBuild() {}
 
@@ -47,8 +47,8 @@ public final class MutantBuild {
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
       Files.createDirectories(classes);
       List<Path> sources = edited(mutant, target.resolve("src"));
-      try (Stream<Path> parts = Files.list(Subjects.sources().resolve(PARTS))) {
-        parts.filter(MutantBuild::isClass).forEach(sources::add);
+      try (Stream<Path> helpers = Files.list(Subjects.sources().resolve(HELPERS))) {
+        helpers.filter(MutantBuild::isClass).forEach(sources::add);
       }
       StringWriter said = new StringWriter();
       boolean compiled =
@@ -84,8 +84,8 @@ public final class MutantBuild {
 
   /** Returns a digest of a mutant's own code: its edits, and the classes that these may use. */
   static String digest(Subject mutant) {
-    Path parts = Subjects.sources().resolve(PARTS);
-    return MutantProvider.digest(Documents.text(mutant) + Digests.ofClassPath(parts.toString()));
+    Path helpers = Subjects.sources().resolve(HELPERS);
+    return MutantProvider.digest(Documents.text(mutant) + Digests.ofClassPath(helpers.toString()));
   }
 
   private static boolean isClass(Path file) {
@@ -132,13 +132,13 @@ public final class MutantBuild {
             Arrays.stream(edit.find().strip().split("\\s+"))
                 .map(Pattern::quote)
                 .collect(Collectors.joining("\\s+")));
-    List<MatchResult> places = find.matcher(text).results().toList();
-    if (places.size() != 1) {
+    List<MatchResult> matches = find.matcher(text).results().toList();
+    if (matches.size() != 1) {
       throw new UsageException(
           "The mutant %s does not fit: %s has this text %d times, and it must have it once:%n%s"
-              .formatted(mutant, edit.file(), places.size(), edit.find()));
+              .formatted(mutant, edit.file(), matches.size(), edit.find()));
     }
-    MatchResult place = places.getFirst();
-    return text.substring(0, place.start()) + edit.replace().strip() + text.substring(place.end());
+    MatchResult match = matches.getFirst();
+    return text.substring(0, match.start()) + edit.replace().strip() + text.substring(match.end());
   }
 }

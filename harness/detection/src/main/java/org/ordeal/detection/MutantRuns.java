@@ -1,7 +1,5 @@
 package org.ordeal.detection;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +28,7 @@ public record MutantRuns(Path store, Trials trials) implements Benchmark.Runs {
     Invocation invocation = new Invocation(List.of("ordeal", "detect", subject.id()), store);
     RunOutcome outcome = trials.run(Trials.plan(spec), invocation);
     Set<String> found = outcome.results().broken();
-    long reached = reached(outcome);
+    long reached = MutantSystem.reached(outcome.directory());
     return new Trial(
         subject.id(),
         mode,
@@ -41,14 +39,6 @@ public record MutantRuns(Path store, Trials trials) implements Benchmark.Runs {
         reached,
         (System.nanoTime() - begun) / 1e9,
         outcome.directory().path().toString());
-  }
-
-  private static long reached(RunOutcome outcome) {
-    try {
-      return MutantSystem.reached(outcome.directory());
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 
   static RunSpec request(Subject subject, Mode mode, long seed) {

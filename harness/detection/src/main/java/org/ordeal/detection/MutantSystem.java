@@ -1,6 +1,7 @@
 package org.ordeal.detection;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -36,7 +37,7 @@ record MutantSystem(
   private static final String COUNTER = "mutant.reached";
 
   /** Returns how often the wrong code ran in a run, on all nodes together. */
-  static long reached(RunDirectory run) throws IOException {
+  static long reached(RunDirectory run) {
     long sum = 0;
     try (Stream<Path> nodes = Files.list(run.file("nodes"))) {
       for (Path node : nodes.toList()) {
@@ -46,6 +47,8 @@ record MutantSystem(
               ByteBuffer.wrap(Files.readAllBytes(counter)).order(ByteOrder.nativeOrder()).getLong();
         }
       }
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
     }
     return sum;
   }

@@ -29,7 +29,7 @@ public record Policy(
   }
 
   /**
-   * Which runs a demand is about; a null or empty part fits every run.
+   * The runs that a demand is about; a null or empty part fits every run.
    *
    * @param workload name of the workload
    * @param system name of the system; {@code rocketmq} fits {@code rocketmq:5.1.0}
@@ -49,7 +49,7 @@ public record Policy(
       faults = List.copyOf(faults);
     }
 
-    /** In words, for sentences. */
+    /** Returns the scope in words. */
     public String words() {
       StringBuilder words = new StringBuilder();
       for (Object part : new @Nullable Object[] {workload, system, topology, flush, runtime}) {

@@ -92,16 +92,16 @@ final class PolicyReader {
     if (root == null) {
       throw new UsageException("%s: the policy is empty.".formatted(file));
     }
-    Map<String, Node> parts =
+    Map<String, Node> values =
         mapping(root, Set.of("name", "promises", "controls", "known"), "policy");
-    Node name = parts.get("name");
-    List<Policy.Demand> promises = demands(parts.get("promises"), PROMISE);
-    List<Policy.Demand> controls = demands(parts.get("controls"), CONTROL);
+    Node name = values.get("name");
+    List<Policy.Demand> promises = demands(values.get("promises"), PROMISE);
+    List<Policy.Demand> controls = demands(values.get("controls"), CONTROL);
     if (promises.isEmpty()) {
       throw error(root, "the policy asks for no promise, so it would let everything pass");
     }
     return new Policy(
-        name == null ? file : text(name), promises, controls, knownFindings(parts.get("known")));
+        name == null ? file : text(name), promises, controls, knownFindings(values.get("known")));
   }
 
   private List<Policy.Demand> demands(@Nullable Node node, Set<String> keys) {
@@ -122,56 +122,56 @@ final class PolicyReader {
     throw error(node, "a list is expected here, each entry beginning with '-'");
   }
 
-  private Policy.Demand demand(Node entry, Map<String, Node> parts) {
+  private Policy.Demand demand(Node entry, Map<String, Node> values) {
     Map<String, Integer> lines = new HashMap<>();
-    parts.forEach((key, value) -> lines.put(key, line(value)));
+    values.forEach((key, value) -> lines.put(key, line(value)));
     return new Policy.Demand(
         line(entry),
         new Policy.Scope(
-            optional(parts.get("workload"), PolicyNames::workload),
-            optional(parts.get("system"), PolicyNames::system),
-            constant(parts.get("topology"), "topology", Topology.class),
-            constant(parts.get("flush"), "flush mode", Flush.class),
-            optional(parts.get("runtime"), PolicyNames::runtime),
-            names(parts.get("faults"), PolicyNames::fault)),
+            optional(values.get("workload"), PolicyNames::workload),
+            optional(values.get("system"), PolicyNames::system),
+            constant(values.get("topology"), "topology", Topology.class),
+            constant(values.get("flush"), "flush mode", Flush.class),
+            optional(values.get("runtime"), PolicyNames::runtime),
+            names(values.get("faults"), PolicyNames::fault)),
         new Policy.Least(
-            (int) number(parts.get("runs"), 1),
-            (int) number(parts.get("seeds"), 1),
-            number(parts.get("acknowledged"), 1),
-            parts.containsKey("lost")
-                ? OptionalLong.of(number(parts.get("lost"), 1))
+            (int) number(values.get("runs"), 1),
+            (int) number(values.get("seeds"), 1),
+            number(values.get("acknowledged"), 1),
+            values.containsKey("lost")
+                ? OptionalLong.of(number(values.get("lost"), 1))
                 : OptionalLong.empty()),
         new Policy.Limits(
-            share(parts.get("bound")),
-            millis(parts.get("unavailability")),
-            millis(parts.get("p99")),
-            factor(parts.get("p99Factor"))),
+            share(values.get("bound")),
+            millis(values.get("unavailability")),
+            millis(values.get("p99")),
+            factor(values.get("p99Factor"))),
         lines);
   }
 
   private List<Policy.KnownFinding> knownFindings(@Nullable Node node) {
     List<Policy.KnownFinding> findings = new ArrayList<>();
     for (Node entry : entries(node)) {
-      Map<String, Node> parts = mapping(entry, KNOWN, "known finding");
-      List<String> failures = names(required(entry, parts, "anomaly"), PolicyNames::failure);
+      Map<String, Node> values = mapping(entry, KNOWN, "known finding");
+      List<String> failures = names(required(entry, values, "anomaly"), PolicyNames::failure);
       Set<AnomalyKind> anomalies = new TreeSet<>();
       failures.forEach(failure -> AnomalyKind.named(failure).ifPresent(anomalies::add));
-      Node fault = required(entry, parts, "fault");
+      Node fault = required(entry, values, "fault");
       findings.add(
           new Policy.KnownFinding(
               line(entry),
               anomalies,
               failures.contains(UNRECOVERED),
-              name(required(entry, parts, "system"), PolicyNames::system),
+              name(required(entry, values, "system"), PolicyNames::system),
               text(fault).equals(NO_FAULT) ? NO_FAULT : name(fault, PolicyNames::faultName),
-              text(required(entry, parts, "reason")),
-              date(required(entry, parts, "expires"))));
+              text(required(entry, values, "reason")),
+              date(required(entry, values, "expires"))));
     }
     return findings;
   }
 
-  private Node required(Node entry, Map<String, Node> parts, String key) {
-    Node node = parts.get(key);
+  private Node required(Node entry, Map<String, Node> values, String key) {
+    Node node = values.get(key);
     if (node == null || (node instanceof ScalarNode scalar && scalar.getValue().isBlank())) {
       throw error(
           entry,
@@ -185,7 +185,7 @@ final class PolicyReader {
     if (!(node instanceof MappingNode mapping)) {
       throw error(node, "a %s is expected here, as 'key: value' lines".formatted(what));
     }
-    Map<String, Node> parts = new LinkedHashMap<>();
+    Map<String, Node> values = new LinkedHashMap<>();
     for (NodeTuple tuple : mapping.getValue()) {
       String key = text(tuple.getKeyNode());
       if (!known.contains(key)) {
@@ -193,11 +193,11 @@ final class PolicyReader {
             tuple.getKeyNode(),
             "a %s has no '%s'. %s".formatted(what, key, Suggestions.sentence(key, known)));
       }
-      if (parts.put(key, tuple.getValueNode()) != null) {
+      if (values.put(key, tuple.getValueNode()) != null) {
         throw error(tuple.getKeyNode(), "'%s' is there twice".formatted(key));
       }
     }
-    return parts;
+    return values;
   }
 
   private String text(Node node) {

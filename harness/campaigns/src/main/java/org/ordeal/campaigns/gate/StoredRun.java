@@ -34,8 +34,8 @@ import org.ordeal.verdict.promise.Excuses;
 record StoredRun(Path path, RunInfo info, Results results) {
 
   /**
-   * Every run at or below the given directories, however deep, in order of their paths; of a
-   * matrix's directory, those that its entries stand for. A copy of a run is left out, and so are
+   * Returns every run at or below the given directories, however deep, in order of their paths; of
+   * a matrix's directory, those that its entries stand for. A copy of a run is left out, and so are
    * runs of mutants and known bugs, whose directories lie in the store.
    *
    * @throws UsageException if one does not exist, holds no run, or holds one without results, or if
@@ -123,7 +123,7 @@ record StoredRun(Path path, RunInfo info, Results results) {
     };
   }
 
-  /** Only the runs that count in the matrix, each where it really is. */
+  /** Returns the real paths of the runs that count in the matrix. */
   private static List<Path> matrixRuns(MatrixDirectory matrix) {
     List<Path> runs = new ArrayList<>();
     for (Path run : matrix.runs()) {

@@ -201,17 +201,17 @@ public final class ChoosingPage {
       return entries.isEmpty() ? NOT_MEASURED : "n/a";
     }
     List<MatrixEntry> conclusive = conclusive(runs);
-    List<String> parts = new ArrayList<>();
+    List<String> phrases = new ArrayList<>();
     if (!conclusive.isEmpty()) {
-      parts.add(outcome(conclusive));
+      phrases.add(outcome(conclusive));
       if (conclusive.stream().allMatch(run -> Boolean.FALSE.equals(run.failedOver()))) {
-        parts.add("no fail-over");
+        phrases.add("no fail-over");
       }
     }
     if (conclusive.size() < runs.size()) {
-      parts.add(runs.size() - conclusive.size() + " inconclusive");
+      phrases.add(runs.size() - conclusive.size() + " inconclusive");
     }
-    return String.join("; ", parts);
+    return String.join("; ", phrases);
   }
 
   /** Returns what became of the messages: the worst that any of the runs showed comes first. */

@@ -43,7 +43,7 @@ public record MatrixCell(Topology topology, Flush flush, String fault) {
             known -> names.contains(known.name()) && known.needs().contains(FaultRequirement.DISK));
   }
 
-  /** A file name for a seed of this cell in a configuration, and for no other run. */
+  /** Returns a file name for a seed of this cell in a configuration, and for no other run. */
   String fileName(String configuration, long seed) {
     // Attributes have letters that no file name should: what the name leaves out is in the hash.
     String hash = fault.matches("[a-z0-9:+-]*") ? "" : "-%08x".formatted(fault.hashCode());

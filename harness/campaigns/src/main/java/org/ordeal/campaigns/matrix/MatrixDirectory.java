@@ -110,7 +110,7 @@ public record MatrixDirectory(Path path) {
   }
 
   /**
-   * The same.
+   * Returns the plan.
    *
    * @throws UsageException where there is no matrix
    */

@@ -49,10 +49,10 @@ public final class MatrixMerge {
   private record Merged(MatrixPlan plan, Collection<MatrixEntry> entries) {}
 
   private static Merged merged(MatrixDirectory target, List<Path> sources) {
-    Set<Path> places = new LinkedHashSet<>();
-    sources.forEach(source -> places.add(absolute(source)));
+    Set<Path> folders = new LinkedHashSet<>();
+    sources.forEach(source -> folders.add(absolute(source)));
     if (target.plan().isPresent()) {
-      places.add(absolute(target.path()));
+      folders.add(absolute(target.path()));
     } else if (!target.allEntries().isEmpty()) {
       throw new UsageException(
           "%s holds entries and no plan.json, so that nobody can tell what they are of: give another --dir."
@@ -61,23 +61,23 @@ public final class MatrixMerge {
     List<MatrixPlan> plans = new ArrayList<>();
     Map<MatrixRun, MatrixEntry> merged = new LinkedHashMap<>();
     Path base = absolute(target.path());
-    for (Path place : places) {
-      MatrixDirectory source = new MatrixDirectory(place);
+    for (Path folder : folders) {
+      MatrixDirectory source = new MatrixDirectory(folder);
       MatrixPlan plan = source.requirePlan().whole();
       if (!plans.isEmpty() && !plan.measuresAs(plans.getFirst())) {
         throw new UsageException(
             "%s cannot be merged: it is of another configuration (%s) than %s (%s)."
                 .formatted(
-                    place,
+                    folder,
                     plan.configuration(),
-                    places.iterator().next(),
+                    folders.iterator().next(),
                     plans.getFirst().configuration()));
       }
       plans.add(plan);
       for (MatrixRun run : plan.runs()) {
         source
             .entry(run, plan.configuration())
-            .map(entry -> entry.seenFrom(base, place))
+            .map(entry -> entry.seenFrom(base, folder))
             .ifPresent(entry -> merged.merge(run, entry, BinaryOperator.maxBy(BY_HARM)));
       }
     }

@@ -52,7 +52,7 @@ public record MatrixPlan(
     return configuration.equals(other.configuration);
   }
 
-  /** The same, on one machine. */
+  /** Returns the plan with all runs on one machine. */
   MatrixPlan whole() {
     return new MatrixPlan(system, configuration, runs, 1, 1);
   }

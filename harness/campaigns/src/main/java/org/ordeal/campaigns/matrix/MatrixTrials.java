@@ -9,10 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
-import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
@@ -129,9 +127,7 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
     RunPlan plan = Trials.plan(request);
     Schedule schedule = DiskFaultSpacing.of(plan.schedule());
     if (plan.spec().topology() == Topology.DLEDGER) {
-      List<String> brokers =
-          plan.spec().members(NodeKind.BROKER).stream().map(PlannedNode::name).toList();
-      schedule = LaggingReplicas.around(schedule, brokers);
+      schedule = LaggingReplicas.around(schedule, RunPlan.groups(plan.spec()).getFirst());
     }
     return schedule.equals(plan.schedule()) ? plan : Trials.plan(request.withSchedule(schedule));
   }

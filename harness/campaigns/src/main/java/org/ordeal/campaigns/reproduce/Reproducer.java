@@ -78,7 +78,7 @@ public final class Reproducer {
   @FunctionalInterface
   public interface Trial {
     /**
-     * Runs it.
+     * Runs the candidate.
      *
      * @throws InterruptedException where the user asked to stop
      */
@@ -108,7 +108,7 @@ public final class Reproducer {
   }
 
   /**
-   * Searches.
+   * Returns the smallest run that was found to fail as the original did.
    *
    * @throws InterruptedException where a trial was interrupted
    */

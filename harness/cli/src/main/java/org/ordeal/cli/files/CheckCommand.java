@@ -138,9 +138,10 @@ public final class CheckCommand extends Subcommand {
                 out.flush();
               })
           .exitCode();
-    } catch (IOException | HistoryFormatException | IllegalArgumentException e) {
-      throw new UsageException(sentences(e));
-    } catch (UncheckedIOException e) {
+    } catch (IOException
+        | HistoryFormatException
+        | IllegalArgumentException
+        | UncheckedIOException e) {
       throw new UsageException(sentences(e));
     } catch (KnossosMissingException e) {
       throw new EnvironmentException(String.valueOf(e.getMessage()));

@@ -52,7 +52,7 @@ public final class ClusterCommand extends Subcommand {
           int count,
       @Mixin ClusterDirectory place)
       throws InterruptedException {
-    return ClusterCalls.call(place, spec, "send", Map.of("count", count));
+    return place.call(spec, "send", Map.of("count", count));
   }
 
   @Command(
@@ -62,7 +62,7 @@ public final class ClusterCommand extends Subcommand {
               + " which acknowledged ones are lost.",
       footer = "  ordeal cluster read")
   int read(@Mixin ClusterDirectory place) throws InterruptedException {
-    return ClusterCalls.call(place, spec, "read", Map.of());
+    return place.call(spec, "read", Map.of());
   }
 
   @Command(
@@ -70,6 +70,6 @@ public final class ClusterCommand extends Subcommand {
       description = "Heals every fault of a cluster and waits until its nodes are back.",
       footer = "  ordeal cluster heal")
   int heal(@Mixin ClusterDirectory place) throws InterruptedException {
-    return ClusterCalls.call(place, spec, "heal", Map.of());
+    return place.call(spec, "heal", Map.of());
   }
 }

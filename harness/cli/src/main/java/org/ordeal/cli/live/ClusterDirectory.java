@@ -1,14 +1,25 @@
 package org.ordeal.cli.live;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.ordeal.cluster.Systems;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The option {@code --dir}: the directory of a cluster for manual tests. */
@@ -18,6 +29,8 @@ final class ClusterDirectory {
    * The kernel derives start times from the time of day: when that is adjusted, they move along.
    */
   private static final long CLOCK_STEP_MILLIS = 10_000;
+
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   @Option(
       names = "--dir",
@@ -73,5 +86,54 @@ final class ClusterDirectory {
         .filter(
             start -> Math.abs(start.toEpochMilli() - file.keeperStartMillis()) < CLOCK_STEP_MILLIS)
         .isPresent();
+  }
+
+  /**
+   * Sends a command to the process that keeps the cluster, as the live page does, and prints the
+   * answer.
+   *
+   * @param name one of those of {@link org.ordeal.live.manual.LiveServer}
+   * @return the exit code
+   */
+  int call(CommandSpec spec, String name, Map<String, ?> command) throws InterruptedException {
+    ClusterFile cluster =
+        running()
+            .orElseThrow(
+                () ->
+                    new UsageException(
+                        "No cluster runs in %s: 'ordeal cluster up' starts one, and --dir names another "
+                            .formatted(directory)));
+    JsonNode answer = ask(cluster, name, command);
+    int code = answer.path("exitCode").asInt(ExitCode.INTERNAL.number());
+    String sentence = answer.path("sentence").asText();
+    PrintWriter out = spec.commandLine().getOut();
+    if (code == ExitCode.PASS.number()) {
+      out.println(sentence);
+    } else {
+      spec.commandLine().getErr().println("ordeal: " + sentence);
+    }
+    return code;
+  }
+
+  private static JsonNode ask(ClusterFile cluster, String name, Map<String, ?> command)
+      throws InterruptedException {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpResponse<String> answer =
+          client.send(
+              HttpRequest.newBuilder(URI.create(cluster.page() + name))
+                  .header("Content-Type", "application/json")
+                  .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(command)))
+                  .build(),
+              HttpResponse.BodyHandlers.ofString());
+      if (answer.statusCode() != 200) {
+        throw new IOException("it answered " + answer.statusCode() + " " + answer.body());
+      }
+      return JSON.readTree(answer.body());
+    } catch (IOException e) {
+      throw new EnvironmentException(
+          "The process %d keeps the cluster and did not carry the command out: %s."
+              .formatted(cluster.keeper(), e.getMessage()),
+          e);
+    }
   }
 }

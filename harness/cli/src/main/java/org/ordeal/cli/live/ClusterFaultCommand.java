@@ -54,6 +54,6 @@ public final class ClusterFaultCommand extends Subcommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    return ClusterCalls.call(place, spec, "inject", Map.of("fault", spec.name(), "words", words));
+    return place.call(spec, "inject", Map.of("fault", spec.name(), "words", words));
   }
 }

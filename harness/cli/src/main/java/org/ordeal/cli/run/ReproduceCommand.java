@@ -18,8 +18,6 @@ import org.ordeal.campaigns.reproduce.Signature;
 import org.ordeal.campaigns.reproduce.Variants;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
-import org.ordeal.faults.PlannedNode;
-import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.ExitCode;
@@ -158,9 +156,10 @@ public final class ReproduceCommand extends Subcommand {
     if (trials.unused() > 0) {
       console.say("Continues with the results of %d runs.".formatted(trials.unused()));
     }
+    List<List<String>> groups = RunPlan.groups(plan.spec());
+    Variants variants = new Variants(groups.size() > 1 ? List.of() : groups.getFirst());
     Reproduction found =
-        new Reproducer(trials, new Variants(brokers(plan)), time, console::say)
-            .search(Candidate.of(plan));
+        new Reproducer(trials, variants, time, console::say).search(Candidate.of(plan));
     if (found.original().failures() == 0) {
       console.result(
           "The failure did not occur again in %d runs (95 %%: less than %.2f), %d more were inconclusive."
@@ -174,11 +173,5 @@ public final class ReproduceCommand extends Subcommand {
     console.result(report.line());
     console.result(report.write(stored.path()).toString());
     return found.reproduced() ? ExitCode.PASS : ExitCode.INCONCLUSIVE;
-  }
-
-  private static List<String> brokers(RunPlan plan) {
-    return plan.spec().groups() > 1
-        ? List.of()
-        : plan.spec().members(NodeKind.BROKER).stream().map(PlannedNode::name).toList();
   }
 }

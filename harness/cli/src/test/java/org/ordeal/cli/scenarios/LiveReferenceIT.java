@@ -1,7 +1,6 @@
 package org.ordeal.cli.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.File;
 import java.io.IOException;
@@ -23,7 +22,8 @@ import org.ordeal.model.store.RunDirectory;
 /** The whole way over the wire, on a NameServer and a broker that the harness did not start. */
 class LiveReferenceIT {
 
-  private static final Path REFERENCE = Path.of("../../reference-broker/target").toAbsolutePath();
+  private static final Path REFERENCE =
+      Path.of(System.getProperty("ordeal.home"), "reference-broker/target");
 
   @TempDir private Path directory;
 
@@ -31,7 +31,7 @@ class LiveReferenceIT {
 
   @Test
   void shouldFindEveryMessageAtTheEndAndAgainLater() throws IOException {
-    assumeThat(REFERENCE.resolve("lib")).as("the reference broker must be packaged").isDirectory();
+
     String nameServer = "127.0.0.1:" + freePort();
     start(
         "org.ordeal.nameserver.NameServerMain",
