@@ -143,20 +143,23 @@ final class RuntimeLayer {
   }
 
   /**
-   * In a process of its own: within one JVM, what {@code jlink} writes depends on what ran there
-   * before, and a second run writes other bytes than the first.
+   * Runs {@code jlink} in a process of its own: within one JVM, what {@code jlink} writes depends
+   * on what ran there before, and a second run writes other bytes than the first.
    */
   private static void jlink(Path output, Extent extent) throws IOException {
     Process process =
         new ProcessBuilder(
                 program().toString(),
+                // A short-lived JVM: these flags halve its processor time.
+                "-J-XX:+UseSerialGC",
+                "-J-XX:TieredStopAtLevel=1",
                 "--add-modules",
                 extent.modules,
                 "--strip-java-debug-attributes",
                 "--no-header-files",
                 "--no-man-pages",
                 "--compress",
-                "zip-9",
+                "zip-6",
                 "--vm",
                 "server",
                 "--output",

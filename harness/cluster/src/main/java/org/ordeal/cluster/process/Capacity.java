@@ -35,7 +35,7 @@ final class Capacity {
    */
   static void check(
       SystemUnderTest system, ClusterSpec spec, SlotAddresses addresses, Path directory) {
-    memory(spec);
+    memory(spec, Machine.availableMebibytes());
     room(spec, directory);
     for (PlannedNode member : spec.members()) {
       for (Port port : system.ports(spec, member)) {
@@ -44,13 +44,13 @@ final class Capacity {
     }
   }
 
-  private static void memory(ClusterSpec spec) {
+  static void memory(ClusterSpec spec, Optional<Long> available) {
     long needed =
         (long) spec.groups() * spec.nodes() * BROKER_MEBIBYTES
             + (long) (spec.nameServers() + spec.members(NodeKind.CONTROLLER).size())
                 * NAME_SERVER_MEBIBYTES
             + (long) spec.clients() * CLIENT_MEBIBYTES;
-    Optional<Long> available = Machine.availableMebibytes();
+
     if (available.isPresent() && available.get() < needed) {
       throw new EnvironmentException(
           "A cluster of %d brokers, %d NameServers and %d client nodes needs about %,d MiB of memory, and this machine has %,d MiB available: end something, or take fewer nodes."

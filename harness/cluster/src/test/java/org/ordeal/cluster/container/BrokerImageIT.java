@@ -82,11 +82,12 @@ class BrokerImageIT {
       copies.add(copy);
     }
 
-    String one = id("one", jars);
+    String one = id(Images.standard(), jars);
 
-    assertThat(id("two", copies)).isEqualTo(one);
+    Images fresh = new Images(directory.resolve("cache"));
+    assertThat(id(fresh, copies)).isEqualTo(one);
     copies.removeLast();
-    assertThat(id("two", copies)).isNotEqualTo(one);
+    assertThat(id(fresh, copies)).isNotEqualTo(one);
   }
 
   /** Reproducible builds give every build of a jar the same time. */
@@ -97,16 +98,14 @@ class BrokerImageIT {
     for (String build : List.of("first", "other")) {
       Files.setLastModifiedTime(
           Files.writeString(classes.resolve("Broker.class"), build), FileTime.fromMillis(0));
-      ids.add(Images.standard().broker(NAME, List.of(classes)).save(directory.resolve("a.tar")));
+      ids.add(id(Images.standard(), List.of(classes)));
     }
 
     assertThat(ids).doesNotHaveDuplicates();
   }
 
-  private String id(String cache, List<Path> classPath) {
-    return new Images(directory.resolve(cache))
-        .broker(NAME, classPath)
-        .save(directory.resolve("a.tar"));
+  private String id(Images images, List<Path> classPath) {
+    return images.broker(NAME, classPath).save(directory.resolve("a.tar"));
   }
 
   @Test

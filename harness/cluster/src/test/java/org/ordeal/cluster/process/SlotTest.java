@@ -2,13 +2,13 @@ package org.ordeal.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cluster.ClusterSpec;
@@ -55,16 +55,11 @@ class SlotTest {
   }
 
   @Test
-  void shouldRefuseAClusterThatDoesNotFitIntoMemory(@TempDir Path directory) {
-    ClusterSpec huge =
-        new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 2, 9, 9, 20, Map.of(), Map.of());
-    long needed = 18L * 300 + 9 * 90 + 20 * 200;
-    assumeTrue(
-        Machine.availableMebibytes().orElse(Long.MAX_VALUE) < needed,
-        "this machine has memory for the largest cluster");
-    SlotAddresses addresses = new SlotAddresses(1, huge, directory);
-    assertThatThrownBy(() -> Capacity.check(new ToySystem(""), huge, addresses, directory))
+  void shouldRefuseAClusterThatDoesNotFitIntoMemory() {
+    Capacity.memory(THREE, Optional.of(990L));
+    Capacity.memory(THREE, Optional.empty());
+    assertThatThrownBy(() -> Capacity.memory(THREE, Optional.of(989L)))
         .isInstanceOf(EnvironmentException.class)
-        .hasMessageContaining("MiB");
+        .hasMessageContaining("990 MiB");
   }
 }
