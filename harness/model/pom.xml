@@ -38,6 +38,14 @@
             </configuration>
           </execution>
         </executions>
+        <configuration>
+          <archive>
+            <manifest>
+              <!-- run.json takes the version of Ordeal from here. -->
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+            </manifest>
+          </archive>
+        </configuration>
       </plugin>
     </plugins>
   </build>

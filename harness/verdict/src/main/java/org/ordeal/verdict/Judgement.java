@@ -81,7 +81,6 @@ public record Judgement(
       MissingMessages missing,
       List<Doubt> doubts) {}
 
-  /** Judges. */
   public static Judgement of(Evidence evidence) {
     Map<String, CheckResult> checks = new TreeMap<>();
     List<CheckResult> failed = new ArrayList<>();

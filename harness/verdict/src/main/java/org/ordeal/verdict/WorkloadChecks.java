@@ -20,7 +20,7 @@ import org.ordeal.history.format.HistorySource;
  */
 public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known) {
 
-  /** Judges a history; a check that cannot is unknown and says why. */
+  /** Runs every check; one that cannot judge the history is unknown and says why. */
   public Map<String, CheckResult> judge(HistorySource history, CheckBudget budget) {
     Map<String, CheckResult> results = new TreeMap<>();
     names.forEach(name -> results.put(name, judgeOrDoubt(name, history, budget)));

@@ -1,4 +1,7 @@
-/** The verdict of a run, derived from its directory alone. */
+/**
+ * The verdict of a run, derived from its directory alone. {@link org.ordeal.verdict.Judge} is the
+ * only way to one: {@code run}, {@code audit}, {@code check} and {@code gate} all ask it.
+ */
 @NullMarked
 package org.ordeal.verdict;
 

@@ -20,6 +20,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.conformance.Target;
 import org.ordeal.conformance.Targets;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -210,6 +211,12 @@ public final class ConformanceCommand extends Subcommand {
       return work.with(Targets.of(cluster));
     } catch (ClusterException e) {
       throw new EnvironmentException(String.valueOf(e.getMessage()), e);
+    } finally {
+      try {
+        Secrets.of(properties).erase(directory);
+      } catch (IOException left) {
+        err.println("Do not publish this directory: %s.".formatted(left.getMessage()));
+      }
     }
   }
 

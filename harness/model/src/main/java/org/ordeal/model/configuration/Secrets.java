@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -124,6 +125,8 @@ public final class Secrets {
           failures.add(refused.getMessage());
         }
       }
+    } catch (UncheckedIOException unlisted) {
+      failures.add(unlisted.getMessage());
     }
     if (!failures.isEmpty()) {
       throw new IOException("secret properties may be left in " + String.join(", ", failures));

@@ -3,7 +3,6 @@ package org.ordeal.runner.run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Verdict;
@@ -67,10 +66,5 @@ final class DiskProof {
         Map.of("unexpected-observations", (long) wrong.size()),
         List.of(),
         Map.of("observations", observations));
-  }
-
-  /** Returns why no verdict may rest on these disks; empty where one may. */
-  static Optional<String> doubt(CheckResult proof) {
-    return proof.verdict() == Verdict.PASS ? Optional.empty() : Optional.of(proof.reason());
   }
 }

@@ -4,15 +4,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A run was ended by its user (Ctrl-C) or its caller before it was through: what is known is kept,
- * the verdict is {@code unknown}.
+ * The request of a user (Ctrl-C) or a caller to end runs before they are through. What is known is
+ * kept, and the verdict is {@code unknown}. Thread-safe.
  */
 public final class Interruption {
 
   private volatile boolean asked;
   private final Set<Thread> runners = ConcurrentHashMap.newKeySet();
 
-  /** A thread that carries out a run and is to be interrupted. */
+  /** Registers a thread that carries out a run, to be interrupted. */
   public void runBy(Thread thread) {
     runners.add(thread);
     if (asked) {
@@ -20,7 +20,7 @@ public final class Interruption {
     }
   }
 
-  /** The thread's run is through. */
+  /** Stops interrupting a thread whose run is through. */
   public void done(Thread thread) {
     runners.remove(thread);
   }

@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
@@ -18,6 +19,7 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.OrdealException;
@@ -28,6 +30,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.ClientLaunch;
 import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.runner.nemesis.Overtime;
@@ -40,6 +43,7 @@ import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
 
 /**
  * One run, from plan to report. Each stage leaves its files before the next begins; whatever ends a
@@ -62,6 +66,8 @@ public final class Run {
 
   private static final long TICK_MILLIS = 500;
 
+  private static final String ENDED = "The run was interrupted before it was complete.";
+
   private final RunPlan plan;
   private final RunContext context;
   private final Progress progress;
@@ -69,8 +75,6 @@ public final class Run {
   private final RunClock clock;
 
   private final RunFindings findings = new RunFindings();
-
-  private static final String ENDED = "The run was interrupted before it was complete.";
 
   Run(
       RunPlan plan,
@@ -95,7 +99,7 @@ public final class Run {
   public static Run of(
       RunPlan plan,
       ClusterRuntime runtime,
-      org.ordeal.cluster.SystemUnderTest system,
+      SystemUnderTest system,
       Progress progress,
       Interruption interruption) {
     var upgrade =
@@ -138,16 +142,19 @@ public final class Run {
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
       return execute(run, invocation.command(), pool);
-    } finally {
-      eraseSecrets(run);
     }
   }
 
+  /** Takes secrets out of the files of nodes that have ended, before a report quotes their logs. */
   private void eraseSecrets(RunDirectory run) {
     Secrets secrets = Secrets.of(plan.request().cluster().properties());
     try {
       secrets.erase(run.file("harness.log"));
-      secrets.erase(run.file("nodes"));
+      for (PlannedNode node : plan.spec().members()) {
+        if (node.kind() != NodeKind.CLIENT) {
+          secrets.erase(run.node(node.name()));
+        }
+      }
     } catch (IOException left) {
       progress.say("Do not publish this run: %s.".formatted(left.getMessage()));
     }
@@ -175,6 +182,8 @@ public final class Run {
         }
         // Not the machine's fault: what was under way was ended with the run.
         findings.doubt(ENDED);
+      } finally {
+        eraseSecrets(run);
       }
     } catch (OrdealException refused) {
       findings.doubt(String.valueOf(refused.getMessage()));
@@ -265,18 +274,28 @@ public final class Run {
     CheckResult proof = DiskProof.of(brokers, cluster.canaries());
     findings.proof(proof);
     progress.say(proof.reason());
-    Optional<String> doubt = DiskProof.doubt(proof);
-    doubt.ifPresent(findings::doubt);
-    return doubt.isEmpty();
+    return proof.verdict() == Verdict.PASS;
   }
 
-  /** Returns whether disk faults can hit the brokers' logs; nothing is loaded where they cannot. */
+  /**
+   * Returns whether disk faults can hit the brokers' logs, after each group has acknowledged a
+   * message. A broker that keeps its log elsewhere, because of a setting or of a path that it
+   * misreads, is hit by no disk fault, and such a run would pass.
+   */
   private boolean logsAreOnFaultDisks(RunningCluster cluster) throws InterruptedException {
     if (plan.needs().disks() == null) {
       return true;
     }
     List<String> without =
-        LogPlacement.brokersWithout(cluster.nodes(), clock, plan.request().faults().recovery());
+        clock.poll(
+            plan.request().faults().recovery(),
+            () ->
+                cluster.nodes().stream()
+                    .filter(node -> node.member().kind() == NodeKind.BROKER)
+                    .filter(node -> !StoreSearch.holdsEarly(node.store(), Request.Probe.VALUE))
+                    .map(ClusterNode::name)
+                    .toList(),
+            List::isEmpty);
     if (!without.isEmpty()) {
       findings.doubt(
           Doubt.Kind.NOTHING_AT_STAKE,

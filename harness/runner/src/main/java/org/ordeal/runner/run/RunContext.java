@@ -40,7 +40,7 @@ record RunContext(
     reports = List.copyOf(reports);
   }
 
-  /** Everything from the class path. */
+  /** Returns the faults, checks and reports of the class path. */
   static RunContext ofClassPath(
       ClusterRuntime runtime, SystemUnderTest system, @Nullable SystemUnderTest upgrade) {
     return new RunContext(

@@ -12,6 +12,7 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Note;
 import org.ordeal.history.Operation;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
@@ -32,7 +33,7 @@ final class RunFindings {
   private List<Path> clients = List.of();
   private long loadEndNanos = Long.MAX_VALUE;
   private long endNanos = Long.MAX_VALUE;
-  private @Nullable CheckResult proof;
+  private final List<CheckResult> proofs = new ArrayList<>();
   private boolean drained;
   private boolean heldDown;
   private List<String> toDrain = List.of();
@@ -96,9 +97,14 @@ final class RunFindings {
     }
   }
 
-  /** Records the result of the fault disks' canaries. */
+  /**
+   * Records the result of the fault disks' canaries; no verdict may rest on disks that failed it.
+   */
   void proof(CheckResult result) {
-    proof = result;
+    proofs.add(result);
+    if (result.verdict() != Verdict.PASS) {
+      doubt(result.reason());
+    }
   }
 
   List<String> unrecovered() {
@@ -222,7 +228,7 @@ final class RunFindings {
         faults(),
         new RunEvidence.Nodes(unrecovered(), List.copyOf(recoveryReasons), List.of()),
         acknowledgedBefore + acknowledged,
-        proof == null ? List.of() : List.of(proof),
+        proofs,
         doubts,
         notes);
   }

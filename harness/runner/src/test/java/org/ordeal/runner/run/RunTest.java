@@ -497,7 +497,11 @@ class RunTest {
     Progress logsIt =
         new Progress() {
           @Override
-          public void phase(String phase) {}
+          public void phase(String phase) {
+            if (phase.equals("report")) {
+              assertThat(store.resolve("latest/nodes/n0/a.log")).hasContent("with *******");
+            }
+          }
 
           @Override
           public void say(String line) {}
