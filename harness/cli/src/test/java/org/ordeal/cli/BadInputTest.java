@@ -310,6 +310,25 @@ class BadInputTest {
   }
 
   @Test
+  void shouldReplayARunWithASecretOnlyIfItIsGivenAgain() throws IOException {
+    Path run = storedRun(SOUND);
+    Path info = run.resolve("run.json");
+    Files.writeString(
+        info,
+        Files.readString(info)
+            .replace("\"properties\": {}", "\"properties\": {\"secretKey\": \"***\"}"));
+    Files.writeString(
+        run.resolve("executed.json"), "{\"seed\": 5, \"durationMillis\": 5000, \"faults\": []}");
+
+    assertThat(ordeal("replay", run.toString(), "--dry-run")).isEqualTo(64);
+    assertThat(err.toString()).contains("--property secretKey=VALUE");
+    assertThat(ordeal("replay", run.toString(), "--dry-run", "--property", "secretKey=x")).isZero();
+    assertThat(ordeal("replay", run.toString(), "--dry-run", "--property", "other=x"))
+        .isEqualTo(64);
+    assertThat(err.toString()).contains("other is no secret property");
+  }
+
+  @Test
   void shouldJudgeAStoredRunByTheChecksOfItsWorkload() throws IOException {
     Path run = storedRun(SOUND);
     assertThat(ordeal("check", run.toString())).as(out.toString()).isZero();

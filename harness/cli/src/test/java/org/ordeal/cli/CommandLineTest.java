@@ -139,6 +139,18 @@ class CommandLineTest {
   }
 
   @Test
+  void shouldNameTheSystemInTheFirstLine() {
+    assertThat(ordeal("run", "durability", "--seed", "1", "--dry-run")).isZero();
+    assertThat(ordeal("run", "log", "--system", "rocketmq:5.5.0", "--seed", "2", "--dry-run"))
+        .isZero();
+
+    assertThat(err.toString().lines())
+        .containsExactly(
+            "seed 1, on Ordeal's reference broker, not Apache RocketMQ",
+            "seed 2, on Apache RocketMQ 5.5.0");
+  }
+
+  @Test
   void shouldPrintTheSameScheduleForTheSameSeed() {
     String[] command = {
       "run", "durability", "--faults", "kill,partition", "--seed", "7", "--dry-run"

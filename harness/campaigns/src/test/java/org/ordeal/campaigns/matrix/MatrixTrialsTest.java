@@ -48,6 +48,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.pool.ClusterPool;
 import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
 
 @Tag("generated")
@@ -356,6 +357,18 @@ class MatrixTrialsTest {
 
   private MatrixTrials trials() {
     return trials(Duration.ofSeconds(30), false);
+  }
+
+  @Test
+  void shouldNameSettingsAndCommandsWithoutSecrets() {
+    Map<String, String> properties = Map.of("storePassword", "hunter2", "maxMessageSize", "1024");
+    RunSpec plain = RunSpec.of("durability");
+    RunSpec spec = plain.withCluster(plain.cluster().withProperties(properties));
+
+    assertThat(new MatrixSettings(false, properties).label())
+        .isEqualTo("default, maxMessageSize=1024, storePassword=***");
+    assertThat(Invocation.of(spec, directory).command())
+        .endsWith("--property", "maxMessageSize=1024", "--property", "storePassword=***");
   }
 
   private MatrixTrials trials(Duration time, boolean hardened) {
