@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
-import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.model.failure.UsageException;
 
@@ -42,14 +41,14 @@ public record FaultCatalogue(List<Fault> faults) {
 
   /** Returns the traits of each fault with its default attributes, by name. */
   public Map<String, FaultTraits> traits() {
-    return faults.stream().collect(Collectors.toMap(Fault::name, fault -> fault.traits(Map.of())));
+    return faults.stream().collect(Collectors.toMap(Fault::name, FaultCatalogue::defaultTraits));
   }
 
-  /** Returns the error for a target that a fault does not offer. */
-  public static UsageException unknownTarget(Fault fault, String label) {
-    return UsageException.unknownName(
-        "target of " + fault.name(),
-        label,
-        fault.targets().stream().map(FaultTarget::toString).toList());
+  private static FaultTraits defaultTraits(Fault fault) {
+    try {
+      return fault.traits(Map.of());
+    } catch (IllegalArgumentException needsAnAttribute) {
+      return FaultTraits.UNKNOWN;
+    }
   }
 }

@@ -195,7 +195,10 @@ public final class Planner {
     List<FaultTarget> targets = fault.targets();
     if (request.target() != null) {
       if (!targets.contains(request.target())) {
-        throw FaultCatalogue.unknownTarget(fault, request.target().toString());
+        throw UsageException.unknownName(
+            "target of " + fault.name(),
+            request.target().toString(),
+            targets.stream().map(FaultTarget::toString).toList());
       }
       Optional<String> refusal = fault.refusal(members, request.target());
       if (refusal.isPresent()) {
