@@ -73,8 +73,16 @@ final class SendHandler {
 
   /** Takes the messages of a request. Refusals prove that nothing was stored. */
   void send(Exchange exchange) {
+    Header header;
     try {
-      var header = Header.read(exchange.request());
+      header = Header.read(exchange.request());
+    } catch (BadRequestException e) {
+      // Like Apache's broker: no region in the answer to a header that cannot be read.
+      node.counters().putRefused.increment();
+      exchange.reply(AppendResponses.refused(e.code(), e.sentence()));
+      return;
+    }
+    try {
       if (!node.leads()) {
         refuse(exchange, node.notLeader());
         return;
