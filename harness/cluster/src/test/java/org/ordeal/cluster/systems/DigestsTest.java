@@ -44,7 +44,8 @@ class DigestsTest {
 
   @Test
   void shouldHaveADigestOfTheHarnessItself() {
-    String harness = System.getProperty("java.class.path");
+    // Its first entry only: all libraries together take seconds.
+    String harness = System.getProperty("java.class.path").split(File.pathSeparator, 2)[0];
     assertThat(Digests.ofClassPath(harness))
         .hasSize(64)
         .isNotEqualTo(Digests.ofClassPath(""))
