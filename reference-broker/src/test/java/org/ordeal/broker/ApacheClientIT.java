@@ -234,6 +234,8 @@ class ApacheClientIT {
     consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
     consumer.subscribe(topic, "*");
     consumer.setPersistConsumerOffsetInterval(500);
+    // Else a shutdown commits the offsets before the last message counts as consumed.
+    consumer.setAwaitTerminationMillisWhenShutdown(30_000);
     return consumer;
   }
 

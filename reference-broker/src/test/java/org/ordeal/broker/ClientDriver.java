@@ -214,6 +214,8 @@ final class ClientDriver {
     consumer.setInstanceName(instance);
     consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
     consumer.setPersistConsumerOffsetInterval(500);
+    // Else a shutdown commits the offsets before the last message counts as consumed.
+    consumer.setAwaitTerminationMillisWhenShutdown(30_000);
     consumer.subscribe(topic, "*");
     return consumer;
   }
