@@ -379,7 +379,9 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- Picks a JDK 25 wherever the machine keeps one, also when the java on the path is older. -->
+        <!-- Picks a JDK 25 wherever the machine keeps one, also when the java on the path is older.
+             It is not marked as thread-safe, but its one shared file, a cache of the JDKs, is written for
+             this project, before any module begins. So .mvn/jvm.config hides Maven's warning. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.2.0</version>

@@ -1,100 +1,144 @@
 package org.ordeal.detection;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
-/** Dependency rules: layers, no package cycles, no static mutable state. */
+/** The rules of docs/architecture.md. They live here since this module is built last. */
 class ArchitectureTest {
 
-  private static final String[] REFERENCE_BROKER = {
-    "org.ordeal.remoting..",
-    "org.ordeal.nameserver..",
-    "org.ordeal.broker..",
-    "org.ordeal.entry..",
-    "org.ordeal.settings..",
-    "org.ordeal.store..",
-    "org.ordeal.timing..",
-    "org.ordeal.replication.."
-  };
+  private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
+  private static final int MOST_CLASSES_IN_A_PACKAGE = 28;
+  private static final int MOST_LINES_IN_A_MODULE = 15_000;
 
-  private final JavaClasses harness =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("org.ordeal");
+  /** The modules that each module may import, beside those that these may import. */
+  private static final Map<String, List<String>> IMPORTS =
+      Map.ofEntries(
+          Map.entry("history", List.of()),
+          Map.entry("checks", List.of("history")),
+          Map.entry("faults", List.of("history")),
+          Map.entry("reports", List.of("history")),
+          Map.entry("model", List.of("history")),
+          Map.entry("workloads", List.of("checks")),
+          Map.entry("verdict", List.of("checks", "model")),
+          Map.entry("lint", List.of("verdict")),
+          Map.entry("cluster", List.of("model", "faults", "workloads")),
+          Map.entry("conformance", List.of("cluster", "reports")),
+          Map.entry("runner", List.of("cluster", "verdict", "reports")),
+          Map.entry("campaigns", List.of("runner", "conformance")),
+          Map.entry("live", List.of("runner")),
+          Map.entry("cli", List.of("campaigns", "live", "lint")),
+          Map.entry("detection", List.of("cli")));
 
-  @Test
-  void shouldImportOneWayOnly() {
-    assertThat(harness).isNotEmpty();
-    layeredArchitecture()
-        .consideringOnlyDependenciesInAnyPackage("org.ordeal..")
-        .layer("history")
-        .definedBy("org.ordeal.history..")
-        .optionalLayer("checks")
-        .definedBy("org.ordeal.checks..")
-        .optionalLayer("workloads")
-        .definedBy("org.ordeal.workloads..")
-        .optionalLayer("faults")
-        .definedBy("org.ordeal.faults..")
-        .optionalLayer("reports")
-        .definedBy("org.ordeal.reports..")
-        .layer("runner")
-        .definedBy("org.ordeal.runner..")
-        .whereLayer("history")
-        .mayNotAccessAnyLayer()
-        .whereLayer("checks")
-        .mayOnlyAccessLayers("history")
-        .whereLayer("workloads")
-        .mayOnlyAccessLayers("history", "checks")
-        .whereLayer("faults")
-        .mayNotAccessAnyLayer()
-        .whereLayer("reports")
-        .mayOnlyAccessLayers("history")
-        .whereLayer("runner")
-        .mayNotBeAccessedByAnyLayer()
-        .check(harness);
+  private static final JavaClasses HARNESS = compiled(IMPORTS.keySet().stream());
+  private static final JavaClasses BROKER = compiled(Stream.of("reference-broker"));
+
+  private static Path folder(String module) {
+    Path inHarness = HOME.resolve("harness").resolve(module);
+    return Files.isDirectory(inHarness) ? inHarness : HOME.resolve(module);
+  }
+
+  private static JavaClasses compiled(Stream<String> modules) {
+    return new ClassFileImporter()
+        .importPaths(modules.map(module -> folder(module).resolve("target/classes")).toList());
+  }
+
+  private static Stream<String> reach(String module) {
+    return Stream.concat(
+        Stream.of(module),
+        IMPORTS.getOrDefault(module, List.of()).stream().flatMap(ArchitectureTest::reach));
+  }
+
+  private static Stream<JavaClass> ordealTypesUsedBy(JavaClass type) {
+    return type.getDirectDependenciesFromSelf().stream()
+        .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+        .filter(used -> used.getName().startsWith("org.ordeal."));
+  }
+
+  private static String moduleOf(JavaClass type) {
+    return type.getName().split("\\.")[2];
   }
 
   @Test
-  void shouldHaveNoPackageCyclesInTheHarness() {
-    slices().matching("org.ordeal.(**)").should().beFreeOfCycles().check(harness);
-  }
-
-  @Test
-  void shouldHaveNoPackageCyclesInTheReferenceBroker() {
-    slices().matching("org.ordeal.(**)").should().beFreeOfCycles().check(referenceBroker());
-  }
-
-  @Test
-  void shouldStartTheReferenceBrokerAsAProcessOnly() {
-    noClasses().should().dependOnClassesThat().resideInAnyPackage(REFERENCE_BROKER).check(harness);
+  void shouldImportOneWayOnlyAndNeverTheReferenceBroker() {
+    assertThat(HARNESS.stream().map(ArchitectureTest::moduleOf))
+        .hasSameElementsAs(IMPORTS.keySet());
+    for (JavaClass type : HARNESS) {
+      assertThat(ordealTypesUsedBy(type).map(ArchitectureTest::moduleOf).distinct())
+          .as("modules that %s imports", type.getName())
+          .isSubsetOf(reach(moduleOf(type)).collect(Collectors.toSet()));
+    }
   }
 
   @Test
   void shouldKeepTheHarnessOutOfTheReferenceBroker() {
-    classes()
+    assertThat(BROKER.stream().flatMap(ArchitectureTest::ordealTypesUsedBy))
+        .isNotEmpty()
+        .allMatch(used -> BROKER.contain(used.getName()));
+  }
+
+  @Test
+  void shouldLetTheJudgeReachNoCluster() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("org.ordeal.verdict..", "org.ordeal.model..")
         .should()
-        .onlyDependOnClassesThat()
-        .resideOutsideOfPackages(
-            "org.ordeal.history..",
-            "org.ordeal.checks..",
-            "org.ordeal.workloads..",
-            "org.ordeal.faults..",
-            "org.ordeal.reports..",
-            "org.ordeal.runner..")
-        .allowEmptyShould(true)
-        .check(referenceBroker());
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "java\\.net\\.(http\\..*|.*Socket.*)|java\\.lang\\.ProcessBuilder|.*SocketChannel")
+        .check(HARNESS);
+  }
+
+  @Test
+  void shouldHaveNoPackageCycles() {
+    slices().matching("org.ordeal.(**)").should().beFreeOfCycles().check(HARNESS);
+    slices().matching("org.ordeal.(**)").should().beFreeOfCycles().check(BROKER);
+  }
+
+  @Test
+  void shouldKeepPackagesSmall() {
+    Map<String, Long> classes =
+        Stream.concat(HARNESS.stream(), BROKER.stream())
+            .filter(type -> type.isTopLevelClass() && !type.getName().endsWith("package-info"))
+            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
+
+    assertThat(classes)
+        .allSatisfy(
+            (name, count) ->
+                assertThat(count).as(name).isLessThanOrEqualTo(MOST_CLASSES_IN_A_PACKAGE));
+  }
+
+  @Test
+  void shouldKeepTheModulesOfTheHarnessSmall() throws IOException {
+    for (String module : IMPORTS.keySet()) {
+      int lines = 0;
+      try (Stream<Path> files = Files.walk(folder(module).resolve("src/main/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          lines += Files.readAllLines(file).size();
+        }
+      }
+      if (folder(module).startsWith(HOME.resolve("harness"))) {
+        assertThat(lines).as(module).isLessThanOrEqualTo(MOST_LINES_IN_A_MODULE);
+      }
+    }
   }
 
   @Test
@@ -103,10 +147,10 @@ class ArchitectureTest {
         .that()
         .areStatic()
         .and()
-        .doNotHaveModifier(com.tngtech.archunit.core.domain.JavaModifier.SYNTHETIC)
+        .doNotHaveModifier(JavaModifier.SYNTHETIC)
         .should()
         .beFinal()
-        .check(harness);
+        .check(HARNESS);
   }
 
   @Test
@@ -114,13 +158,28 @@ class ArchitectureTest {
     noClasses()
         .should()
         .resideInAnyPackage("..utils..", "..util..", "..common..", "..manager..", "..impl..")
-        .check(harness);
+        .check(HARNESS);
   }
 
-  private static JavaClasses referenceBroker() {
-    Path built = Path.of("../../reference-broker/target/classes").toAbsolutePath().normalize();
-    Assumptions.assumeTrue(
-        Files.isDirectory(built), "the reference broker is not compiled at " + built);
-    return new ClassFileImporter().importPath(built);
+  @Test
+  void shouldGuardEveryTypeOfThePluginApiAndUseNoOtherInTheGuide() throws IOException {
+    List<String> named =
+        Files.readAllLines(HOME.resolve("harness/api/types.txt")).stream()
+            .filter(line -> line.startsWith("org."))
+            .toList();
+    Set<String> guarded = new TreeSet<>();
+    try (ZipFile baseline = new ZipFile(HOME.resolve("harness/api/baseline.jar").toFile())) {
+      baseline.stream()
+          .forEach(entry -> guarded.add(entry.getName().split("[$.]")[0].replace('/', '.')));
+    }
+
+    assertThat(guarded).as("after a change, run harness/api/accept").hasSameElementsAs(named);
+    assertThat(
+            Pattern.compile("org\\.ordeal(\\.[a-z]+)+\\.[A-Z]\\w*")
+                .matcher(Files.readString(HOME.resolve("docs/adding.md")))
+                .results()
+                .map(type -> type.group()))
+        .isNotEmpty()
+        .isSubsetOf(named);
   }
 }
