@@ -7,18 +7,18 @@ import org.ordeal.faults.PlannedNode;
 /** Addresses of nodes and of the links between them, as a runtime has laid them out. */
 public interface Addresses {
 
-  /** The address that this node shall listen on: an IP literal. */
+  /** Returns the address that this node shall listen on: an IP literal. */
   String bindAddress(PlannedNode node);
 
   /**
-   * The host at which {@code from} reaches {@code to} without resolving a name: an IP literal, or
-   * the name where the runtime has no other.
+   * Returns the host at which {@code from} reaches {@code to} without resolving a name: an IP
+   * literal, or the name where the runtime has no other.
    */
   default String host(PlannedNode from, PlannedNode to) {
     return from.equals(to) ? bindAddress(to) : to.name();
   }
 
-  /** The number that this node's port really has. */
+  /** Returns the number to which this node's port is really bound. */
   int bound(PlannedNode node, Port port);
 
   /** Returns where the harness dials a port of a node, past all proxies. */
@@ -27,12 +27,12 @@ public interface Addresses {
   }
 
   /**
-   * The number at which {@code from} reaches a port of {@code to}, by {@code to}'s name. For a port
-   * that is not a wildcard it is always the bound one.
+   * Returns the number at which {@code from} reaches a port of {@code to}, by {@code to}'s name.
+   * For a port that is not a wildcard it is always the bound one.
    */
   int seen(PlannedNode from, PlannedNode to, Port port);
 
-  /** The node's own directory, as its process sees it: configuration, logs. */
+  /** Returns the node's own directory, as its process sees it: configuration, logs. */
   Path directory(PlannedNode node);
 
   /**

@@ -2,11 +2,11 @@ package org.ordeal.cluster;
 
 import org.ordeal.faults.PlannedNode;
 
-/** Says what client nodes run. */
+/** The programs of client nodes. */
 @FunctionalInterface
 public interface ClientPrograms {
 
-  /** The program of one client node. */
+  /** Returns the program of one client node. */
   NodeProgram program(PlannedNode client, Addresses addresses);
 
   /**
@@ -17,7 +17,7 @@ public interface ClientPrograms {
     return false;
   }
 
-  /** Client nodes that stand for programs of the user. */
+  /** Returns client nodes that stand for programs of the user. */
   static ClientPrograms ofTheUser() {
     return new ClientPrograms() {
       @Override

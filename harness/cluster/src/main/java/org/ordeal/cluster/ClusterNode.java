@@ -14,21 +14,22 @@ import org.ordeal.model.store.FileTree;
 /** A node of a running cluster. */
 public interface ClusterNode extends TargetNode {
 
-  /** Its directory in the run's: configuration, logs, and data where no fault disk holds that. */
+  /** Returns the node's directory: configuration, logs, and data unless a fault disk holds it. */
   Path directory();
 
   /** Returns where its data is, as the harness can read it. */
   Path store();
 
   /**
-   * Returns where clients are to dial it, as this machine reaches it; empty where it serves nobody.
+   * Returns where clients are to dial it, as this machine reaches it; empty where it has no such
+   * port.
    */
   default Optional<InetSocketAddress> address() {
     return Optional.empty();
   }
 
   /**
-   * Has it write what its threads are doing to its console, where its runtime can make it do so.
+   * Asks the node to write a thread dump to its console, if its runtime supports that.
    *
    * @return whether it was asked
    */
@@ -51,6 +52,9 @@ public interface ClusterNode extends TargetNode {
     }
   }
 
-  /** Its last log lines, oldest first, at most so many: standard error before its log files. */
+  /**
+   * Returns a limited number of the last log lines, oldest first: standard error before its log
+   * files.
+   */
   List<String> lastLogLines(int atMost);
 }

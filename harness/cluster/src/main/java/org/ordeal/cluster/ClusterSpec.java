@@ -12,7 +12,7 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 
 /**
- * The cluster that is wanted.
+ * Specification of a cluster.
  *
  * @param topology how brokers replicate
  * @param flush when brokers force to disk
@@ -67,7 +67,9 @@ public record ClusterSpec(
     nameServerProperties = Map.copyOf(nameServerProperties);
   }
 
-  /** Every node, brokers first, then NameServers, controllers and clients, each by number. */
+  /**
+   * Returns every node, brokers first, then NameServers, controllers and clients, each by number.
+   */
   public List<PlannedNode> members() {
     List<PlannedNode> members = new ArrayList<>();
     for (int broker = 0; broker < groups * nodes; broker++) {
@@ -88,7 +90,7 @@ public record ClusterSpec(
     return List.copyOf(members);
   }
 
-  /** The members of one kind, by number. */
+  /** Returns the members of one kind, by number. */
   public List<PlannedNode> members(NodeKind kind) {
     return members().stream().filter(member -> member.kind() == kind).toList();
   }

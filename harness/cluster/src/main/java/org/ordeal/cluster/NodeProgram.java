@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Program of one node: a Java program and its files, or any other program ({@link #foreign}).
  *
- * @param mainClass fully qualified; empty for a program that is none of Java, whose command line is
- *     in the arguments
+ * @param mainClass fully qualified; empty for a program that is not written in Java, whose command
+ *     line is in the arguments
  * @param classPath jars and directories, in order
  * @param jvmFlags flags of the JVM, heap included
  * @param arguments of the program
@@ -43,7 +43,7 @@ public record NodeProgram(
   }
 
   /**
-   * A program that is none of Java.
+   * Returns a program that is not written in Java.
    *
    * @param command the program and its arguments
    * @param files as for a Java program
@@ -94,7 +94,7 @@ public record NodeProgram(
         .findFirst();
   }
 
-  /** Returns whether it is no Java program. */
+  /** Returns whether it is not a Java program. */
   public boolean isForeign() {
     return mainClass.isEmpty();
   }

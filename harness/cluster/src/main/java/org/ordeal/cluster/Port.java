@@ -19,15 +19,15 @@ public record Port(
     dialledBy = Set.copyOf(dialledBy);
   }
 
-  /** Freedom of a server to listen at a given address, on a machine that nodes share. */
+  /** The way in which a server binds a port, which matters on a machine that nodes share. */
   public enum Binding {
     /**
      * It listens at the address that it is told, and nowhere else: any node can have any number.
      */
     ADDRESS,
     /**
-     * It does so too, but another port takes its number from this one and listens on every address,
-     * so that the number must be unique on the machine.
+     * It listens at the given address, but a second port derives its number from this port and
+     * listens on every address, so the number must be unique on the machine.
      */
     NUMBER,
     /** It listens on every address of the machine whatever it is told. */
@@ -39,13 +39,13 @@ public record Port(
     return binding == Binding.WILDCARD;
   }
 
-  /** Protocol of a port, which tells a harmless request. */
+  /** Protocol of a port, which decides how it can be probed. */
   public enum Protocol {
     /** RocketMQ's remoting protocol. */
     REMOTING,
     /** SOFABolt, which JRaft speaks. */
     BOLT,
-    /** Something to which no request is harmless, such as the master's stream to its slaves. */
+    /** A protocol without a harmless request, such as the master's stream to its slaves. */
     OPAQUE
   }
 }

@@ -19,9 +19,9 @@ public record RoleReport(
     String node, String group, BrokerRole role, OptionalLong term, long nanos) {
 
   /**
-   * Returns the one that leads a group by these reports. Of several that claim to, all but one do
-   * not know yet that they were deposed: the latest term wins. Empty where nobody claims to lead,
-   * or where terms do not decide.
+   * Returns the leader of a group according to these reports. If several brokers claim to lead, the
+   * latest term wins: the others do not know yet that they were deposed. Empty if no broker claims
+   * to lead, or if terms do not decide.
    */
   public static Optional<RoleReport> leader(Collection<RoleReport> reports, String group) {
     List<RoleReport> claims =

@@ -12,13 +12,11 @@ import org.ordeal.faults.disk.daemon.DiskCanary;
  */
 public interface RunningCluster extends FaultEnvironment, AutoCloseable {
 
-  /** Returns the system that runs. */
   SystemUnderTest system();
 
-  /** Returns how it runs. */
   ClusterSpec spec();
 
-  /** Every node, brokers first, then NameServers, then clients, each by number. */
+  /** Returns every node, brokers first, then NameServers, then clients, each by number. */
   List<ClusterNode> nodes();
 
   @Override
@@ -26,35 +24,37 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
     return nodes();
   }
 
-  /** The node of that name. */
   default ClusterNode node(String name) {
     return (ClusterNode) target(name);
   }
 
-  /** NameServers as a client node must be told: {@code ns0:9876;ns1:9876}. */
+  /** Returns the NameServers as a client node must be told: {@code ns0:9876;ns1:9876}. */
   String nameServerAddresses();
 
-  /** Each broker's name and its address as a client node must be told: {@code n0:10911}. */
+  /** Returns each broker's name and its address as a client node must be told: {@code n0:10911}. */
   Map<String, String> brokerAddresses();
 
   /** Returns the roles that the brokers report now, in order of {@link #nodes}. */
   List<RoleReport> roles() throws InterruptedException;
 
-  /** Names of the brokers that do not know all of these topics, or do not say so in a second. */
+  /**
+   * Returns the names of the brokers that do not know all of these topics, or do not say so in a
+   * second.
+   */
   default List<String> unawareOf(Collection<String> topics) throws InterruptedException {
     return List.of();
   }
 
   /**
-   * Tries to create topics on the slaves that replicate from a fixed master, as this one has them.
-   * {@link #unawareOf} tells whether it worked.
+   * Tries to create topics on the slaves that replicate from a fixed master, as the master has
+   * them. {@link #unawareOf} tells whether it worked.
    */
   default void copyToSlaves(Collection<String> topics) {}
 
   /** Makes {@link #nanos} count from another {@link System#nanoTime}, for the next run. */
   void restartClock(long originNanos);
 
-  /** Names of the groups. */
+  /** Returns the names of the groups. */
   List<String> groups();
 
   /**

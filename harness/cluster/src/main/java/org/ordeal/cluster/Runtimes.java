@@ -10,7 +10,6 @@ public final class Runtimes {
 
   private Runtimes() {}
 
-  /** Every runtime. */
   public static List<ClusterRuntime> all() {
     List<ClusterRuntime> runtimes = new ArrayList<>();
     ServiceLoader.load(ClusterRuntime.class).forEach(runtimes::add);
@@ -18,7 +17,7 @@ public final class Runtimes {
   }
 
   /**
-   * The runtime of that name.
+   * Returns the runtime of that name.
    *
    * @throws UsageException where there is none
    */

@@ -5,7 +5,7 @@ import org.ordeal.faults.disk.WriteBackPolicy;
 /**
  * Fault disks under the stores of all brokers.
  *
- * @param writeBack what they make durable though nobody syncs it
+ * @param writeBack what they make durable without a sync
  * @param linked whether each reaches its storage through a proxy
  */
 public record StoreDisks(WriteBackPolicy writeBack, boolean linked) {

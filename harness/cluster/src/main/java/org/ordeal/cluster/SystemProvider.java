@@ -52,7 +52,7 @@ public interface SystemProvider {
    * @param argument what stands behind the colon; empty where nothing does
    * @param progress takes a line for whoever waits
    * @throws org.ordeal.model.failure.UsageException where there is no such version or directory
-   * @throws org.ordeal.model.failure.EnvironmentException where it exists but cannot be had
+   * @throws org.ordeal.model.failure.EnvironmentException where it exists but cannot be obtained
    */
   SystemUnderTest resolve(String argument, Consumer<String> progress);
 }

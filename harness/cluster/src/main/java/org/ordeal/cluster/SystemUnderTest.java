@@ -14,13 +14,13 @@ public interface SystemUnderTest {
   /** Returns its name on the command line, such as {@code rocketmq:5.1.0}. */
   String name();
 
-  /** SHA-256 over all its jars, in hexadecimal. */
+  /** Returns the SHA-256 over all its jars, in hexadecimal. */
   String digest();
 
   /** Returns why it cannot be run in this way, as a sentence; empty where it can. */
   Optional<String> refusal(ClusterSpec spec);
 
-  /** The ports that a broker or NameServer of such a cluster listens on. */
+  /** Returns the ports that a broker or NameServer of such a cluster listens on. */
   List<Port> ports(ClusterSpec spec, PlannedNode node);
 
   /** Returns the program of a broker or NameServer of such a cluster. */
@@ -32,7 +32,7 @@ public interface SystemUnderTest {
   }
 
   /**
-   * Commands to the broker groups of such a cluster; empty where they take none.
+   * Returns the commands to the broker groups of such a cluster; empty where they take none.
    *
    * @param addresses where the harness dials a port of a node
    */

@@ -14,7 +14,7 @@ public final class Systems {
 
   private Systems() {}
 
-  /** Every family of systems, by scheme. */
+  /** Returns every family of systems, by scheme. */
   public static List<SystemProvider> providers() {
     List<SystemProvider> providers = new ArrayList<>();
     ServiceLoader.load(SystemProvider.class).forEach(providers::add);
@@ -28,7 +28,7 @@ public final class Systems {
    * @param name such as {@code reference} or {@code rocketmq:5.1.0}
    * @param progress takes a line for whoever waits
    * @throws UsageException where there is no such system
-   * @throws org.ordeal.model.failure.EnvironmentException where it exists but cannot be had
+   * @throws org.ordeal.model.failure.EnvironmentException where it exists but cannot be obtained
    */
   public static SystemUnderTest resolve(String name, Consumer<String> progress) {
     return provider(name).resolve(argument(name), progress);
@@ -53,7 +53,7 @@ public final class Systems {
   }
 
   /**
-   * Refuses the name of a family that there is not, without resolving anything.
+   * Rejects an unknown family of systems, without resolving anything.
    *
    * @throws UsageException where there is no such family of systems
    */

@@ -21,10 +21,10 @@ import org.apache.rocketmq.tools.command.MQAdminStartup;
  */
 final class AdminProgram {
 
-  /** Ends the output of a command. */
+  /** Line that ends the output of a command. */
   static final String END = "-- end of command --";
 
-  /** Folder in which the tool saves each message that it prints; it cannot be told another. */
+  /** Folder in which the tool saves each message that it prints; it is not configurable. */
   private static final Path BODIES = Path.of("/tmp/rocketmq/msgbodys");
 
   private AdminProgram() {}
@@ -63,7 +63,7 @@ final class AdminProgram {
         Files.deleteIfExists(file);
       }
     } catch (IOException inUse) {
-      // The folder has files of others.
+      // The folder also has files of other programs.
     }
   }
 }

@@ -66,7 +66,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
                     "-Xmx128m",
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
-                    "-Duser.home=" + home, // its logs go there
+                    "-Duser.home=" + home, // the tool's logs go there
                     "-Djdk.net.hosts.file=" + hosts,
                     "-cp",
                     System.getProperty("java.class.path"),
@@ -80,7 +80,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
         home);
   }
 
-  /** The broker's name may be known to its own cluster only. */
+  /** Maps host names: the broker's name may resolve only inside its cluster. */
   private String hosts() {
     InetSocketAddress broker = target.broker();
     String announced = target.announced();

@@ -30,7 +30,7 @@ final class AnswerComparison {
   private final Map<String, String> chosen;
 
   /**
-   * A judge.
+   * Creates a comparison.
    *
    * @param recorded recorded answers by area
    * @param chosen reasons of chosen differences by id of the case, see {@link #reason}
@@ -40,7 +40,7 @@ final class AnswerComparison {
     this.chosen = Collections.unmodifiableMap(new LinkedHashMap<>(chosen));
   }
 
-  /** Returns the judge of a system: only the reference broker has chosen differences. */
+  /** Returns the comparison for a system: only the reference broker has chosen differences. */
   static AnswerComparison of(List<Area> areas, String system) {
     return new AnswerComparison(
         areas.stream().map(Area::name).collect(Collectors.toMap(name -> name, RecordedAnswers::of)),

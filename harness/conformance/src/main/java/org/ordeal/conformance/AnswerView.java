@@ -16,8 +16,9 @@ import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 
 /**
- * Makes names and values of an answer: {@code code}, {@code fields.NAME} and {@code body.PATH}.
- * Lists are ordered by content, since RocketMQ's are mostly sets; messages keep their order.
+ * Flattens an answer into names and values: {@code code}, {@code fields.NAME} and {@code
+ * body.PATH}. Lists are ordered by content, since RocketMQ's are mostly sets; messages keep their
+ * order.
  *
  * <p>The answer to a send also has a {@code position}: that of the message in the commit log, which
  * is a part of its id and which later answers repeat. For a batch there is one for each message.
@@ -128,7 +129,7 @@ final class AnswerView {
     flat("body", about.isEmpty() ? parsed : pruned(parsed, about));
   }
 
-  /** Keeps of lists and tables the entries that contain a text. */
+  /** Keeps only the entries of lists and tables that contain a text. */
   private static Object pruned(Object value, String about) {
     if (value instanceof Map<?, ?> map) {
       Map<String, Object> kept = new LinkedHashMap<>();
@@ -148,7 +149,9 @@ final class AnswerView {
     return value;
   }
 
-  /** Returns whether a text has another, but not within a word: a random name may contain "g0". */
+  /**
+   * Returns whether a text contains another, but not within a word: a random name may contain "g0".
+   */
   static boolean mentions(String text, String about) {
     String edge = "(?:(?<!\\p{Alnum})|(?!\\p{Alnum}))";
     return text.contains(about)
@@ -197,7 +200,7 @@ final class AnswerView {
     }
   }
 
-  /** Words of each line: columns are wider or narrower with the names in them. */
+  /** Splits each line into words, since column widths depend on the names in them. */
   private void text(String text, String about) {
     List<String> lines =
         text.lines()

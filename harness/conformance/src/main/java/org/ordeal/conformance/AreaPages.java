@@ -203,7 +203,7 @@ final class AreaPages {
             page.append("| %s | %s |\n".formatted(cell(reason), names(area, cases))));
   }
 
-  /** Returns the names of cases; that of the entry where all its cases are among them. */
+  /** Returns the names of cases, or the entry's name if all its cases are among them. */
   private static String names(Area area, Set<ConformanceCase> cases) {
     List<String> names = new ArrayList<>();
     for (Entry entry : area.entries()) {
@@ -224,7 +224,7 @@ final class AreaPages {
     return cell(text.length() > MOST_LETTERS ? text.substring(0, MOST_LETTERS) + "…" : text);
   }
 
-  /** A text of a broker must not end a cell, nor become markup. */
+  /** Escapes a broker's text, which must not end a cell or become markup. */
   private static String cell(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")

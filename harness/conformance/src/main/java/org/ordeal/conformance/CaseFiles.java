@@ -37,7 +37,7 @@ public final class CaseFiles {
       return entries.stream().flatMap(entry -> entry.cases().stream()).toList();
     }
 
-    /** Returns the area with no other cases than these. */
+    /** Returns the area with only the given cases. */
     Area only(List<String> ids) {
       return new Area(
           name,

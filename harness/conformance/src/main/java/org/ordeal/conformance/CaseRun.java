@@ -36,10 +36,10 @@ import org.ordeal.conformance.RequestTemplates.Template;
  */
 final class CaseRun implements AutoCloseable {
 
-  /** Steps that are no request of a template. */
+  /** Steps that do not use a request template. */
   static final Set<String> CALLS = Set.of("answer", "request", "disconnect", "frame", "mqadmin");
 
-  /** A code that nobody serves: every server answers it at once. */
+  /** An unsupported request code: every server answers it at once. */
   private static final int UNSERVED = 9_999;
 
   /** Answer of a broker that is too busy. */
@@ -52,12 +52,12 @@ final class CaseRun implements AutoCloseable {
 
   private static final long VISIBLE_MILLIS = 5;
 
-  /** Stands in {@code until} for a value that the answer shall not have. */
+  /** Marks a value in {@code until} that the answer must not have. */
   private static final String ABSENT = "absent";
 
   private static final long REPEAT_MILLIS = 50;
 
-  /** Time in which a server takes up a request that it shall hold: nothing tells when it has. */
+  /** Time allowed for a server to suspend a request; the protocol does not signal that moment. */
   private static final long HOLD_MILLIS = 250;
 
   private final ConformanceCase conformanceCase;
@@ -102,7 +102,6 @@ final class CaseRun implements AutoCloseable {
     this.writer = new RequestWriter(names);
   }
 
-  /** Runs all steps. */
   Transcript run() throws InterruptedException {
     long begun = System.nanoTime();
     List<Transcript.Entry> entries = new ArrayList<>();
@@ -166,7 +165,7 @@ final class CaseRun implements AutoCloseable {
       // A held request cannot be sent again from here: the whole case is tried again.
       boolean repeatable = !step.call().equals("answer");
       if (repeatable && BUSY.equals(values.get("code")) && System.nanoTime() < deadline) {
-        // The broker has not looked at the request, and asks to be asked again.
+        // The broker has not processed the request, and asks for a retry.
         Thread.sleep(REPEAT_MILLIS);
         continue;
       }
@@ -211,7 +210,9 @@ final class CaseRun implements AutoCloseable {
     }
   }
 
-  /** Returns a value of an answer; -1 if it is missing or no number, which the judge reports. */
+  /**
+   * Returns a value of an answer; -1 if it is missing or no number, which the comparison reports.
+   */
   private static long number(Map<String, String> answer, String path) {
     String value = answer.getOrDefault(path, "");
     return value.matches("\\d{1,18}") ? Long.parseLong(value) : -1;
@@ -271,7 +272,7 @@ final class CaseRun implements AutoCloseable {
     return new Seen(Observation.of(connection.answer(number, patience)), template.answer());
   }
 
-  /** Sends a request behind the one in question: its answer shows that the other has none. */
+  /** Sends a second request as a fence: its answer shows that the first request gets no answer. */
   private Observation fenced(WireConnection connection, int number) throws InterruptedException {
     int fence = opaque.incrementAndGet();
     connection.send(

@@ -28,10 +28,12 @@ public final class ConformanceSuite {
 
   private static final int PASS_LETTERS = 6;
 
-  /** Bound of every wait: only a broken system reaches it. */
+  /** Time-out of every wait: only a broken system reaches it. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** The same for cases that are run again, so that one silent case costs less than 3 minutes. */
+  /**
+   * The time-out for cases that are run again, so that one silent case costs less than 3 minutes.
+   */
   private static final Duration PATIENCE_AGAIN = Duration.ofSeconds(30);
 
   private final RequestTemplates templates = new RequestTemplates();
@@ -88,7 +90,7 @@ public final class ConformanceSuite {
     return areas.stream().flatMap(area -> area.cases().stream()).toList();
   }
 
-  /** Returns the judge of a system. */
+  /** Returns the comparison for a system. */
   AnswerComparison judge(Target target) {
     return AnswerComparison.of(areas, target.system());
   }

@@ -17,8 +17,8 @@ final class Names {
       Pattern.compile("\\$([a-z][A-Za-z0-9]*(?:\\.[A-Za-z0-9_\\[\\]]+)*)([+-]\\d+)?");
 
   /**
-   * Age of messages when they are sent: nothing else that a broker tells is as old, so that a time
-   * of birth is told from the time of storage.
+   * Age of messages when they are sent. No other time in an answer is as old, so the born timestamp
+   * can be distinguished from the store timestamp.
    */
   private static final long AGE_MILLIS = 3_600_000;
 
@@ -64,7 +64,7 @@ final class Names {
     answers.put(label, kept);
   }
 
-  /** Returns what acknowledges the first message of queue 0, as clients make it. */
+  /** Returns the receipt for the first message of queue 0, built as clients build it. */
   private String receipt(Map<String, String> popped) {
     String start = popped.getOrDefault("fields.startOffsetInfo", "0");
     return String.join(
@@ -115,7 +115,7 @@ final class Names {
     int dot = name.indexOf('.');
     Map<String, String> answer = answers.get(dot < 0 ? name : name.substring(0, dot));
     if (dot > 0 && answer != null) {
-      // A step that failed has no such value: the broker shall be asked all the same.
+      // A failed step has no such value; the request is still sent.
       return answer.getOrDefault(name.substring(dot + 1), "0");
     }
     throw new IllegalArgumentException("There is no value $" + name + ".");

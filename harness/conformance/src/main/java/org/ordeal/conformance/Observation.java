@@ -9,7 +9,7 @@ import org.ordeal.cluster.wire.WireConnection;
  * Result of one step: what the server did.
  *
  * @param outcome what happened
- * @param answer what came; null unless something did
+ * @param answer the received command; null if there is none
  */
 record Observation(Outcome outcome, @Nullable WireAnswer answer) {
 
@@ -35,7 +35,7 @@ record Observation(Outcome outcome, @Nullable WireAnswer answer) {
         arrival.command().orElse(null));
   }
 
-  /** Returns what came. */
+  /** Returns the received command. */
   Optional<WireAnswer> command() {
     return Optional.ofNullable(answer);
   }

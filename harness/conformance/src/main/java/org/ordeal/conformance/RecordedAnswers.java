@@ -63,7 +63,9 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
     return cases.getOrDefault(conformanceCase.name(), Map.of());
   }
 
-  /** Writes them, one answer a line, so that a change shows in a comparison of two commits. */
+  /**
+   * Writes the answers, one answer a line, so that a change shows in a comparison of two commits.
+   */
   void write(Path directory, String area) throws IOException {
     StringBuilder text = new StringBuilder("{");
     String between = "\n";

@@ -92,7 +92,7 @@ final class Recorder {
     return varies ? Variable.of(values) : values.getFirst();
   }
 
-  /** Returns whether a value takes turns: a pop that is served gets the next of 8 revive queues. */
+  /** Returns whether a value rotates: a pop that is served gets the next of 8 revive queues. */
   private static boolean rotates(String path, Map<String, String> answer) {
     return path.equals("fields.reviveQid")
         && Variable.isTime(answer.getOrDefault("fields.popTime", "0"));

@@ -22,7 +22,7 @@ final class Recording {
   private final Map<String, List<Answers>> passes = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
 
-  /** Makes one that compares the reference broker with the answers in a directory. */
+  /** Creates a recording that compares the reference broker with the answers in a directory. */
   Recording(List<Area> areas, String version, Path directory) throws IOException {
     this.areas = areas;
     this.version = version;

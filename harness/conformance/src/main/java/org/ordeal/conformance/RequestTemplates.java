@@ -32,7 +32,7 @@ final class RequestTemplates {
     /** Text, compared word by word. */
     TEXT;
 
-    /** Returns the kind that a file of cases names, in small letters. */
+    /** Returns the kind that a file of cases names, in lower case. */
     static BodyKind named(Object name) {
       return valueOf(String.valueOf(name).toUpperCase(Locale.ROOT));
     }
@@ -73,7 +73,6 @@ final class RequestTemplates {
             });
   }
 
-  /** Returns the request of that name. */
   Optional<Template> find(String name) {
     return Optional.ofNullable(templates.get(name));
   }

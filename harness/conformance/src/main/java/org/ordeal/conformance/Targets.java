@@ -44,7 +44,6 @@ public final class Targets {
 
   private Targets() {}
 
-  /** Returns the broker settings under which the answers are recorded. */
   public static Map<String, String> settings() {
     return SETTINGS;
   }
@@ -92,7 +91,7 @@ public final class Targets {
    *
    * @param system name of the system, possibly empty
    * @param broker where the broker is dialled; null for the address that the NameServer tells
-   * @throws EnvironmentException where nobody answers, or there is no broker
+   * @throws EnvironmentException where the NameServer does not answer, or there is no broker
    */
   public static Target discover(
       String system, InetSocketAddress nameServer, @Nullable InetSocketAddress broker) {

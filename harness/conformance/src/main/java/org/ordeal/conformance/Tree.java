@@ -19,7 +19,7 @@ public final class Tree {
     return map;
   }
 
-  /** Stands for a value that a case takes away: {@code null} in its file. */
+  /** Marks a value that a case removes: {@code null} in its file. */
   enum Absent {
     VALUE;
 

@@ -18,7 +18,7 @@ import org.ordeal.reports.ConformanceReport.Outcome;
  */
 final class Tries {
 
-  /** So many tries with the same result decide about a case that has differed. */
+  /** Number of tries with the same result that decide a case which has differed. */
   static final int ENOUGH = 3;
 
   private final AnswerComparison judge;

@@ -26,7 +26,7 @@ enum Variable {
   ID("<id>", "[0-9A-F]{32}|[0-9A-F]{56}"),
   /** A host and a port. */
   ADDRESS("<address>", "/?[A-Za-z0-9.:\\[\\]-]+:\\d{1,5}"),
-  /** Anything but nothing. */
+  /** Any non-empty text. */
   TEXT("<text>", "(?s).+");
 
   private final String token;
@@ -37,7 +37,7 @@ enum Variable {
     this.pattern = Pattern.compile(pattern);
   }
 
-  /** Returns how recorded answers write it. */
+  /** Returns the placeholder for this type in recorded answers. */
   String token() {
     return token;
   }

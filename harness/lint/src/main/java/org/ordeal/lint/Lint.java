@@ -23,7 +23,7 @@ public final class Lint {
   private final Release release;
 
   /**
-   * Makes a check for one release.
+   * Creates a linter for one release.
    *
    * @param version the version of RocketMQ that reads the files; empty for any
    * @throws UsageException where the table of keys does not reach to that version
@@ -43,7 +43,7 @@ public final class Lint {
    * The outcome for one cluster.
    *
    * @param files the names of its files; {@code MANIFEST#KEY} for one in a ConfigMap
-   * @param sources the files on disk that these, and the pods that read them, stand in
+   * @param sources the files on disk that contain these files or declare their pods
    * @param findings by file in the given order, then by line
    * @param cluster a sentence on the cluster; empty where no file is a broker's
    * @param unread sentences on what could not be read; {@code cluster} has them too

@@ -13,7 +13,7 @@ import org.ordeal.faults.PlannedNode;
  * <p>Block b takes 172.28.(4 b).0 to 172.28.(4 b + 3).255, so there are 64 blocks.
  */
 final class ContainerAddresses implements Addresses {
-  /** Blocks that there are. */
+  /** Number of blocks. */
   static final int BLOCKS = 64;
 
   /** Mount point of a node's directory in its container. */
@@ -33,12 +33,12 @@ final class ContainerAddresses implements Addresses {
     this.members = spec.members();
   }
 
-  /** The subnet that a node is alone on. */
+  /** Returns the subnet that a node is alone on. */
   String subnet(PlannedNode node) {
     return address(node, 0) + "/28";
   }
 
-  /** Toxiproxy's address on a node's network: where that node sees all others. */
+  /** Returns Toxiproxy's address on a node's network, at which that node reaches all others. */
   String toxiproxy(PlannedNode node) {
     return address(node, TOXIPROXY_HOST);
   }

@@ -10,7 +10,7 @@ import org.ordeal.cluster.image.Images;
 import org.ordeal.cluster.runtime.Doctor.Finding;
 import org.ordeal.cluster.runtime.Doctor.State;
 
-/** Looks at what clusters and images need of a container engine. Changes nothing. */
+/** Checks what clusters and images need of a container engine. Changes nothing. */
 public final class ContainerDoctor {
   // The images take about 350 MB, and their layers lie in the cache once more.
   private static final long COMFORTABLE_BYTES = 2_000_000_000L;
@@ -19,7 +19,7 @@ public final class ContainerDoctor {
 
   private ContainerDoctor() {}
 
-  /** Looks at everything; none of it hinders the process runtime. */
+  /** Checks all prerequisites; the process runtime needs none of them. */
   public static List<Finding> examine() {
     Finding tools =
         Images.missing()

@@ -52,7 +52,7 @@ final class ContainerNode implements ServerNode {
   private @Nullable ResultCallback<Frame> console;
 
   /**
-   * A node that has not been started yet.
+   * Creates a node that has not been started yet.
    *
    * @param directory on this machine; the container has it at {@code /data}
    * @param ports where it will listen, as the harness dials them
@@ -168,7 +168,7 @@ final class ContainerNode implements ServerNode {
         "be gone after SIGKILL",
         NodeState.GONE,
         () -> {
-          // A frozen process takes no signal, not even this one, before it is thawed.
+          // A frozen process receives no signal, not even this signal, until it is thawed.
           if (state() == NodeState.PAUSED) {
             engine.client().unpauseContainerCmd(id()).exec();
           }
@@ -191,8 +191,8 @@ final class ContainerNode implements ServerNode {
   }
 
   /**
-   * Asks again while the engine fails at it. Under cgroup v1 it has to catch every thread of the
-   * container at a point where it can be frozen, gives up after about a second ("unable to
+   * Retries a request while the engine fails. Under cgroup v1 the engine has to catch every thread
+   * of the container at a point where it can be frozen, gives up after about a second ("unable to
    * freeze"), thaws what it had and answers with an error of its own; the next try mostly works.
    *
    * @param worthwhile whether trying again makes sense after a failure
@@ -237,7 +237,9 @@ final class ContainerNode implements ServerNode {
         member.name(), share, () -> signal(Signals.STOP), () -> signal(Signals.CONTINUE));
   }
 
-  /** An engine elsewhere names process ids that mean other processes here. */
+  /**
+   * Sends a signal only if the engine is local: a remote engine's process ids mean nothing here.
+   */
   private boolean signal(Signals signal) {
     long pid = pid().orElse(-1);
     try {
@@ -293,7 +295,7 @@ final class ContainerNode implements ServerNode {
       try {
         command.run();
       } catch (NotModifiedException already) {
-        // It is as it should be.
+        // The container is already in the wanted state.
       } catch (ConflictException raced) {
         // It ended meanwhile; the state below decides.
       } catch (DockerException | org.testcontainers.containers.ContainerLaunchException e) {
@@ -302,7 +304,7 @@ final class ContainerNode implements ServerNode {
                 .formatted(member.name(), what, e.getMessage()),
             e);
       }
-      // A program that ends at once has been running too: whoever waits for it to serve finds out.
+      // A program that ends at once counts as started: the wait for readiness reports the exit.
       boolean reached =
           Polling.until(
               ACTION_BOUND,
@@ -338,7 +340,7 @@ final class ContainerNode implements ServerNode {
       try {
         open.close();
       } catch (IOException e) {
-        // Only output of a container that is going anyway.
+        // Only output of a container that is being removed is lost.
       }
     }
   }

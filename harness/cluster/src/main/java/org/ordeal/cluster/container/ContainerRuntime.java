@@ -54,7 +54,7 @@ public final class ContainerRuntime implements ClusterRuntime {
     return Engine.missing();
   }
 
-  /** Removes what runs that were killed left in the engine, if there is one, and says so. */
+  /** Removes and reports the leftovers of killed runs in the engine, if there is an engine. */
   public static void sweep(Consumer<String> progress) {
     if (Engine.missing().isEmpty()) {
       Engine.connect().sweep().sentence().ifPresent(progress);
@@ -97,7 +97,7 @@ public final class ContainerRuntime implements ClusterRuntime {
     }
   }
 
-  /** Returns a teardown that runs with the JVM's end at the latest: containers would outlive it. */
+  /** Returns a teardown that runs at JVM shutdown at the latest: containers would outlive it. */
   private static Teardown atExit() {
     Teardown teardown = new Teardown();
     Thread hook = Thread.ofPlatform().unstarted(teardown::run);

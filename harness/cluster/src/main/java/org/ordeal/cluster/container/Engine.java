@@ -23,7 +23,7 @@ import org.testcontainers.containers.GenericContainer;
  * several threads.
  *
  * <p>Everything carries {@code org.ordeal} (what it is) and {@code org.ordeal.owner} ({@link
- * Owner}): what belongs to a harness that is no more is swept by the next one.
+ * Owner}): the next harness removes what a dead harness left.
  */
 final class Engine {
   static final String OWNER_LABEL = ContainerImage.LABEL + ".owner";
@@ -37,7 +37,7 @@ final class Engine {
   }
 
   /**
-   * Connects.
+   * Connects to the engine.
    *
    * @throws EnvironmentException where no engine answers
    */
@@ -49,7 +49,7 @@ final class Engine {
     return new Engine(DockerClientFactory.lazyClient());
   }
 
-  /** Returns why no engine can be had; empty where one answers. */
+  /** Returns why no engine is reachable; empty where one answers. */
   static Optional<String> unreachable() {
     try {
       if (!DockerClientFactory.instance().isDockerAvailable()) {
@@ -92,7 +92,7 @@ final class Engine {
     return client;
   }
 
-  /** The labels of something of ours. */
+  /** Returns the labels for a container or network of this harness. */
   Map<String, String> labels(String what) {
     return new HashMap<>(Map.of(ContainerImage.LABEL, what, OWNER_LABEL, owner));
   }
@@ -142,7 +142,7 @@ final class Engine {
         client.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
       }
     } catch (NotFoundException | ConflictException gone) {
-      // Gone, or on its way.
+      // Already removed, or being removed.
     }
   }
 
@@ -150,7 +150,7 @@ final class Engine {
     try {
       client.removeNetworkCmd(id).exec();
     } catch (NotFoundException gone) {
-      // Somebody was faster.
+      // Another process removed it first.
     }
   }
 
@@ -166,7 +166,7 @@ final class Engine {
       stuck = List.copyOf(stuck);
     }
 
-    /** One line; empty where there was nothing. */
+    /** Returns a one-line summary; empty if nothing was found. */
     Optional<String> sentence() {
       if (containers == 0 && networks == 0 && stuck.isEmpty()) {
         return Optional.empty();
@@ -184,7 +184,7 @@ final class Engine {
     }
   }
 
-  /** Removes containers and networks of harnesses that are no more. */
+  /** Removes containers and networks of harnesses that have ended. */
   Swept sweep() {
     int containers = 0;
     int networks = 0;

@@ -17,13 +17,15 @@ final class EngineLimits {
 
   private EngineLimits() {}
 
-  /** The first limit of the engine that {@code DOCKER_HOST} names; empty where none hinders. */
+  /**
+   * Returns the first blocking limit of the engine at {@code DOCKER_HOST}; empty if there is none.
+   */
   static Optional<String> hindering(Info engine) {
     return hindering(System.getenv().getOrDefault("DOCKER_HOST", ""), engine);
   }
 
   /**
-   * The first limit that hinders; empty where none does.
+   * Returns the first blocking limit; empty if there is none.
    *
    * @param host value of {@code DOCKER_HOST}, empty where it is not set
    * @param engine what the engine says of itself

@@ -37,12 +37,12 @@ import org.ordeal.model.store.FileTree;
 public final class ImageProvider implements SystemProvider {
   private static final String HOME = "ROCKETMQ_HOME";
 
-  /** Flat names only: what an archive says is never a path here. */
+  /** Matches flat names only, so that an archive cannot write outside the directory. */
   private static final Pattern JAR = Pattern.compile("lib/([A-Za-z0-9_+.-]+\\.jar)");
 
   private final Path cache;
 
-  /** A provider that keeps what it takes out in the user's cache. */
+  /** Creates a provider that keeps the extracted jars in the user's cache. */
   public ImageProvider() {
     this(Machine.cache("systems"));
   }
@@ -126,7 +126,7 @@ public final class ImageProvider implements SystemProvider {
             .findFirst();
   }
 
-  /** The directory with the image's {@code lib/}, which is kept by the image's id. */
+  /** Returns the directory with the image's {@code lib/}, cached by the image's id. */
   private Path unpacked(
       Engine engine,
       String reference,

@@ -23,7 +23,7 @@ import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.disk.daemon.DiskMain;
 import org.ordeal.model.failure.EnvironmentException;
 
-/** The images that people use by hand: broker, harness, fault disk and Toxiproxy. */
+/** The images that users run by hand: broker, harness, fault disk and Toxiproxy. */
 public final class ImageShelf {
 
   private ImageShelf() {}

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The harness that something in the engine belongs to, as its label says: {@code
  * PLACE/PID/STARTED}.
  *
- * <p>A process id means something only where it was given out: the place is the machine and its
- * process namespace. What belongs to a harness in another place is never taken for dead.
+ * <p>A process id means something only where it was given out: PLACE is the machine and its process
+ * namespace. What belongs to a harness in another place is never taken for dead.
  *
  * @param place machine and process namespace
  * @param pid process id
@@ -20,21 +20,20 @@ import org.jspecify.annotations.Nullable;
  */
 record Owner(String place, long pid, long started) {
 
-  /** The kernel reckons starts from its boot, whose time of day moves when the clock is set. */
+  /** Tolerance: the kernel counts start times from boot, whose date moves when the clock is set. */
   private static final long CLOCK_SLACK_MILLIS = 10_000;
 
-  /** This JVM. */
+  /** Returns the owner that is this JVM. */
   static Owner current() {
     return of(ProcessHandle.current());
   }
 
-  /** The label's value. */
   String label() {
     return place + "/" + pid + "/" + started;
   }
 
   /**
-   * Returns whether a label names a harness of this place that is no more.
+   * Returns whether a label names a harness of this place that has ended.
    *
    * @param label value of the label; null where there is none
    */
@@ -69,7 +68,7 @@ record Owner(String place, long pid, long started) {
       namespace =
           Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString().replaceAll("\\D", "");
     } catch (IOException | UnsupportedOperationException noNamespaces) {
-      // Then there is only one on this machine.
+      // Without namespaces, the machine has only one set of process ids.
     }
     return machine() + "-" + namespace;
   }
@@ -81,7 +80,7 @@ record Owner(String place, long pid, long started) {
         return id.replace("/", "");
       }
     } catch (IOException none) {
-      // The name will do.
+      // The host name is enough.
     }
     try {
       return InetAddress.getLocalHost().getHostName();

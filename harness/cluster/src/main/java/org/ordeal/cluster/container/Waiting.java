@@ -4,13 +4,13 @@ import java.time.Duration;
 import org.testcontainers.containers.wait.strategy.WaitStrategy;
 import org.testcontainers.containers.wait.strategy.WaitStrategyTarget;
 
-/** No wait by Testcontainers: the cluster waits for all its nodes at once. */
+/** A wait strategy that returns at once: the cluster waits for all its nodes together. */
 enum Waiting implements WaitStrategy {
   NOT_AT_ALL;
 
   @Override
   public void waitUntilReady(WaitStrategyTarget target) {
-    // The cluster does.
+    // The cluster waits instead.
   }
 
   @Override

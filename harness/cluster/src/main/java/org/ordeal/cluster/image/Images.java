@@ -103,13 +103,14 @@ public record Images(Path cache) {
       String jar = (entry.equals(broker.getFirst()) ? "" : "lib/") + entry.getFileName();
       layer.tree(target + (Files.isDirectory(entry) ? "classes" : jar), entry);
     }
-    // Whoever it is run as can keep runs and locks there.
+    // Any user that runs the image can keep runs and locks there.
     return layer.directory(DATA, "777", RuntimeLayer.USER);
   }
 
   /**
    * Returns the daemon of fault disks. It mounts, so it runs as root, and needs {@code --device
-   * /dev/fuse --cap-add SYS_ADMIN}; who is to see the disks must share their directory with it.
+   * /dev/fuse --cap-add SYS_ADMIN}; containers that use the disks must share their directory with
+   * it.
    */
   public ContainerImage disk(String name, List<Path> jars) {
     List<String> daemon = command("-Xmx160m -XX:+UseSerialGC", jars, DiskMain.class.getName());

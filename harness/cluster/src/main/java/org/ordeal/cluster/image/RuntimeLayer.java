@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.model.store.FileTree;
 
-/** Makes the layer under all our images: a Java runtime by {@code jlink} and what it stands on. */
+/**
+ * Makes the layer under all our images: a Java runtime by {@code jlink} and the libraries that it
+ * needs.
+ */
 final class RuntimeLayer {
   /** Directory of the runtime in an image. */
   static final String HOME = "/opt/jre";
@@ -63,7 +66,7 @@ final class RuntimeLayer {
         "jdk.unsupported",
         "jdk.zipfs");
 
-    /** Names with commas between. */
+    /** Returns the module names, separated by commas. */
     private final String modules;
 
     Extent(String... modules) {

@@ -29,9 +29,9 @@ final class Capacity {
   private Capacity() {}
 
   /**
-   * Checks memory, room and ports.
+   * Checks memory, disk space and ports.
    *
-   * @throws EnvironmentException with a sentence, on the first thing that does not do
+   * @throws EnvironmentException with a sentence, for the first resource that is insufficient
    */
   static void check(
       SystemUnderTest system, ClusterSpec spec, SlotAddresses addresses, Path directory) {

@@ -11,7 +11,7 @@ import org.ordeal.faults.Throttle;
 
 /**
  * A control group of our own with a quota of processor time, versions 1 and 2. Needs the right to
- * make one, which root mostly has.
+ * make one, which root usually has.
  */
 final class CpuQuota implements Throttle {
 
@@ -19,7 +19,7 @@ final class CpuQuota implements Throttle {
   private static final String PREFIX = "ordeal-cpu-";
   private static final long PERIOD_MICROS = 100_000;
 
-  /** The file that a process is written to that is to belong to a group. */
+  /** The file to which a process id is written to move the process into a group. */
   private static final String MEMBERS = "cgroup.procs";
 
   private final Path group;
@@ -66,7 +66,7 @@ final class CpuQuota implements Throttle {
     }
   }
 
-  /** The hierarchy that has the controller of processors. */
+  /** Returns the hierarchy that has the controller of processors. */
   private static Optional<Path> hierarchy() {
     return Stream.of(ROOT.resolve("cpu"), ROOT.resolve("cpu,cpuacct"), ROOT)
         .filter(Files::isWritable)
@@ -74,7 +74,7 @@ final class CpuQuota implements Throttle {
         .findFirst();
   }
 
-  /** The group of the harness, which its nodes are born into. */
+  /** Returns the harness's group, which its nodes inherit. */
   private static Path home(Path hierarchy) throws IOException {
     for (String line : Files.readAllLines(Path.of("/proc/self/cgroup"))) {
       // Such as "1:cpu,cpuacct:/user.slice", or "0::/user.slice" in version 2.
@@ -98,7 +98,7 @@ final class CpuQuota implements Throttle {
           .filter(path -> path.getFileName().toString().startsWith(PREFIX))
           .forEach(CpuQuota::remove);
     } catch (IOException unreadable) {
-      // Then there is nothing to tidy up for this user.
+      // This user has nothing to clean up.
     }
   }
 
@@ -106,7 +106,7 @@ final class CpuQuota implements Throttle {
     try {
       Files.deleteIfExists(group);
     } catch (IOException inUse) {
-      // The next one who makes a group tries again.
+      // The next creation of a group tries again.
     }
   }
 
@@ -115,7 +115,7 @@ final class CpuQuota implements Throttle {
     Files.writeString(group.resolve(MEMBERS), Long.toString(pid));
   }
 
-  /** The same, unless it was ended. */
+  /** Adds a process, unless the quota was ended. */
   void addIfInForce(long pid) throws IOException {
     if (Files.exists(group)) {
       add(pid);

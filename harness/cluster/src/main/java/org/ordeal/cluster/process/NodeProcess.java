@@ -27,7 +27,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Throttle;
 import org.ordeal.faults.WallClock;
 
-/** A node that is a process on this machine, mostly a JVM. */
+/** A node that is a process on this machine, usually a JVM. */
 final class NodeProcess implements ServerNode {
 
   /** File in a node's directory with the addresses at which it sees all nodes. */
@@ -56,7 +56,7 @@ final class NodeProcess implements ServerNode {
   private final Register register;
   private final @Nullable NodeClock clock;
 
-  /** One action at a time; held while a process is started or ended. */
+  /** Serializes actions; held while a process is started or ended. */
   private final ReentrantLock action = new ReentrantLock();
 
   private volatile NodeProgram program;
@@ -67,7 +67,7 @@ final class NodeProcess implements ServerNode {
   private volatile @Nullable CpuQuota quota;
 
   /**
-   * A node that has not been started yet.
+   * Creates a node that has not been started yet.
    *
    * @param upgrade what it can run instead of its own; null for nothing
    * @param ports where it will listen, as the harness dials them; the one for clients first
@@ -246,10 +246,7 @@ final class NodeProcess implements ServerNode {
     }
   }
 
-  /**
-   * Continues it without waiting for an action: a process that is stopped in turns must go on to
-   * end in order.
-   */
+  /** Resumes a throttled process without taking the lock: it must run to shut down cleanly. */
   private void goOnUnlessPaused() {
     synchronized (pausing) {
       if (!paused) {
@@ -391,8 +388,8 @@ final class NodeProcess implements ServerNode {
   }
 
   /**
-   * Waits until every thread has ended and the JVM has taken note of it. A thread that waits for a
-   * disk which hangs may keep a killed process for as long.
+   * Waits until every thread has ended and the JVM has reaped the process. A thread that waits for
+   * a disk which hangs may keep a killed process for as long.
    */
   private void reap() throws FaultException, InterruptedException {
     Process last = process;

@@ -78,7 +78,7 @@ record OutsideClient(PlannedNode member, Path directory) implements ClusterNode 
 
   @Override
   public void start() {
-    // The user does.
+    // The user starts and stops these programs.
   }
 
   @Override

@@ -11,14 +11,14 @@ import org.ordeal.faults.NodeState;
  *
  * @param pid process id
  * @param state the kernel's letter: R, S, D run or wait, T is stopped, Z a zombie
- * @param startTicks when it started, in clock ticks since boot: with the pid it names one process
- *     for good, since pids are used again
+ * @param startTicks when it started, in clock ticks since boot: with the pid it identifies the
+ *     process, since pids are used again
  */
 record ProcStat(long pid, char state, long startTicks) {
 
   private static final int START_TIME_FIELD = 22;
 
-  /** Reads it; empty where there is no such process. */
+  /** Reads the file of a process; empty if there is no such process. */
   static Optional<ProcStat> read(long pid) {
     String line;
     try {

@@ -70,7 +70,7 @@ public final class ProcessRuntime implements ClusterRuntime {
     return Optional.empty();
   }
 
-  /** Stops what runs that were killed left on this machine, and says so. */
+  /** Stops and reports the leftovers of killed runs on this machine. */
   public static void sweep(Consumer<String> progress) {
     Slot.sweep(Machine.cache("slots"), progress);
   }
@@ -181,7 +181,7 @@ public final class ProcessRuntime implements ClusterRuntime {
     }
   }
 
-  /** A node's own view of names: itself where it is, everybody else at a proxy. */
+  /** Returns a node's hosts file: its own real address, and a proxy for every other node. */
   private static String hosts(Launch launch, PlannedNode viewer, SlotAddresses addresses) {
     StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
     // RocketMQ's clients look this machine's own name up, which may be in no hosts file and no DNS.

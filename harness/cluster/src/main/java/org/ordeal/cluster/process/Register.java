@@ -16,7 +16,7 @@ import org.ordeal.cluster.runtime.Signals;
 /**
  * A file that names every process started in a slot, a line for each ({@code process <pid> <start
  * ticks> <name>}). It is removed when all are stopped, so a file that is found under a free lock
- * tells of a harness that was killed. Mounts name their servers themselves; see {@link
+ * means that a harness was killed. Mounts name their servers themselves; see {@link
  * org.ordeal.faults.disk.daemon.StaleMounts}.
  */
 final class Register {
@@ -29,7 +29,7 @@ final class Register {
     this.file = file;
   }
 
-  /** Notes a process. */
+  /** Records a started process. */
   synchronized void process(ProcStat process, String name) {
     append("process %d %d %s".formatted(process.pid(), process.startTicks(), name));
   }

@@ -17,7 +17,7 @@ import org.ordeal.cluster.runtime.Disks;
 import org.ordeal.model.failure.EnvironmentException;
 
 /**
- * One of the 200 shares of this machine's loopback addresses. It is held by a lock on a file of
+ * One of the 200 ranges of this machine's loopback addresses. It is held by a lock on a file of
  * this user, and by a port, which other users see too: the kernel takes both back when the holder
  * ends, however it ends.
  */
@@ -61,7 +61,7 @@ final class Slot implements AutoCloseable {
             .formatted(LAST, directory));
   }
 
-  /** Stops what runs that were killed left in any slot that nobody holds now, and their disks. */
+  /** Stops the leftovers of killed runs, and their disks, in all slots that are free. */
   static void sweep(Path directory, Consumer<String> progress) {
     for (int number = 1; number <= LAST; number++) {
       if (Files.exists(registerFile(directory, number))) {
@@ -131,7 +131,6 @@ final class Slot implements AutoCloseable {
     return number;
   }
 
-  /** Returns the register of processes started in this slot. */
   Register register() {
     return register;
   }

@@ -9,10 +9,10 @@ import java.util.concurrent.Executors;
 import org.ordeal.cluster.runtime.Machine;
 
 /**
- * Starts processes that shall not outlive this JVM nor hear its terminal.
+ * Starts processes that end with this JVM and get no signals from its terminal.
  *
  * <p>{@code setsid} takes them out of the terminal's group, so that Ctrl-C reaches the harness
- * only, which then ends the run in order. {@code setpriv --pdeathsig} has the kernel kill them when
+ * only, which then ends the run cleanly. {@code setpriv --pdeathsig} has the kernel kill them when
  * the thread that started them ends, which is why one thread starts them all and lives as long as
  * this. Both replace themselves by the program, so the process id is the program's. Where they are
  * not installed, processes start without them.
@@ -34,7 +34,7 @@ final class Spawner implements AutoCloseable {
     }
   }
 
-  /** Starts it; the builder's command is wrapped. */
+  /** Starts a process, after wrapping the builder's command. */
   Process start(ProcessBuilder builder) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(wrapper);
     command.addAll(builder.command());

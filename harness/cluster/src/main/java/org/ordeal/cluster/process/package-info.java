@@ -12,14 +12,13 @@
  *
  * Each node's JVM has a hosts file of its own in which its own name is its real address and every
  * other name an address of its view, so unmodified software dials proxies without knowing it. A
- * port that heeds no address (Apache's DLedger and HA servers listen on all) takes a number that is
- * unique on the machine, 11000 + 89 s + k, below the range from which the kernel takes numbers for
- * outgoing connections.
+ * port that ignores its bind address (Apache's DLedger and HA servers listen on all) takes a number
+ * that is unique on the machine, 11000 + 89 s + k, below the range from which the kernel takes
+ * numbers for outgoing connections.
  *
  * <p>Nothing is left behind. Nodes end with the harness (the kernel sends them SIGKILL when the
  * thread that started them ends, where {@code setpriv} is installed); what even that cannot reach
- * is written into the slot's register, with pid and start time, and is stopped by whoever next
- * looks at the slot.
+ * is written into the slot's register, with pid and start time, and is stopped by the next command.
  */
 @NullMarked
 package org.ordeal.cluster.process;

@@ -31,7 +31,7 @@ import org.ordeal.model.store.FileTree;
 
 /**
  * The fault disks under the brokers of one cluster: one daemon serves them all, so that one cut
- * over several is one instant. A disk is called as its broker and mounted on the broker's store;
+ * over several is one instant. A disk is named after its broker and mounted on the broker's store;
  * what is durable lies beside it, in {@value #BACKING}. Thread-safe.
  *
  * <p>To be mounted before any broker starts: the canary cuts the power of each.
@@ -68,9 +68,7 @@ public final class Disks {
     }
   }
 
-  /**
-   * Returns whether a mount lies as {@link #mount} lays it out: of others the backing is not known.
-   */
+  /** Returns whether a mount has the layout of {@link #mount}; only then is its backing known. */
   private static boolean isOurs(StaleMounts.Mount mount) {
     Path store = mount.mountPoint();
     return store.endsWith(Path.of(mount.disk(), "store"))
@@ -152,12 +150,11 @@ public final class Disks {
     }
   }
 
-  /** Commands the disks. */
   public DiskControl control() {
     return daemon.control();
   }
 
-  /** The process that serves them. */
+  /** Returns the process that serves the disks. */
   public ProcessHandle daemon() {
     return daemon.process();
   }
@@ -169,7 +166,7 @@ public final class Disks {
         : EnumSet.of(FaultRequirement.DISK, FaultRequirement.DISK_LINK);
   }
 
-  /** The proxy before the storage of a node's disk; empty where there is none. */
+  /** Returns the proxy in front of the storage of a node's disk; empty if there is none. */
   public Optional<Proxy> link(String node) {
     return links == null ? Optional.empty() : links.proxy(node);
   }

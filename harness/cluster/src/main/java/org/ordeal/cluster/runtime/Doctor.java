@@ -13,7 +13,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.model.failure.EnvironmentException;
 
-/** Looks at a machine and says what can be run on it. Changes nothing. */
+/** Checks a machine and reports what can run on it. Changes nothing. */
 public final class Doctor {
 
   private static final int LEAST_JAVA = 25;
@@ -25,14 +25,13 @@ public final class Doctor {
 
   /** State of a prerequisite. */
   public enum State {
-    /** It is there. */
+    /** Available. */
     OK,
-    /** It is not there, and something cannot be run for want of it. */
+    /** Not available, so that some feature cannot run. */
     MISSING,
-    /** It is there, and will be tight. */
+    /** Available, but barely sufficient. */
     TIGHT;
 
-    /** Returns the word for it. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -41,14 +40,14 @@ public final class Doctor {
   /**
    * Finding about one prerequisite.
    *
-   * @param subject the thing
+   * @param subject the prerequisite
    * @param state how it is
-   * @param hinders whether nothing at all can be run for want of it
+   * @param hinders whether nothing at all can be run without it
    * @param sentence what was seen, and what to do where something is missing
    */
   public record Finding(String subject, State state, boolean hinders, String sentence) {}
 
-  /** Looks at everything but container engines. */
+  /** Checks all prerequisites except container engines. */
   public static List<Finding> examine() {
     return List.of(
         java(),

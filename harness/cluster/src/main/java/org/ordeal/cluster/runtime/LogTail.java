@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.ordeal.model.configuration.Secrets;
 
 /**
- * The last lines of what a node said: its console, and where that is short, its newest log files.
+ * The last lines of a node's output: its console, and where that is short, its newest log files.
  */
 public final class LogTail {
 
@@ -29,7 +29,7 @@ public final class LogTail {
 
   private LogTail() {}
 
-  /** Returns at most so many lines, each file's oldest first, and no secret property. */
+  /** Returns a limited number of lines, each file's oldest first, and no secret property. */
   public static List<String> of(Path directory, int atMost) {
     List<String> lines = new ArrayList<>(tail(directory.resolve(CONSOLE), atMost));
     try (Stream<Path> files = Files.walk(directory.resolve("logs"), DEPTH)) {

@@ -5,19 +5,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for conditions that nobody announces: a port that opens, a process that ends. */
+/** Polls conditions that have no notification: a port that opens, a process that ends. */
 public final class Polling {
 
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private Polling() {}
 
-  /** Lets a few milliseconds pass between two looks. */
+  /** Sleeps a few milliseconds between two polls. */
   public static void pause() {
     LockSupport.parkNanos(INTERVAL_NANOS);
   }
 
-  /** Looks until the condition holds or the time is over; whether it held. */
+  /** Polls until the condition holds or the time is over; returns whether it held. */
   public static boolean until(Duration atMost, BooleanSupplier condition)
       throws InterruptedException {
     long deadline = System.nanoTime() + atMost.toNanos();

@@ -16,10 +16,10 @@ import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 
-/** Starts the nodes of a cluster and waits until it serves; tells why where it does not. */
+/** Starts the nodes of a cluster and waits until it serves; reports why if it does not. */
 final class Readiness {
 
-  /** From launch until every node serves and every group has a leader that NameServers name. */
+  /** Time-out from launch until every node serves and every group has a registered leader. */
   private static final Duration READY_BOUND = Duration.ofMinutes(2);
 
   private static final int LOG_LINES = 25;
@@ -27,7 +27,6 @@ final class Readiness {
   private final Launch launch;
   private final ServingCluster cluster;
 
-  /** For a cluster whose nodes have not been started. */
   Readiness(Launch launch, ServingCluster cluster) {
     this.launch = launch;
     this.cluster = cluster;

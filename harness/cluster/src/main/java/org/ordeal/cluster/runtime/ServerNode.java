@@ -15,7 +15,7 @@ public interface ServerNode extends ClusterNode {
   /** Returns where it listens, as the harness dials it; the port for clients first. */
   List<InetSocketAddress> ports();
 
-  /** Ends it at once and without complaint, for clean-up. */
+  /** Kills the node and ignores errors, for clean-up. */
   void destroy();
 
   @Override

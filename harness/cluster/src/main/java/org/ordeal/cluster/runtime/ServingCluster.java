@@ -85,7 +85,7 @@ public final class ServingCluster implements RunningCluster {
     return this;
   }
 
-  /** Ends all at once: what the others do while one ends matters to nobody any more. */
+  /** Kills all nodes in parallel: their reactions to each other no longer matter. */
   private void destroyNodes() {
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
       for (ClusterNode node : nodes) {
@@ -111,7 +111,9 @@ public final class ServingCluster implements RunningCluster {
     return links.between(from, to);
   }
 
-  /** The requirements of faults that clusters of this machine can meet, whatever runs them. */
+  /**
+   * Returns the requirements of faults that clusters of this machine can meet, whatever runs them.
+   */
   public static Set<FaultRequirement> offered() {
     Set<FaultRequirement> needs =
         EnumSet.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK, FaultRequirement.COMMANDS);
@@ -272,7 +274,10 @@ public final class ServingCluster implements RunningCluster {
     return Optional.empty();
   }
 
-  /** The leader that most NameServers name; empty where none has more votes than every other. */
+  /**
+   * Returns the leader that most NameServers name; empty where none has more votes than every
+   * other.
+   */
   Optional<String> namedLeader(String group) {
     Map<String, Integer> votes = new HashMap<>();
     for (PlannedNode server : spec().members(NodeKind.NAMESERVER)) {
@@ -287,7 +292,7 @@ public final class ServingCluster implements RunningCluster {
     return first.size() == 1 ? Optional.of(first.getFirst()) : Optional.empty();
   }
 
-  /** The leader that one NameServer names. */
+  /** Returns the leader that one NameServer names. */
   Optional<String> namedLeader(PlannedNode server, String group) {
     return RoleObserver.leaderAddress(dialled(server), group, ROLE_BOUND)
         .map(address -> address.substring(0, address.lastIndexOf(':')));

@@ -31,7 +31,7 @@ public enum Signals {
     this.number = number;
   }
 
-  /** Sends it; whether there was a process to send it to that we may signal. */
+  /** Sends the signal; returns whether the process exists and may be signalled. */
   public boolean send(long pid) {
     if (pid <= 1) {
       throw new IllegalArgumentException("No node has the process id " + pid + ".");

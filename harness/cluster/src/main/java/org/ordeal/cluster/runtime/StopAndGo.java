@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import org.ordeal.faults.Throttle;
 
 /**
- * Stops a process and lets it go on, many times a second: the throttle that needs no rights. It is
+ * Stops and resumes a process, many times a second: the throttle that needs no rights. It is
  * coarser than a quota, since a process that has nothing to do is stopped as well.
  */
 public final class StopAndGo implements Throttle {
@@ -22,10 +22,10 @@ public final class StopAndGo implements Throttle {
   private final Thread thread;
 
   /**
-   * Begins at once.
+   * Starts to throttle.
    *
    * @param halt stops the process and returns whether there was one to stop
-   * @param go lets it go on, unless somebody else wants it stopped
+   * @param go resumes the process, unless a fault has paused it
    */
   public StopAndGo(String name, double share, BooleanSupplier halt, Runnable go) {
     this.halt = halt;

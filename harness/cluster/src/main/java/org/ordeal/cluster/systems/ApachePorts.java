@@ -73,12 +73,14 @@ record ApachePorts(boolean wildcards, Protocol raftProtocol) {
     return wildcards ? Binding.WILDCARD : Binding.ADDRESS;
   }
 
-  /** Releases before 5.1.1 take listenPort + 1 for HA, whatever haListenPort says. */
+  /**
+   * Returns the number of a port. Before 5.1.1, HA uses listenPort + 1 and ignores haListenPort.
+   */
   private Binding number() {
     return wildcards ? Binding.NUMBER : Binding.ADDRESS;
   }
 
-  /** The ports that a node of such a cluster listens on. */
+  /** Returns the ports that a node of such a cluster listens on. */
   List<Port> of(ClusterSpec spec, PlannedNode node) {
     List<Port> open = new ArrayList<>();
     switch (node.kind()) {
@@ -87,7 +89,7 @@ record ApachePorts(boolean wildcards, Protocol raftProtocol) {
         open.add(vip());
         switch (spec.topology()) {
           case SINGLE -> {
-            // Nobody follows.
+            // A single broker has no followers.
           }
           case DLEDGER -> open.add(raft());
           case ASYNC_MASTER, SYNC_MASTER, CONTROLLER -> open.add(ha());

@@ -48,8 +48,8 @@ record ApacheSystem(String name, String digest, List<Path> jars, Map<String, Str
           "--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED");
 
   /**
-   * Nobody speaks TLS to a node, and a node that may have to makes keys at each start: more than
-   * half of the processor time that a broker takes to start.
+   * Turns TLS off: runs do not use it, and generating keys takes more than half of the processor
+   * time of a broker's start.
    */
   private static final String PLAIN = "-Dtls.server.mode=disabled";
 

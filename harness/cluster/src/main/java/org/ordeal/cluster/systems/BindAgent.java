@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * Gives a JVM an address of its own: a server that would listen on every address of the machine
  * listens on that one, as it would on a machine or in a container of its own.
  *
- * <p>Apache's HA and controller servers heed no {@code bindAddress}, and brokers announce the HA
+ * <p>Apache's HA and controller servers ignore {@code bindAddress}, and brokers announce the HA
  * port that they listen on to each other. On a machine that nodes share, a peer would therefore
- * reach it past the proxy. The software stays as it is; the JDK's {@code sun.nio.ch.Net.bind} is
- * what is told better:
+ * reach it past the proxy. The software stays as it is; the agent patches the JDK's {@code
+ * sun.nio.ch.Net.bind}:
  *
  * <pre>
  *   if (addr.isAnyLocalAddress() &amp;&amp; port != 0) addr = InetAddress.getByName(ADDRESS);
@@ -55,7 +55,7 @@ public final class BindAgent {
     instrumentation.retransformClasses(Class.forName(CLASS.replace('/', '.')));
   }
 
-  /** Writes the agent's jar and tells the flag that makes a JVM use it. */
+  /** Writes the agent's jar and returns the flag that makes a JVM use it. */
   static String flag(Path jar, String address) throws IOException {
     Manifest manifest = new Manifest();
     Attributes attributes = manifest.getMainAttributes();
@@ -81,7 +81,7 @@ public final class BindAgent {
     return "-javaagent:" + jar + "=" + address;
   }
 
-  /** Changes the one method. */
+  /** Patches {@code Net.bind}. */
   static final class Transformer implements ClassFileTransformer {
 
     private final String address;
@@ -110,7 +110,7 @@ public final class BindAgent {
               new Prologue(address)));
     }
 
-    /** The line that is put before the method's own. */
+    /** The code that is inserted at the start of {@code Net.bind}. */
     static final class Prologue implements CodeTransform {
 
       private final String address;

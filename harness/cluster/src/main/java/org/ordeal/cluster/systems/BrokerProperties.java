@@ -21,8 +21,8 @@ import org.ordeal.model.configuration.Topology;
  * is the port of the proxy that stands between the two.
  *
  * @param ports the ports of each broker and NameServer, by name
- * @param plain whether peers and NameServers are written as addresses, for programs that cannot be
- *     told what a name means
+ * @param plain whether peers and NameServers are written as addresses, for programs that cannot use
+ *     a custom hosts file
  * @param slavesRefuseReads whether slaves refuse to be read unless they are told to serve, as
  *     Apache's do
  */
@@ -39,7 +39,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseRe
   private static final String COMMIT_LOG_FILE_BYTES = Integer.toString(64 << 20);
   private static final String CONTROLLER_FILE_BYTES = Integer.toString(16 << 20);
 
-  /** Properties of one broker, in the order in which they are written. */
+  /** Returns the properties of one broker, in the order in which they are written. */
   Map<String, String> broker(ClusterSpec spec, PlannedNode broker, Addresses addresses) {
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("brokerClusterName", CLUSTER);
@@ -78,7 +78,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseRe
     return settings;
   }
 
-  /** Properties of one NameServer. */
+  /** Returns the properties of one NameServer. */
   Map<String, String> nameServer(ClusterSpec spec, PlannedNode server, Addresses addresses) {
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("listenPort", number(addresses.bound(server, ports.nameServer())));
@@ -91,7 +91,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseRe
     return properties;
   }
 
-  /** Properties of one controller, standalone or in a NameServer. */
+  /** Returns the properties of one controller, standalone or in a NameServer. */
   Map<String, String> controller(ClusterSpec spec, PlannedNode self, Addresses addresses) {
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("bindAddress", addresses.bindAddress(self));
@@ -202,7 +202,10 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseRe
         .collect(Collectors.joining(";"));
   }
 
-  /** A member list in DLedger's form, {@code n0-n0:40911;n1-n1:40911}; ids must begin with n. */
+  /**
+   * Returns a member list in DLedger's form, {@code n0-n0:40911;n1-n1:40911}; ids must begin with
+   * n.
+   */
   private String peers(
       List<PlannedNode> members, PlannedNode self, Port port, Addresses addresses) {
     return members.stream()

@@ -24,8 +24,8 @@ public final class Digests {
   private Digests() {}
 
   /**
-   * SHA-256 over the SHA-256 and the name of each file, in order of name; files of one name in
-   * order of the class path. A directory on a class path counts with all files below it.
+   * Returns the SHA-256 over the SHA-256 and the name of each file, in order of name; files of one
+   * name in order of the class path. A directory on a class path counts with all files below it.
    */
   public static String of(List<Path> classPath) {
     TreeMap<String, List<Path>> files = new TreeMap<>();
@@ -58,8 +58,8 @@ public final class Digests {
   }
 
   /**
-   * The same of a class path as a JVM has it, such as the harness's own, jars from elsewhere
-   * included; an entry that is not there does not count. Equal wherever the same build lies.
+   * Returns the digest of a whole class path, such as the harness's own. Missing entries are
+   * skipped. The result does not depend on where the build is installed.
    */
   public static String ofClassPath(String classPath) {
     return of(

@@ -49,10 +49,10 @@ public final class DistributionProvider implements SystemProvider {
   }
 
   /**
-   * The release in a directory.
+   * Returns the release in a directory.
    *
    * @param name what the system is called
-   * @throws UsageException where it is none
+   * @throws UsageException if the directory has no release
    */
   public static SystemUnderTest release(String name, Path directory) {
     Path lib = directory.resolve("lib");
@@ -88,7 +88,7 @@ public final class DistributionProvider implements SystemProvider {
         try {
           texts.put(release.relativize(file).toString(), Files.readString(file));
         } catch (CharacterCodingException binary) {
-          // Such as a key store: nobody speaks TLS in a run.
+          // A binary file such as a key store: runs do not use TLS.
         }
       }
     } catch (IOException | UncheckedIOException e) {

@@ -45,7 +45,7 @@ public final class ExecProvider implements SystemProvider {
 
   /**
    * Returns the files that a command names by absolute paths: the program, jars and class paths.
-   * They tell one build from another, which {@code java} alone does not.
+   * They identify the build, which {@code java} alone does not.
    */
   static List<Path> files(List<String> command) {
     List<Path> files = new ArrayList<>();

@@ -16,8 +16,8 @@ import org.ordeal.model.configuration.Topology;
 
 /**
  * A broker that is any program. Its property file has plain addresses of NameServers and peers,
- * each of which leads through the proxy of that link, since the program cannot be told what a name
- * means. Only {@code brokerIP1}, which it has to announce and need not understand, is a name: each
+ * each of which leads through the proxy of that link, since the program cannot use a custom hosts
+ * file. Only {@code brokerIP1}, which it has to announce and need not understand, is a name: each
  * client resolves it in its own way. The program must listen at {@code bindAddress}.
  *
  * @param name as on the command line

@@ -41,7 +41,7 @@ final class JvmFlags {
 
   private JvmFlags() {}
 
-  /** The flags that every node of that kind gets, and the system's own. */
+  /** Returns the flags that every node of that kind gets, and the system's own. */
   static List<String> of(NodeKind kind, List<String> own) {
     List<String> flags = new ArrayList<>(ALWAYS);
     flags.addAll(kind == NodeKind.BROKER ? BROKER : NAME_SERVER);

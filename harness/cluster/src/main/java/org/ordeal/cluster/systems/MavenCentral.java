@@ -77,7 +77,7 @@ final class MavenCentral implements AutoCloseable {
   }
 
   /**
-   * The jars of some artifacts and all that they need at run time, in class path order.
+   * Returns the jars of some artifacts and all that they need at run time, in class path order.
    *
    * @param coordinates such as {@code org.apache.rocketmq:rocketmq-broker:5.1.0}
    */
@@ -100,7 +100,10 @@ final class MavenCentral implements AutoCloseable {
     return jars;
   }
 
-  /** Versions of an artifact that are published or in the local repository, oldest first. */
+  /**
+   * Returns the versions of an artifact that are published or in the local repository, oldest
+   * first.
+   */
   List<String> versions(String groupAndArtifact) throws VersionRangeResolutionException {
     return system
         .resolveVersionRange(
@@ -198,7 +201,7 @@ final class MavenCentral implements AutoCloseable {
     return selector;
   }
 
-  /** Says what is being fetched, once for each jar. */
+  /** Reports downloads, once for each jar. */
   private static final class Downloads extends AbstractTransferListener {
 
     private final Consumer<String> progress;

@@ -62,7 +62,7 @@ public final class ReferenceProvider implements SystemProvider {
   }
 
   /**
-   * The classes and jars of the broker as it was built last.
+   * Returns the classes and jars of the broker as it was built last.
    *
    * @throws EnvironmentException where it is not built
    */
@@ -98,8 +98,8 @@ public final class ReferenceProvider implements SystemProvider {
   }
 
   /**
-   * The jar of the reference broker's own classes, since ahead-of-time caches know jars only; the
-   * directory of the classes where they have been compiled since, or there is no jar.
+   * Returns the jar of the reference broker's own classes, since ahead-of-time caches know jars
+   * only; the directory of the classes where they have been compiled since, or there is no jar.
    */
   private static Path ownClasses(Path target) {
     Path classes = target.resolve("classes");

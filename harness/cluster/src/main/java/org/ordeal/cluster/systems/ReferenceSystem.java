@@ -35,8 +35,8 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
   private static final Set<Topology> TOPOLOGIES = EnumSet.of(Topology.SINGLE, Topology.DLEDGER);
 
   /**
-   * The ahead-of-time cache lies where it was made to lie: all JVMs share its pages, and none has
-   * to correct 46 MB of addresses while its group wants a leader.
+   * Maps the ahead-of-time cache at its original address: all JVMs share its pages, and none has to
+   * relocate 46 MB of pointers during an election.
    */
   private static final List<String> SHARED_CACHE =
       List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");

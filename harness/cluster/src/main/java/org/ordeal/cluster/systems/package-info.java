@@ -1,5 +1,5 @@
 /**
- * The software that can be put through an ordeal, and how its property files say a topology.
+ * The systems that can be tested, and their property files for each topology.
  *
  * <p>{@code reference} is the broker of this project, {@code rocketmq:<version>} a release of
  * Apache RocketMQ from Maven Central, {@code dist:<directory>} any build of it that was unpacked.

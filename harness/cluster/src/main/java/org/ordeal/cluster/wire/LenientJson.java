@@ -68,7 +68,7 @@ public final class LenientJson {
     return object;
   }
 
-  /** Reads what is between two entries, or before the end: no client takes one comma too many. */
+  /** Reads what is between two entries, or before the end: clients reject a trailing comma. */
   private void separate(char end) {
     blanks();
     if (peek() != end) {

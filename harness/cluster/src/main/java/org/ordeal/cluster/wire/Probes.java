@@ -18,7 +18,7 @@ import org.ordeal.faults.Link.Probe.Outcome;
 /** Harmless requests that show whether a node can be reached at some address, and how fast. */
 public final class Probes {
 
-  /** A request code that nobody serves: every server answers it at once, and it does nothing. */
+  /** An unsupported request code: every server answers it at once, and it does nothing. */
   private static final int UNSERVED = 9_999_999;
 
   private static final int BOLT_REQUEST_HEADER_BYTES = 22;
@@ -27,7 +27,7 @@ public final class Probes {
   private Probes() {}
 
   /**
-   * Asks once.
+   * Sends one probe.
    *
    * @param address where to dial
    * @param protocol what is spoken there

@@ -12,7 +12,7 @@ import org.ordeal.history.BrokerRole;
 import org.ordeal.workloads.control.Leadership;
 
 /**
- * Asks brokers what they are, and NameServers whom they name as leader.
+ * Asks brokers for their roles, and NameServers for the leaders.
  *
  * <p>{@link Leadership} defines who leads. A term is told by systems that have the property {@code
  * term}; Apache's has not.
@@ -53,8 +53,8 @@ public final class RoleObserver {
   }
 
   /**
-   * The address of a group's leader as a NameServer knows it; empty where it knows none, or does
-   * not answer in time.
+   * Returns the address of a group's leader as a NameServer knows it; empty where it knows none, or
+   * does not answer in time.
    */
   public static Optional<String> leaderAddress(
       InetSocketAddress nameServer, String group, Duration atMost) {

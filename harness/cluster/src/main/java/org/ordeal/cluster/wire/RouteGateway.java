@@ -85,12 +85,12 @@ public final class RouteGateway implements AutoCloseable {
         open.add(client);
         Thread.ofVirtual().name("gateway-client").start(() -> serve(client));
       } catch (IOException closed) {
-        // Either it is over, or a client gave up before it was served.
+        // Either the gateway was closed, or a client gave up before it was served.
       }
     }
   }
 
-  /** One connection to a NameServer for each of a client's; the next one is dialled elsewhere. */
+  /** Serves a client over its own connection to a NameServer; NameServers are used in turn. */
   private void serve(Socket client) {
     try (client;
         Socket upstream = dial()) {

@@ -40,7 +40,7 @@ public final class WireConnection implements AutoCloseable {
   public record Arrival(Optional<WireAnswer> command, boolean closed) {}
 
   /**
-   * Dials.
+   * Connects to a server.
    *
    * @throws IOException where nobody listens
    */
@@ -162,7 +162,7 @@ public final class WireConnection implements AutoCloseable {
         keep(WireFormat.read(in));
       }
     } catch (IOException | RuntimeException e) {
-      // The server has closed the connection, or sends what is no frame: both end it.
+      // The server has closed the connection, or sends an invalid frame: both end the connection.
       end();
     }
   }

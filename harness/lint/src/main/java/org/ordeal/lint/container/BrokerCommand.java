@@ -6,19 +6,19 @@ import java.util.stream.Stream;
 /** The outcome of the command that starts a broker, as far as it is known. */
 public sealed interface BrokerCommand {
 
-  /** Nothing is known against it. */
+  /** No problem is known. */
   record Plausible() implements BrokerCommand {}
 
   /** The shell does not find {@code mqbroker}. */
   record NotOnPath() implements BrokerCommand {}
 
-  /** There is none, and the image starts nothing by itself. */
+  /** There is no command, and the image starts nothing by itself. */
   record Missing() implements BrokerCommand {}
 
   /** The broker prints its help and ends. */
   record UnknownOption(String option) implements BrokerCommand {}
 
-  /** The broker passes over an argument of the form {@code KEY=VALUE}. */
+  /** The broker ignores an argument of the form {@code KEY=VALUE}. */
   record IgnoredSetting(String key) implements BrokerCommand {}
 
   /** Judges the arguments of {@code mqbroker} as {@code BrokerStartup} parses them. */

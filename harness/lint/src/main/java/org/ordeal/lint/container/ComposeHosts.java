@@ -11,16 +11,16 @@ import java.util.Set;
  * The names of the services of one Compose file, as in "Networking in Compose" of Docker.
  *
  * @param own the service that dials
- * @param open whether it may also know names that the file does not declare
+ * @param open whether the service may also resolve names that the file does not declare
  */
 public record ComposeHosts(List<Service> services, Service own, boolean open) implements Hosts {
 
   /**
    * A service.
    *
-   * @param names all that lead to it, in lower case
+   * @param names all names that resolve to it, in lower case
    * @param networks empty where it has a {@code network_mode} instead
-   * @param ports those on which it is known to listen
+   * @param ports the ports on which it is known to listen
    * @param published by port of the machine, the port of the container
    */
   public record Service(

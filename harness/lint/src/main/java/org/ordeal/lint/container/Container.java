@@ -22,7 +22,7 @@ public record Container(
     String workingDirectory,
     String user) {
 
-  /** The script, and no host such as {@code rmqbroker} or {@code mqbroker:10911}. */
+  /** Matches the script, but not a host such as {@code rmqbroker} or {@code mqbroker:10911}. */
   private static final Pattern MQBROKER = Pattern.compile("(?<![\\w.-])mqbroker(?![\\w:.-])");
 
   private static final Pattern OTHER_PROGRAM =
@@ -51,7 +51,7 @@ public record Container(
     return !image.isApaches() && paths.anyMatch(path -> path.endsWith(".sh"));
   }
 
-  /** Returns whether its command names something else than a broker, and no broker. */
+  /** Returns whether its command names another program, and no broker. */
   public boolean runsOther() {
     return !runsBroker() && command().anyMatch(OTHER_PROGRAM.asPredicate());
   }

@@ -30,7 +30,9 @@ public record FileMount(String source, String target) {
     return (path + "/").startsWith(directory.replaceAll("/*$", "") + "/");
   }
 
-  /** Returns an absolute path of a container without {@code .}, {@code ..} and idle slashes. */
+  /**
+   * Returns an absolute path of a container without {@code .}, {@code ..} and redundant slashes.
+   */
   public static String normalize(String path) {
     Deque<String> names = new ArrayDeque<>();
     for (String name : path.split("/")) {

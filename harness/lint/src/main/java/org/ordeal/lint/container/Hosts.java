@@ -8,7 +8,7 @@ public interface Hosts {
   Hosts UNKNOWN = (_, _, _) -> Optional.empty();
 
   /**
-   * Finds out why an address leads nowhere.
+   * Finds out why an address is unreachable.
    *
    * @param host a name or an address, which may be one of the loopback interface
    * @param expected whether the files declare what is dialled; if not, a name that they lack may be

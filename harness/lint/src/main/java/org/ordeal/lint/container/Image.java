@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A container image, as far as its name tells. What Apache's does is from the Dockerfiles of
- * apache/rocketmq-docker.
+ * A container image, known by its name only. Facts about Apache's image come from the Dockerfiles
+ * of apache/rocketmq-docker.
  *
  * @param name empty where it is not known
  */
@@ -31,7 +31,7 @@ public record Image(String name) {
         : "";
   }
 
-  /** Returns the home of a user, who may be empty for that of the image; empty if not known. */
+  /** Returns the home of a user (empty for the image's user), or an empty text if not known. */
   String homeOf(String user) {
     return switch (isApaches() ? user.replaceFirst(":.*", "") : "?") {
       case "", "3000", "rocketmq" -> "/home/rocketmq";

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The names of Services and of their pods, as in "DNS for Services and Pods" of Kubernetes.
  *
- * @param namespace that of the pod which dials; empty where it is chosen at installation
+ * @param namespace the namespace of the calling pod; empty where it is chosen at installation
  * @param sharesLoopback whether other processes than the broker may listen on its loopback
  */
 public record KubernetesHosts(

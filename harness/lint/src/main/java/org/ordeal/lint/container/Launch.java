@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * @param file absolute path that {@code -c} names; empty where it is not known
  * @param nameServers what {@code -n} names; empty where there is no such option
  * @param home the directory below which the broker has its default store; empty where not known
- * @param isGuess whether the file in question was matched by its name alone
+ * @param isGuess whether the checked file was matched by its name alone
  */
 public record Launch(
     Start start,
@@ -27,7 +27,7 @@ public record Launch(
     SCRIPT,
     /** By {@code mqbroker -c FILE} alone. */
     DIRECT,
-    /** The same, with a path at which the file in question is not mounted. */
+    /** By {@code mqbroker -c FILE}, with a path at which the checked file is not mounted. */
     OTHER_FILE,
     /** By {@code mqbroker} without a file. */
     DEFAULTS
@@ -70,7 +70,7 @@ public record Launch(
     String options = " " + String.join(" ", words.subList(program + 1, words.size()));
     String rest = NAME_SERVERS.matcher(options).replaceAll("");
     String file = last(FILE, rest);
-    // The entry point of an image may take this word for an order, and add a file.
+    // The image's entry point may interpret this word as a command, and add a file.
     if (file.isEmpty()
         && !apaches
         && container.entryPoint().isEmpty()
@@ -104,17 +104,17 @@ public record Launch(
     return new Launch(Start.SCRIPT, image, "", "", "", new BrokerCommand.Plausible(), false);
   }
 
-  /** Returns the same for a file that only has the name of the one which the broker reads. */
+  /** Returns this launch for a file that matches the broker's file by name only. */
   public Launch guessed() {
     return new Launch(start, image, file, nameServers, home, command, true);
   }
 
-  /** Returns the same for a file that is not the one which the broker reads. */
+  /** Returns this launch for a file that the broker does not read. */
   public Launch ofOtherFile() {
     return new Launch(Start.OTHER_FILE, image, file, nameServers, home, command, false);
   }
 
-  /** Returns whether the broker ignores the file in question. */
+  /** Returns whether the broker ignores the checked file. */
   public boolean ignoresFile() {
     return start == Start.DEFAULTS || start == Start.OTHER_FILE;
   }

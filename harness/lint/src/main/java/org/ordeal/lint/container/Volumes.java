@@ -63,7 +63,7 @@ public record Volumes(List<Mount> mounts) {
         .orElse("");
   }
 
-  /** Finds a lasting volume whose name says that it is meant for the store. */
+  /** Finds a persistent volume whose name says that it is meant for the store. */
   public Optional<String> meantForStore() {
     return mounts.stream()
         .filter(Mount::persistent)
@@ -72,7 +72,7 @@ public record Volumes(List<Mount> mounts) {
         .findFirst();
   }
 
-  /** Finds a lasting volume that may be a home: an image may have it anywhere. */
+  /** Finds a persistent volume that may be a home directory: an image may have it anywhere. */
   public Optional<String> mayBeHome() {
     return mounts.stream()
         .filter(Mount::persistent)

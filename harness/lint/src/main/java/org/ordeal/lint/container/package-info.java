@@ -1,4 +1,4 @@
-/** A broker's container as its declaration tells it: image, command, mounts and reachable names. */
+/** A broker's container as it is declared: image, command, mounts and reachable names. */
 @NullMarked
 package org.ordeal.lint.container;
 

@@ -10,7 +10,7 @@ import org.ordeal.lint.container.Launch;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.model.configuration.Configuration;
 
-/** Sentences on what is taken for granted about a cluster although its files do not say it. */
+/** Sentences on what is assumed about a cluster because its files do not say it. */
 public final class Assumptions {
 
   /** Keys that all members of a group must agree on. */

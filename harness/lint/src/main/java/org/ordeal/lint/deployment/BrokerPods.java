@@ -33,7 +33,7 @@ public record BrokerPods(
 
   private static final String NAME_SERVERS = "namesrvAddr";
 
-  /** Keys that tell one broker of a cluster from another. */
+  /** Keys that identify a broker within its cluster. */
   private static final Set<String> IDENTITY = Set.of("brokerName", "brokerId", "brokerRole");
 
   /** Systems that run containers. */
@@ -128,7 +128,7 @@ public record BrokerPods(
     return volumes.loseLog(log(file));
   }
 
-  /** Returns the directory of the commit log, of several a lost one; empty if not known. */
+  /** Returns the directory of the commit log, preferably one that is lost; empty if not known. */
   public String log(PropertyLines file) {
     PropertyLines read = read(file);
     String store = launch.home().isEmpty() ? "" : launch.home() + "/store";
@@ -185,7 +185,7 @@ public record BrokerPods(
     return brokers;
   }
 
-  /** Leaves a key open where the pods that may read a file disagree about it. */
+  /** Replaces a value by a placeholder where the pods that may read a file disagree about it. */
   private static PropertyLines readByAny(PropertyLines file) {
     Map<String, String> settings = new TreeMap<>();
     for (BrokerPods pods : file.pods()) {
@@ -199,7 +199,7 @@ public record BrokerPods(
     return (unread ? file.emptied() : file).with(settings);
   }
 
-  /** Returns the configuration that these brokers have in the end. */
+  /** Returns the effective configuration of these brokers. */
   public PropertyLines read(PropertyLines file) {
     return (launch.ignoresFile() ? file.emptied() : file).with(settings(file));
   }

@@ -57,8 +57,9 @@ public final class Clusters {
   }
 
   /**
-   * Tells a broker's file from a client's and a BrokerContainer's, which share some keys. {@code
-   * namesrvAddr} alone may be either: a broker's if the user named the file, or its name says so.
+   * Distinguishes a broker's file from a client's and a BrokerContainer's, which share some keys.
+   * {@code namesrvAddr} alone may be either: a broker's if the user named the file, or its name
+   * says so.
    */
   private static boolean startsBroker(PropertyLines file, List<Path> paths) {
     boolean named =
@@ -108,7 +109,7 @@ public final class Clusters {
   }
 
   /**
-   * Returns the clusters of a file: one without containers goes with those beside it that it fits.
+   * Returns the clusters of a file. A file without containers joins the nearby clusters it fits.
    */
   private static List<String> homes(PropertyLines file, List<PropertyLines> files) {
     List<PropertyLines> brokers = files.stream().filter(f -> f.kind() == Kind.BROKER).toList();
@@ -128,7 +129,7 @@ public final class Clusters {
     return beside.isEmpty() ? List.of(folder(file)) : beside;
   }
 
-  /** Returns what holds a variant together: the Compose file that reads a file, else its folder. */
+  /** Returns the key of a variant: the Compose file that reads a file, else the file's folder. */
   static String folder(PropertyLines file) {
     return file.pods().stream()
         .filter(pods -> pods.inCompose())

@@ -69,7 +69,7 @@ final class ComposeServices {
   private void service(String name, YamlValue service) {
     Container container = container(service);
     boolean ofRocketmq = container.image().name().contains("rocketmq");
-    // A file that overrides or extends another tells only a part of a service.
+    // A file that overrides or extends another declares only a part of a service.
     boolean whole =
         (service.at("image").isPresent() || service.at("build").isPresent())
             && !service.at("extends").isPresent()
@@ -135,7 +135,7 @@ final class ComposeServices {
             .toList());
   }
 
-  /** Returns one spelling of a source by which two services can be compared. */
+  /** Returns the canonical form of a source, by which two services can be compared. */
   private String shared(String source) {
     return onDisk(source).isEmpty() && !PropertyValues.isPlaceholder(source)
         ? source

@@ -27,16 +27,18 @@ import org.ordeal.model.failure.UsageException;
  */
 final class ConfigurationFiles {
 
-  /** Keys that tell a RocketMQ file from others with the same ending. */
+  /** Keys that distinguish a RocketMQ file from others with the same ending. */
   private static final int KEYS_THAT_TELL = 2;
 
   /**
-   * Share of the keys, one in so many, that RocketMQ must know at least. Apache Pulsar's {@code
+   * RocketMQ must know at least one in this many keys of a file. Apache Pulsar's {@code
    * broker.conf} has some of the same names.
    */
   private static final int KNOWN_ONE_IN = 4;
 
-  /** Keys from which on a file that was named alone is judged by that share. */
+  /**
+   * Number of keys from which {@link #KNOWN_ONE_IN} also applies to a file that was named alone.
+   */
   private static final int LONG_FILE = 10;
 
   private static final Path STANDARD_INPUT = Path.of("-");
@@ -197,7 +199,9 @@ final class ConfigurationFiles {
     }
   }
 
-  /** A line such as <code>{{ if .Values.sync }}</code> leaves open which of the others count. */
+  /**
+   * Rejects conditionals such as <code>{{ if .Values.sync }}</code>: they hide which lines count.
+   */
   private static void refuseTemplate(PropertyLines file) {
     for (Entry entry : file.entries()) {
       if (entry.key().matches("(\\{\\{|\\{%|<%).*")) {
@@ -262,7 +266,7 @@ final class ConfigurationFiles {
   }
 
   /**
-   * Reads the proxy's JSON: one object of single values. Of a nested one only the key counts.
+   * Reads the proxy's JSON: one object of single values. Of a nested value only the key is kept.
    *
    * @param start line of the file on which the text begins
    */

@@ -33,7 +33,7 @@ import org.ordeal.model.failure.UsageException;
  * @param sizes brokers of each replication group
  * @param nameServers number of name servers; 0 where no file tells it
  * @param differing the keys in which the file of some other broker differs from the master's
- * @param assumptions what is taken for granted although the files do not say it, a sentence each
+ * @param assumptions what is assumed because the files do not say it, a sentence each
  * @param losesStore whether the store of some broker is deleted with its pod
  */
 public record Deployment(
@@ -218,7 +218,7 @@ public record Deployment(
         : topology.defaultNodes();
   }
 
-  /** Returns the brokers of a group that its files tell of. */
+  /** Returns the brokers of a group that its files describe. */
   private static int shown(List<PropertyLines> group) {
     return switch (PropertyLines.topology(group)) {
       case SINGLE -> 1;

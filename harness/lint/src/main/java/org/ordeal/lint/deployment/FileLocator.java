@@ -16,7 +16,7 @@ import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
-/** Finds out which of the files at hand a container reads. For one reading, by one thread. */
+/** Finds out which of the given files a container reads. For one reading, by one thread. */
 final class FileLocator {
 
   /**
@@ -34,7 +34,7 @@ final class FileLocator {
   private final List<Manifest> manifests;
   private final List<LocatedFile> known = new ArrayList<>();
 
-  /** Makes one on a view of the manifests, which grows. */
+  /** Creates a locator on a live view of the manifests. */
   FileLocator(List<Manifest> manifests) {
     this.manifests = manifests;
   }
@@ -60,7 +60,7 @@ final class FileLocator {
         .flatMap(mount -> mount.sourceOf(file));
   }
 
-  /** Returns the brokers' files that pods may read: the nearest ones, and of those the named. */
+  /** Returns the brokers' files that pods may read; prefers the nearest, then the named files. */
   List<LocatedFile> read(Manifest manifest, Reader reader) {
     List<LocatedFile> brokers = known.stream().filter(p -> p.file.kind() == Kind.BROKER).toList();
     List<LocatedFile> read =
@@ -82,11 +82,11 @@ final class FileLocator {
         });
   }
 
-  /** Returns what the launch of pods makes of one of the files that they may {@link #read}. */
+  /** Returns how pods are launched with one of the files that they may {@link #read}. */
   Launch launch(Reader reader, LocatedFile located) {
     Launch launch = reader.pods().launch();
     boolean mounted = located.isMountedBy(reader);
-    // An image of one's own may have been built with a copy of a file that is not mounted.
+    // A custom image may have been built with a copy of a file that is not mounted.
     boolean missed =
         named(reader)
             .map(source -> source.isEmpty() ? mounted : isMissing(source, reader))
@@ -101,7 +101,7 @@ final class FileLocator {
     return !source.isEmpty() && !source.equals(FileMount.ANY);
   }
 
-  /** Returns whether a ConfigMap or the folder of a Compose file is at hand, and lacks a file. */
+  /** Returns whether a ConfigMap or the folder of a Compose file was given, and lacks a file. */
   private boolean isMissing(String source, Reader reader) {
     if (source.startsWith("/")) {
       return isBelow(source, reader) && !Files.exists(Path.of(source));
@@ -115,8 +115,8 @@ final class FileLocator {
   }
 
   /**
-   * Returns the only file on disk that has the name of one which is not at hand: in a directory of
-   * a server, in a ConfigMap that is made by hand, or in an image.
+   * Returns the only file on disk that has the name of a file which was not given: in a directory
+   * of a server, in a ConfigMap that is made by hand, or in an image.
    */
   private List<LocatedFile> copied(Reader reader, List<LocatedFile> brokers) {
     String named = named(reader).filter(FileLocator::isKnown).orElse(reader.pods().launch().file());

@@ -20,7 +20,7 @@ import org.ordeal.model.failure.UsageException;
  */
 public record FolderListing(List<Path> files, List<Path> closed) {
 
-  /** Endings that templates have behind that of their file. */
+  /** Suffixes that templates append to the name of their file. */
   static final String TEMPLATE = "\\.(j2|erb|tpl|tmpl|template)";
 
   public FolderListing {

@@ -141,7 +141,7 @@ final class KubernetesObjects {
         values);
   }
 
-  /** Reads the custom resource of Apache's operator: so many masters, each with so many slaves. */
+  /** Reads the custom resource of Apache's operator: the numbers of masters and of their slaves. */
   private void operatorResource(String set, YamlValue spec) {
     manifest.mention(Stream.of("brokerName", "brokerId", "namesrvAddr", "controllerAddr"));
     boolean persistent = !spec.at("storageMode").text().equalsIgnoreCase("EmptyDir");

@@ -47,7 +47,7 @@ final class Manifest {
       Pattern.compile(
           "(?m)^(patches\\w*|replicas|replacements|images|components|configMapGenerator):");
 
-  /** Each service of a Compose file may refer to the same few anchors. */
+  /** Limit on YAML aliases: each service of a Compose file may refer to the same few anchors. */
   private static final int MOST_ALIASES = 1_000;
 
   /**
@@ -180,8 +180,8 @@ final class Manifest {
   }
 
   /**
-   * Returns the services that may be brokers and are no readers: by name those that are declared in
-   * part, and an empty name for others.
+   * Returns the services that may be brokers but are not readers. A partly declared service is
+   * listed by name, any other service as an empty name.
    */
   Set<String> partialServices() {
     return partialServices;
@@ -192,7 +192,7 @@ final class Manifest {
     return companionFiles;
   }
 
-  /** Takes note of the keys that the command or the environment of a container names. */
+  /** Records the keys that the command or the environment of a container names. */
   void mention(Container container) {
     mention(Stream.concat(container.command(), container.environment().keySet().stream()));
   }

@@ -43,7 +43,7 @@ final class Manifests {
     locator.add(new LocatedFile(null, path.toAbsolutePath().normalize().toString(), file));
   }
 
-  /** Takes note of a text that is no configuration, and may be a start script. */
+  /** Records a text that is not a configuration, and may be a start script. */
   void addScript(Manifest manifest, Embedded entry) {
     scripts.computeIfAbsent(manifest, _ -> new ArrayList<>()).add(entry.text());
   }
@@ -87,7 +87,7 @@ final class Manifests {
                         FileLocator.named(reader).stream(), reader.sources().stream().sorted())));
   }
 
-  /** Returns the same of NameServers and controllers. */
+  /** Returns the files on disk that NameServers and controllers read, and that were not added. */
   List<Path> missingCompanions() {
     return missing(manifests.stream().flatMap(manifest -> manifest.companionFiles().stream()));
   }
@@ -102,11 +102,11 @@ final class Manifests {
   }
 
   /**
-   * Returns a file for each set of brokers that reads none of those at hand, unless it may be
+   * Returns a file for each set of brokers that reads none of the given files, unless it may be
    * another variant of their cluster. It is empty for brokers that need none, and leaves the flush
    * mode of others open.
    *
-   * @param noFiles whether no broker's file is at hand
+   * @param noFiles whether no broker's file was given
    */
   List<PropertyLines> brokersWithoutFile(boolean noFiles) {
     List<PropertyLines> files = new ArrayList<>();
@@ -141,7 +141,7 @@ final class Manifests {
         || pods.launch().image().name().contains("rocketmq");
   }
 
-  /** Returns whether the configuration of some broker beside these, or of these, is known. */
+  /** Returns whether the configuration of these brokers, or of a nearby broker, is known. */
   private boolean hasKnownNeighbour(Manifest own, BrokerPods pods, boolean noFiles) {
     for (Manifest other : manifests) {
       for (Reader reader : other.readers()) {
@@ -298,7 +298,7 @@ final class Manifests {
     return variables;
   }
 
-  /** Returns whether a file is one of a mounted folder, of which the brokers read others. */
+  /** Returns whether a file is in a mounted folder from which the brokers read only other files. */
   boolean isSpare(PropertyLines file) {
     return manifests.stream().allMatch(manifest -> manifest.partialServices().isEmpty())
         && locator.stream()

@@ -136,7 +136,7 @@ public record PropertyLines(
     return new PropertyLines(name, kind, all, comments, pods);
   }
 
-  /** Returns what a process has that does not read the file. */
+  /** Returns the configuration of a process that does not read the file. */
   PropertyLines emptied() {
     return new PropertyLines(name, kind, List.of(), List.of(), pods);
   }
@@ -184,7 +184,9 @@ public record PropertyLines(
     return Configuration.of(topology(List.of(this)), properties());
   }
 
-  /** Returns the topology of a group. One without a slave or a SYNC_MASTER has single brokers. */
+  /**
+   * Returns the topology of a group. A group without a slave or a SYNC_MASTER has single brokers.
+   */
   static Topology topology(List<PropertyLines> group) {
     return Configuration.topologyOf(
         group.stream().map(PropertyLines::properties).toList(),
@@ -227,9 +229,9 @@ public record PropertyLines(
   }
 
   /**
-   * Tells the process by its keys: a broker's file has a broker's, one with a controller's keys and
-   * none of the name server's is a controller's own, anything else is a name server's. An address
-   * or a path that has strayed into a controller's file does not make it a broker's.
+   * Infers the process from the keys: any broker key means a broker; controller keys without name
+   * server keys mean a controller; anything else is a name server. An address or a path that has
+   * strayed into a controller's file does not make it a broker's.
    */
   private static Kind kind(List<Entry> entries) {
     List<String> keys = entries.stream().map(Entry::key).toList();

@@ -22,7 +22,7 @@ final class WrittenFiles {
   /**
    * Returns the here-documents of a command, and the variables of several lines that it names.
    *
-   * @param map stands for the container, as the name of a ConfigMap does for that
+   * @param map identifies the container, in place of the name of a ConfigMap
    * @param key names the texts in findings
    * @param parts the command and its arguments, each a text or a list
    */

@@ -82,7 +82,7 @@ record YamlValue(@Nullable Node node) {
     return node != null;
   }
 
-  /** Returns a number from 0 to 999, or else the other one. */
+  /** Returns a number from 0 to 999, or else the default. */
   int count(int otherwise) {
     return text().matches("\\d{1,3}") ? Integer.parseInt(text()) : otherwise;
   }

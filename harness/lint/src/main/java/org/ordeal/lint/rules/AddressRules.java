@@ -8,7 +8,7 @@ import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.rules.Finding.Severity;
 
-/** Addresses that nobody can dial. A broker starts with them, and is found by no client. */
+/** Unreachable addresses. A broker starts with them, but no client finds it. */
 final class AddressRules implements Rule {
 
   /** A name, an IPv4 address, or an IPv6 address with or without brackets and zone. */
@@ -26,7 +26,7 @@ final class AddressRules implements Rule {
     return HOST.matcher(value).matches() && !isFillIn(value);
   }
 
-  /** Returns whether a value is a word that somebody is to replace by an address. */
+  /** Returns whether a value is a placeholder for an address. */
   static boolean isFillIn(String value) {
     return FILL_IN.matcher(value).matches();
   }

@@ -58,7 +58,7 @@ final class ClusterRules implements Rule {
     files.forEach(file -> commentedOut(file, report));
   }
 
-  /** Whoever removes the comment marks from a controller's settings gets their mistakes too. */
+  /** Checks a controller's commented-out settings too: a user may enable them. */
   private void commentedOut(PropertyLines file, Reporter report) {
     List<Entry> entries =
         file.comments().stream()
@@ -106,7 +106,7 @@ final class ClusterRules implements Rule {
       }
     }
     Entry self = file.get(selfKey);
-    if (self == null && !dledger) { // in DLedger mode that is told already
+    if (self == null && !dledger) { // already reported in DLedger mode
       report.error(
           list,
           "needs %s, this node's own id in the list.".formatted(selfKey),
@@ -160,7 +160,7 @@ final class ClusterRules implements Rule {
     }
   }
 
-  /** Two brokers of one name and id take each other's place at the name servers. */
+  /** Finds brokers with the same name and id, which replace each other at the name servers. */
   private static void brokerId(
       PropertyLines file, Map<String, PropertyLines> seen, Reporter report) {
     Entry name = file.get("brokerName");

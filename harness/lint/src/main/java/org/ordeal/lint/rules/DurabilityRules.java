@@ -90,7 +90,7 @@ record DurabilityRules(Release release) implements Rule {
     }
   }
 
-  /** See rocketmq#7523. */
+  /** Checks the use of {@code transientStorePoolEnable}; see rocketmq#7523. */
   private void memoryPool(PropertyLines file, Configuration configuration, Reporter report) {
     Entry pool = file.at("transientStorePoolEnable");
     String version = release.version();

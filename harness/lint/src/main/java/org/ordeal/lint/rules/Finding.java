@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
 /**
- * One thing in a property file that will not do what one thinks.
+ * A setting in a property file that will not work as its author expects.
  *
  * @param severity how bad
  * @param file the file as it was named
@@ -16,7 +16,6 @@ import java.util.Locale;
 public record Finding(
     Severity severity, String file, int line, String key, String what, String advice) {
 
-  /** Severity of a finding. */
   public enum Severity {
     /** It does not do what it says, or the process will not start. */
     @JsonProperty("error")
@@ -29,7 +28,7 @@ public record Finding(
     NOTE
   }
 
-  /** One line, as compilers write it. */
+  /** Returns the finding as one line, in the format of a compiler. */
   public String text() {
     return "%s%s: %s: %s: %s %s"
         .formatted(

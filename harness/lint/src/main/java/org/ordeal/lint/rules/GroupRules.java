@@ -54,7 +54,7 @@ final class GroupRules implements Rule {
     files.forEach(file -> loopbackController(file, brokers, report));
   }
 
-  /** Each mode replicates by a protocol of its own. */
+  /** Finds groups that mix modes: each mode replicates by its own protocol. */
   private static void mixedModes(List<PropertyLines> files, Reporter report) {
     List<PropertyLines> brokers =
         files.stream()
@@ -118,7 +118,7 @@ final class GroupRules implements Rule {
     }
   }
 
-  /** Replicas find each other by {@code brokerName}, whose default is the name of the host. */
+  /** Checks {@code brokerName}, by which replicas find each other; its default is the host name. */
   private static void name(PropertyLines broker, int brokers, Reporter report) {
     boolean replica =
         !broker.mayLead()
@@ -134,7 +134,7 @@ final class GroupRules implements Rule {
     }
   }
 
-  /** A broker that cannot write its epochs logs that and goes on without them. */
+  /** Checks the epoch file: a broker that cannot write it logs that and runs without epochs. */
   private static void epochFile(PropertyLines broker, Reporter report) {
     String file = broker.text("storePathEpochFile");
     boolean directory =
@@ -149,7 +149,7 @@ final class GroupRules implements Rule {
     }
   }
 
-  /** Slaves copy from {@code brokerIP2}, whose default is not {@code brokerIP1}. */
+  /** Checks {@code brokerIP2}, from which slaves copy; its default is not {@code brokerIP1}. */
   private static void replicationAddress(
       PropertyLines master, List<PropertyLines> brokers, Reporter report) {
     String address = master.text("brokerIP1");
@@ -166,7 +166,7 @@ final class GroupRules implements Rule {
     }
   }
 
-  /** A broker asks any controller for the leader, and then dials its address in the peers. */
+  /** Finds loopback addresses among controller peers: brokers dial the leader at that address. */
   private static void loopbackController(
       PropertyLines file, List<PropertyLines> brokers, Reporter report) {
     String key = "controllerDLegerPeers";

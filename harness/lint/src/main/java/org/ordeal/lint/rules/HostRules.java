@@ -11,7 +11,7 @@ import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.rules.Finding.Severity;
 
-/** Addresses that lead nowhere from a broker's container, by the files that declare the others. */
+/** Addresses that a broker's container cannot reach, according to the given files. */
 final class HostRules implements Rule {
 
   private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+):(\\d{1,5})");
@@ -27,7 +27,7 @@ final class HostRules implements Rule {
         if (read.isTrue("enableControllerMode")) {
           dialled(read, pods, "controllerAddr", CONTROLLER_PORT, report);
         }
-        // A lone member dials nobody.
+        // The only member of a group has no peers to dial.
         if (read.isTrue("enableDLegerCommitLog") && read.value("dLegerPeers", "").contains(";")) {
           dialled(read, pods, "dLegerPeers", DLEDGER_PORT, report);
         }

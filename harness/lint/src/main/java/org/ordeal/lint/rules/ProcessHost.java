@@ -11,7 +11,7 @@ import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 
 /**
- * The machine that a process runs on, as far as its file says so, and what it takes there.
+ * The machine that a process runs on, as far as its file says so, and its ports there.
  *
  * @param file the file of the process
  */
@@ -45,7 +45,7 @@ record ProcessHost(PropertyLines file) {
   }
 
   /**
-   * Returns how grave it is that another process of this address wants the same port or directory.
+   * Returns the severity if another process at this address uses the same port or directory.
    * Containers announce the address of their machine and share neither. They find name servers by a
    * short name, by an option or by an address, but not on the loopback interface.
    */

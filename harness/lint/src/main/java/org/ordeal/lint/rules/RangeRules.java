@@ -54,7 +54,7 @@ final class RangeRules implements Rule {
   private static void range(PropertyLines file, String key, Range range, Reporter report) {
     Entry entry = file.get(key);
     if (entry == null || !entry.value().matches("[+-]?\\d{1,18}")) {
-      return; // told where values are parsed
+      return; // reported where values are parsed
     }
     long value = Long.parseLong(entry.value());
     if (value < range.least() || value > range.most()) {
@@ -112,7 +112,7 @@ final class RangeRules implements Rule {
     }
   }
 
-  /** Compares what a master waits for with the brokers that there are. */
+  /** Compares what a master waits for with the number of brokers. */
   private static void replicas(PropertyLines file, long members, Reporter report) {
     for (String key : List.of("inSyncReplicas", "minInSyncReplicas")) {
       Entry replicas = file.get(key);

@@ -3,7 +3,7 @@ package org.ordeal.lint.rules;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.rules.Finding.Severity;
 
-/** Takes the findings of rules. The parameters are those of a {@link Finding}. */
+/** Receives the findings of rules. The parameters are those of a {@link Finding}. */
 public interface Reporter {
 
   void add(Finding finding);

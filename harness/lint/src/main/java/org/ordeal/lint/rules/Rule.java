@@ -4,7 +4,7 @@ import java.util.List;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.Release;
 
-/** Looks at the property files of one cluster. Implementations are stateless. */
+/** A check of the property files of one cluster. Implementations are stateless. */
 public interface Rule {
 
   /**

@@ -90,8 +90,10 @@ final class SharedMachineRules implements Rule {
             .sorted(Comparator.comparing(port -> port != listen))
             .toList();
     if (!clashes.isEmpty()) {
-      Integer port = clashes.getFirst(); // one explains the others
-      // Clients cannot tell two brokers of one address and port apart, not in containers either.
+      Integer port =
+          clashes
+              .getFirst(); // One clash explains the others. Clients cannot tell two brokers of one
+                           // address and port apart, not in containers either.
       Severity severity =
           port == listen && listen == other.listenPort()
               ? Severity.ERROR

@@ -25,7 +25,7 @@ final class ValueRules implements Rule {
   private static final Pattern COMMENT = Pattern.compile("^#|\\s(#|//)");
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  /** Places that RocketMQ derives from storePathRootDir, whatever a file says of them. */
+  /** Paths that RocketMQ derives from storePathRootDir, whatever a file sets them to. */
   private static final Map<String, String> DERIVED =
       Map.of(
           "storePathConsumeQueue", "consumequeue",
@@ -122,7 +122,7 @@ final class ValueRules implements Rule {
     }
   }
 
-  /** Tells of a value that refers to another key of the file: no script is likely to fill it in. */
+  /** Reports a value that refers to another key of the file: no script is likely to fill it in. */
   private static void reference(PropertyLines file, Entry entry, Reporter report) {
     file.entries().stream()
         .map(Entry::key)
@@ -145,7 +145,7 @@ final class ValueRules implements Rule {
     }
   }
 
-  /** Tells of a key that the version at hand, or the newest, does not know. */
+  /** Reports a key that the selected version, or the newest, does not know. */
   private void otherVersions(
       PropertyLines file, Entry entry, KnownKeys.Key known, Reporter report) {
     if (keys.lacks(version.isEmpty() ? keys.newest() : version, known)) {

@@ -39,8 +39,8 @@ import org.ordeal.workloads.control.Layout;
 /**
  * A cluster that is asked over RocketMQ's protocol. Thread-safe.
  *
- * <p>A broker that its NameServers have forgotten still ought to be there, until its group has as
- * many others as ever: a restarted pod has a new address.
+ * <p>A broker that is no longer registered is still expected, until its group is back to its
+ * largest size: a restarted pod has a new address.
  */
 final class ApacheCluster implements LiveCluster {
 
@@ -53,7 +53,7 @@ final class ApacheCluster implements LiveCluster {
   private final String name;
   private final RunClock clock;
 
-  /** By group: the brokers that answered when most of them did. */
+  /** The brokers of each group at the time when the most of them answered. */
   private final Map<String, Set<String>> members = new TreeMap<>();
 
   private boolean sharedHosts;
@@ -100,7 +100,7 @@ final class ApacheCluster implements LiveCluster {
 
   /**
    * Asks a NameServer for the names of its clusters until it knows one: the first request of a cold
-   * client on a busy machine is slow, and a cluster that was just started registers in its time.
+   * client on a busy machine is slow, and a cluster that was just started needs time to register.
    */
   private static Set<String> clusters(BrokerWire wire, String nameServer, RunClock clock)
       throws InterruptedException {
@@ -157,7 +157,7 @@ final class ApacheCluster implements LiveCluster {
         (group, addresses) -> {
           Set<String> answering = new TreeSet<>(addresses);
           answering.removeIf(address -> replyIn(group, answers, address).value() == null);
-          // A silent one is missed only where nobody has taken its place.
+          // A silent broker counts as missing only if no other broker has replaced it.
           int wanted = Math.max(1, members.getOrDefault(group, Set.of()).size());
           Set<String> there = answering.size() >= wanted ? answering : addresses;
           if (answering.size() >= wanted) {
@@ -355,7 +355,7 @@ final class ApacheCluster implements LiveCluster {
     return replies.getOrDefault(address, new Reply<>(null, "it was not asked"));
   }
 
-  /** Asks all at once, since each may take as long as a time-out. */
+  /** Asks all addresses in parallel, since each may take as long as a time-out. */
   private static <T> Map<String, Reply<T>> askAll(List<String> addresses, Question<T> question)
       throws InterruptedException {
     List<Callable<T>> calls =

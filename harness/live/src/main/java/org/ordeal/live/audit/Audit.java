@@ -36,8 +36,8 @@ import org.ordeal.workloads.control.ServingNode;
  * One audit, from the first look at a cluster to the report. For one use, by one thread.
  *
  * <p>The load goes on until its time is over, the cluster is whole again, and enough was sent since
- * then. Whatever the harness cannot read is in doubt, never lost: the cluster belongs to others,
- * who may not have mended it yet.
+ * then. An unreadable message is in doubt, never lost: the cluster's operators may not have
+ * repaired it yet.
  */
 public final class Audit {
 
@@ -46,7 +46,7 @@ public final class Audit {
   private static final Duration STOP_GRACE = Duration.ofSeconds(5);
   private static final Duration LONGEST_DRAIN = Duration.ofMinutes(2);
 
-  /** Acknowledgements before the command of the breaker, and after the last disturbance. */
+  /** Acknowledgements needed before the breaker command starts, and after the last disturbance. */
   private static final long ENOUGH = 40;
 
   private static final String NOTHING =
@@ -64,7 +64,7 @@ public final class Audit {
   private final List<Doubt> doubts = new ArrayList<>();
   private final Set<FaultRecord.Evidence> told = new HashSet<>();
 
-  /** Sentence on the command of the breaker, where it failed. */
+  /** Description of the breaker command's failure, if it failed. */
   private String breakerFailure = "";
 
   private long atRiskBeforeNanos;
@@ -79,7 +79,7 @@ public final class Audit {
   }
 
   /**
-   * Carries the audit out.
+   * Runs the audit.
    *
    * @throws UsageException where the cluster cannot be audited in this way
    * @throws EnvironmentException where it does not work to begin with, or refuses the audit
@@ -182,7 +182,7 @@ public final class Audit {
     }
   }
 
-  /** Returns why what happened has not tested the groups that have the messages. */
+  /** Returns why the disturbances did not test the groups that hold the messages. */
   private Optional<String> untested(
       List<FaultRecord> faults, LivePromise promise, List<String> groups) {
     // The log of a command that failed may tell what it only meant to do.
@@ -237,7 +237,7 @@ public final class Audit {
               BreakerCommand.start(command, run.file("during.log"), log(run), System.getenv());
         }
         boolean last = elapsed.compareTo(load.time().plus(load.recovery())) >= 0;
-        // A command that is ended too early leaves down what it was about to start again.
+        // A command that is ended too early may leave brokers stopped.
         boolean busy = breaker != null && breaker.running() && !last;
         boolean over = elapsed.compareTo(load.time()) >= 0 && !busy;
         boolean settled = quiet && now.acknowledged() - settledAt >= ENOUGH;
@@ -255,7 +255,7 @@ public final class Audit {
     }
   }
 
-  /** Keeps in the ledger what may have been lost so far, in case the audit is killed. */
+  /** Records in the ledger what may have been lost so far, in case the audit is killed. */
   private void noteRisk(RunDirectory run, AuditDescription description) throws IOException {
     LivePromise promise = description.promise().knowing(watch.names());
     List<FaultRecord> faults = faults(run, promise, _ -> {});
@@ -278,7 +278,7 @@ public final class Audit {
         watch.quiet() ? "" : "cluster disturbed");
   }
 
-  /** Says each new observation once. */
+  /** Prints each new observation once. */
   private void tellDisturbances() {
     for (FaultRecord fault : watch.disturbances()) {
       for (FaultRecord.Evidence seen : fault.evidence()) {
@@ -334,7 +334,7 @@ public final class Audit {
                 .formatted(sentence, run.path())));
   }
 
-  /** Returns what happened, by what was seen and by the logs of whoever broke the cluster. */
+  /** Returns the faults, from the observed disturbances and the fault logs. */
   private List<FaultRecord> faults(
       RunDirectory run, LivePromise promise, Consumer<String> unusable) {
     List<FaultLog.Entry> entries = new ArrayList<>();

@@ -45,7 +45,6 @@ interface AuditClient extends AutoCloseable {
    */
   record Order(Layout layout, double ratePerSecond, String mark, Duration atMost) {}
 
-  /** Starts to send. */
   void start(Order order) throws IOException, InterruptedException;
 
   /** Returns what became of the messages so far. */

@@ -8,12 +8,12 @@ import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 
 /**
- * Surroundings of an audit.
+ * Dependencies of an audit.
  *
  * @param cluster is audited
  * @param clients opens clients of it
  * @param faultTraits of the faults that a log of faults may name, by name
- * @param progress hears how far the audit is
+ * @param progress receives the audit's progress
  * @param interruption ends it early
  * @param clock counts from the start of the audit, as the cluster does
  */

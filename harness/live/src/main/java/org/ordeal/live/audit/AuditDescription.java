@@ -27,7 +27,7 @@ record AuditDescription(
 
   private static final List<String> CHECKS = List.of("durability", "availability");
 
-  /** Settings that decide what is promised; the others may say more than a report should. */
+  /** Settings that decide what is promised; other settings may be confidential. */
   private static final List<String> TOLD =
       List.of(
           "brokerRole",
@@ -46,7 +46,7 @@ record AuditDescription(
     return "live:" + cluster;
   }
 
-  /** Describes the cluster for whoever starts the audit. */
+  /** Describes the cluster for the user. */
   String words(ClusterLook look) {
     return "cluster %s: %s. %s with %s_FLUSH; messages go to the topic %s."
         .formatted(

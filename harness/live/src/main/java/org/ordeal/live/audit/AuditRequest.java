@@ -29,7 +29,7 @@ public record AuditRequest(
     command = List.copyOf(command);
   }
 
-  /** Returns the same request for another cluster, with the same way into it. */
+  /** Returns the same request for another cluster, with the same TLS setting and credentials. */
   AuditRequest at(List<String> nameServers, @Nullable String cluster) {
     return new AuditRequest(
         command,
@@ -41,7 +41,7 @@ public record AuditRequest(
   }
 
   /**
-   * A cluster and the way into it.
+   * A cluster and how to connect to it.
    *
    * @param nameServers {@code host:port} of each NameServer, at least one
    * @param cluster name of the cluster; null where the NameServers know only one
@@ -76,10 +76,10 @@ public record AuditRequest(
       Duration recovery) {}
 
   /**
-   * Breaker of the cluster.
+   * Source of the faults during an audit.
    *
    * @param command a command of the shell that runs once messages are acknowledged; null for none
-   * @param log file in which the faults are told, see {@link FaultLog}; null for none
+   * @param log file in which the faults are recorded, see {@link FaultLog}; null for none
    */
   public record Breaker(@Nullable String command, @Nullable Path log) {}
 }

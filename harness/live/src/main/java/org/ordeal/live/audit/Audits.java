@@ -11,7 +11,7 @@ import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClusterAccess;
 
-/** Carries out audits of clusters that speak RocketMQ's protocol. */
+/** Runs audits of clusters that speak RocketMQ's protocol. */
 public final class Audits {
 
   private Audits() {}
@@ -36,7 +36,7 @@ public final class Audits {
    *
    * @param run the audit's directory
    * @param request where to read; without NameServers those of the audit are asked
-   * @param copy whether the cluster is another than the audit's, though groups have the same names
+   * @param copy whether the cluster differs from the audit's, although groups have the same names
    * @throws UsageException where the directory is no audit's
    * @throws org.ordeal.model.failure.EnvironmentException where no broker answers
    * @throws InterruptedException before anything was read

@@ -29,10 +29,10 @@ final class BreakerCommand implements AutoCloseable {
   }
 
   /**
-   * Starts it.
+   * Starts the command.
    *
    * @param output gets what it prints
-   * @param log file in which it may tell what it breaks, see {@link FaultLog}
+   * @param log file in which it may record its faults, see {@link FaultLog}
    * @param environment its variables, of which it does not get the audit's account
    * @throws EnvironmentException where there is no shell
    */
@@ -59,7 +59,7 @@ final class BreakerCommand implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Returns a sentence where the command has failed; nothing was broken then, perhaps. */
+  /** Returns a sentence if the command has failed, in which case it may have injected no fault. */
   Optional<String> failure() {
     return process.isAlive() || process.exitValue() == 0
         ? Optional.empty()
@@ -67,7 +67,7 @@ final class BreakerCommand implements AutoCloseable {
             "The command of --during ended with exit code %d.".formatted(process.exitValue()));
   }
 
-  /** Ends it with all that it started, where it still runs. */
+  /** Ends the command and its child processes, if it still runs. */
   @Override
   public void close() {
     List<ProcessHandle> all = process.descendants().toList();

@@ -56,7 +56,9 @@ final class ClusterEvents {
         events.add(new FaultChanged(seen, Stage.HEALED, null).at(0, end));
       }
     }
-    events.sort(Comparator.comparingLong(Operation::time)); // stable: what is equal keeps its order
+    events.sort(
+        Comparator.comparingLong(
+            Operation::time)); // stable sort: simultaneous events keep their order
     return events;
   }
 }

@@ -63,7 +63,9 @@ record ClusterLook(long nanos, Map<String, String> nameServers, List<Broker> bro
    * @param bootMillis when its process began, in milliseconds since 1970; 0 where it does not tell
    */
   record Answer(Properties settings, long bootMillis) {
-    /** Returns whether it may be of a group: another's broker may have got a known address. */
+    /**
+     * Returns whether it may belong to a group: another group's broker may reuse a known address.
+     */
     boolean mayBeOf(String group) {
       return settings.getProperty("brokerName", group).strip().equals(group.strip());
     }
@@ -151,7 +153,7 @@ record ClusterLook(long nanos, Map<String, String> nameServers, List<Broker> bro
     return amiss;
   }
 
-  /** Returns what is missing for some groups of brokers to be whole. */
+  /** Returns the problems of some groups of brokers. */
   List<String> amiss(Collection<String> groups) {
     List<String> amiss = new ArrayList<>();
     for (String group : groups) {

@@ -37,7 +37,7 @@ final class Disturbances {
    */
   static final long LEAST_OUTAGE_NANOS = 5_000_000_000L;
 
-  /** Group name of the NameServers in what happened. */
+  /** Name of the group under which disturbances of NameServers are recorded. */
   static final String NAMESERVERS = "nameserver";
 
   /** Events that can be seen from outside, mildest first. */
@@ -95,7 +95,7 @@ final class Disturbances {
       }
     }
 
-    /** Returns whether it is more than a late answer. */
+    /** Returns whether the disturbance is more than a late answer. */
     boolean counts() {
       Long end = endNanos;
       return kind != Kind.OUTAGE || end == null || end - startNanos >= LEAST_OUTAGE_NANOS;
@@ -117,7 +117,7 @@ final class Disturbances {
     }
   }
 
-  /** Takes the next look. */
+  /** Processes the next observation of the cluster. */
   synchronized void take(ClusterLook look) {
     ClusterLook before = last;
     last = look;
@@ -232,7 +232,7 @@ final class Disturbances {
     return names;
   }
 
-  /** Returns everything that happened, in order of its beginning. */
+  /** Returns all disturbances, in order of its beginning. */
   synchronized List<FaultRecord> disturbances() {
     return all.stream().filter(Disturbance::counts).map(Disturbance::record).toList();
   }

@@ -40,8 +40,8 @@ import org.ordeal.history.FaultTraits.Trait;
 record FaultLog(List<Entry> entries) {
 
   /**
-   * Time between a line and the disturbance that it tells of, at most: whoever writes it may do so
-   * before the fault or after it, by another clock.
+   * Longest time between a line and the disturbance that it describes: the line may be written
+   * before or after the fault, and by another clock.
    */
   private static final long NEAR_NANOS = 30_000_000_000L;
 
@@ -124,8 +124,8 @@ record FaultLog(List<Entry> entries) {
   }
 
   /**
-   * Returns what happened to a cluster, with the names of this log where it tells more than could
-   * be seen.
+   * Returns what happened to a cluster, with this log's fault names where they say more than the
+   * observations.
    *
    * @param seen disturbances that were seen from outside
    * @param groups the names of the brokers, by group
@@ -166,7 +166,7 @@ record FaultLog(List<Entry> entries) {
   }
 
   /**
-   * Returns a fault once for each group that it hit: what one may lose, another may not. Nodes of
+   * Returns a fault once for each group that it hit: groups may have different promises. Nodes of
    * no group count only where it hit no broker, since they may stand for any.
    */
   private static Stream<FaultRecord> byGroup(FaultRecord fault, Map<String, List<String>> groups) {
@@ -229,7 +229,7 @@ record FaultLog(List<Entry> entries) {
         new FaultRecord.Evidence(
             entry.nanos(), String.join(" ", entry.nodes()), "told by the log of faults"));
     Set<String> nodes = new LinkedHashSet<>();
-    // Whoever wrote the line may have done so a while before or after: what was seen counts.
+    // The line may have been written earlier or later: the observed times count.
     long start = effect.isEmpty() ? entry.nanos() : Long.MAX_VALUE;
     Long end = effect.isEmpty() ? entry.nanos() + entry.lastsNanos() : 0L;
     for (FaultRecord fault : effect) {
@@ -240,7 +240,7 @@ record FaultLog(List<Entry> entries) {
       end = end == null || other == null ? null : Long.valueOf(Math.max(end, other));
     }
     if (!entry.needsRestart()) {
-      // A broker shows nothing of a failing disk for a while: that it was not seen spares none.
+      // A failing disk stays invisible for a while, so an unobserved fault may have hit any broker.
       entry.nodes().stream().filter(brokers::contains).forEach(nodes::add);
     }
     boolean restarted = effect.stream().anyMatch(fault -> fault.traits().has(Trait.ENDS_PROCESS));

@@ -36,7 +36,7 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  * @param lost values of messages that were gone at the end of the audit, as its cluster's promise
  *     permits; they are not looked for again
  * @param atRiskBeforeNanos messages that were acknowledged before this time of the audit may have
- *     been lost as permitted, without its having found out which; 0 for none
+ *     been lost as permitted, and the audit did not find out which; 0 for none
  */
 record Ledger(
     RunDirectory run, RunInfo info, AuditInfo audit, Set<String> lost, long atRiskBeforeNanos) {
@@ -76,8 +76,8 @@ record Ledger(
   }
 
   /**
-   * Returns what a passed audit could do without. After any other, all are looked for: somebody may
-   * have restored them.
+   * Returns the permitted losses of an audit that passed. After any other verdict all messages are
+   * searched for, since they may have been restored.
    */
   private static Set<String> lost(RunDirectory run) throws IOException {
     if (!Files.isRegularFile(run.results())) {

@@ -15,7 +15,7 @@ interface LiveCluster extends AutoCloseable {
   /** Returns the name by which the brokers know their cluster. */
   String name();
 
-  /** Asks every member once; one that does not answer is in the result as such. */
+  /** Asks every member once; the result also lists the members that do not answer. */
   ClusterLook look() throws InterruptedException;
 
   /**
@@ -28,7 +28,7 @@ interface LiveCluster extends AutoCloseable {
   Map<String, Integer> queues(String topic) throws IOException, InterruptedException;
 
   /**
-   * Returns the same with the queues that are only read, as after a topic was made smaller.
+   * Returns {@link #queues} plus the read-only queues, as after a topic was made smaller.
    *
    * @throws IOException where no NameServer answers
    */
@@ -43,7 +43,7 @@ interface LiveCluster extends AutoCloseable {
   long messages(String topic, Map<String, Integer> queues) throws IOException, InterruptedException;
 
   /**
-   * Returns the brokers of some groups that do not know a topic, or do not tell.
+   * Returns the brokers of some groups that do not know a topic, or do not answer.
    *
    * @return their names
    */

@@ -29,11 +29,11 @@ import org.ordeal.verdict.promise.Promises;
 
 /**
  * The promise of a live cluster, read from the configuration of its brokers. Where groups or
- * brokers differ, that of the weakest.
+ * brokers differ, the weakest counts.
  *
  * @param masters every broker that may acknowledge messages, weakest flush mode first
  * @param groups the names of the brokers, by group
- * @param names the same with the names of brokers that came later
+ * @param names {@code groups} plus the names of brokers that joined later
  */
 record LivePromise(
     List<Master> masters, Map<String, List<String>> groups, Map<String, List<String>> names) {
@@ -55,7 +55,7 @@ record LivePromise(
   record Master(String group, Configuration configuration) {}
 
   /**
-   * Reads it.
+   * Reads the promise from the brokers' settings.
    *
    * @param look at a cluster that is whole
    * @param controllers configuration of the controllers, empty where there are none
@@ -219,7 +219,7 @@ record LivePromise(
                   end == null ? 0 : (end - fault.startNanos()) / 1_000_000,
                   fault.fault(),
                   fault.target(),
-                  // Whom nobody knows by name may be any of them.
+                  // A node with an unknown name may be any of the brokers.
                   known
                       ? fault.nodes().stream().filter(plain::containsKey).map(plain::get).toList()
                       : List.of(),

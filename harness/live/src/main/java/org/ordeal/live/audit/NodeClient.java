@@ -19,7 +19,7 @@ import org.ordeal.workloads.control.ServingNode;
 
 /**
  * A client node of a run, in this process: an audit often runs in a small container, and nothing
- * kills its client. What it has recorded survives a kill of this process all the same.
+ * kills its client. What it has recorded survives a kill of this process too.
  */
 final class NodeClient implements AuditClient {
 

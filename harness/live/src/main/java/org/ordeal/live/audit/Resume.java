@@ -55,7 +55,7 @@ public final class Resume {
   /** Node name of the client, as in an audit. */
   private static final String CLIENT = "c0";
 
-  /** Any queue will do: the check looks for the messages of the audit and for no others. */
+  /** The queue is arbitrary: the check looks for the messages of the audit and for no others. */
   private static final int PROBE_QUEUE = 0;
 
   /** Process numbers for brokers that are not there; clients use lower ones. */
@@ -71,7 +71,7 @@ public final class Resume {
   private final Progress progress;
   private final List<Doubt> doubts = new ArrayList<>();
 
-  /** Passes over the ledger; the merge of a history makes several. */
+  /** Number of passes over the ledger; merging a history needs several. */
   private final List<Stream<Operation>> opened = new ArrayList<>();
 
   /** Groups that have the topic now. */
@@ -83,8 +83,8 @@ public final class Resume {
   /**
    * Prepares the reading.
    *
-   * @param request names the topic, where it is another than then; its time does not count
-   * @param copy whether the cluster is another than the audit's, though groups have the same names
+   * @param request names the topic, if it differs from the audit's; its time is ignored
+   * @param copy whether the cluster differs from the audit's, although groups have the same names
    */
   Resume(AuditRequest request, Ledger ledger, boolean copy, AuditContext context) {
     this.copy = copy;
@@ -156,7 +156,7 @@ public final class Resume {
                     .formatted(gone));
   }
 
-  /** Waits for a cluster that is whole, and takes what there is after a time. */
+  /** Waits until the cluster is whole; after a time-out, continues with the brokers that answer. */
   private ClusterLook awaitWhole() throws InterruptedException {
     Duration recovery = request.load().recovery();
     Duration bound = recovery.compareTo(WHOLE_BOUND) < 0 ? recovery : WHOLE_BOUND;
@@ -216,9 +216,9 @@ public final class Resume {
   }
 
   /**
-   * Returns, as drains that failed, which brokers of then do not answer now, and which groups are
-   * not whole or lack the topic: what is missing may be with them. A cluster that has none of the
-   * groups is another one, and owes only what it has itself.
+   * Returns a failed drain for each audited broker that does not answer now, and for each group
+   * that is not whole or lacks the topic: missing messages may be there. A cluster with none of the
+   * audited groups is a different cluster, and only its own groups count.
    */
   private List<Operation> absences(ClusterLook look, String topic) throws IOException {
     List<Operation> absences = new ArrayList<>();
@@ -260,9 +260,9 @@ public final class Resume {
     return absences;
   }
 
-  /** Returns the event that says which messages of a group of then may have expired. */
+  /** Returns the event that says which messages of an audited group may have expired. */
   private Operation expiry(String group, AuditInfo.Group then, LivePromise present) {
-    // Where the group is no more, its messages may be in any other.
+    // If the group no longer exists, its messages may be in any other.
     Duration kept = present.reservedByGroup().getOrDefault(group, present.reserved());
     Duration reserved = Collections.min(List.of(kept, Duration.ofHours(then.reservedHours())));
     long now = sinceStart();

@@ -109,8 +109,8 @@ record TopicPlan(Layout layout, String group) {
   }
 
   /**
-   * Waits until the topic is routed and, within a bound, until every broker knows it: what only a
-   * master knows is gone with it, and no user's topic is that young.
+   * Waits until the topic is routed and, within a bound, until every broker knows it: a topic that
+   * only a master knows is lost with that master, which would not happen to an older topic.
    */
   private static Map<String, Integer> awaitTopic(
       LiveCluster cluster, List<String> groups, String topic, RunClock clock)

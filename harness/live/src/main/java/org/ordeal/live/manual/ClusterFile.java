@@ -18,8 +18,8 @@ import org.ordeal.model.configuration.Topology;
  * @param system what runs
  * @param topology how
  * @param keeper process that keeps the cluster
- * @param keeperStartMillis when that started, in milliseconds since 1970: with the pid it names one
- *     process for good
+ * @param keeperStartMillis when that started, in milliseconds since 1970: with the pid it
+ *     identifies the process
  * @param nameServer where clients on this machine find the cluster, as {@code NAMESRV_ADDR} wants
  *     it
  * @param page address of the live page, with the secret that lets people break the cluster
@@ -53,7 +53,7 @@ public record ClusterFile(
   public record Entry(
       String name, String kind, String group, String address, long pid, String directory) {}
 
-  /** Writes it, whole or not at all; nobody else may read it. */
+  /** Writes the file atomically, readable by its owner only. */
   public void write(Path directory) throws IOException {
     Path draft = directory.resolve(NAME + ".new");
     Files.deleteIfExists(draft);
@@ -63,7 +63,7 @@ public record ClusterFile(
     Files.move(draft, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Reads it; empty where there is none. */
+  /** Reads the file; empty if it does not exist. */
   public static Optional<ClusterFile> read(Path directory) throws IOException {
     Path file = directory.resolve(NAME);
     return Files.exists(file)
@@ -71,7 +71,6 @@ public record ClusterFile(
         : Optional.empty();
   }
 
-  /** Removes it. */
   public static void remove(Path directory) throws IOException {
     Files.deleteIfExists(directory.resolve(NAME));
   }

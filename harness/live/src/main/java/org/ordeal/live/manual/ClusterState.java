@@ -100,7 +100,7 @@ public record ClusterState(
       String group, String node, @Nullable Long term, long from, @Nullable Long to) {}
 
   /**
-   * Half a second, as clients saw it.
+   * Statistics of half a second, as clients saw it.
    *
    * @param at its end
    * @param stored messages a second that the brokers stored, of all clients
@@ -111,7 +111,6 @@ public record ClusterState(
   public record Sample(
       long at, double stored, double refused, @Nullable Double median, @Nullable Double worst) {}
 
-  /** A topic and its queues. */
   public record Topic(String name, List<Queue> queues) {}
 
   /**
@@ -130,13 +129,13 @@ public record ClusterState(
   public record Consumer(String name, String topic, long consumed, long lag) {}
 
   /**
-   * Fate of the messages that the page sent.
+   * Outcomes of the messages that the page sent.
    *
    * @param perSecond rate of its steady traffic
    * @param outages times without an acknowledgement, oldest first
    * @param acknowledged sends with {@code SEND_OK}
    * @param refused sends that certainly stored nothing
-   * @param unknown sends of which nobody knows
+   * @param unknown sends with an unknown outcome
    * @param lastRead what the last read found; null before the first
    */
   public record Messages(

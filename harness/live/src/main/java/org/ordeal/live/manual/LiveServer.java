@@ -63,7 +63,7 @@ public final class LiveServer implements AutoCloseable {
   }
 
   /**
-   * Starts.
+   * Starts the server.
    *
    * @param port 0 for any that is free
    * @throws EnvironmentException where the port is taken

@@ -17,8 +17,8 @@ public interface LiveView {
   }
 
   /**
-   * Commands to a cluster. Most return a sentence with what came of it; each throws an {@link
-   * org.ordeal.model.failure.OrdealException} with one where it was refused or failed.
+   * Commands to a cluster. Most return a sentence with the result; each throws an {@link
+   * org.ordeal.model.failure.OrdealException} if it is refused or fails.
    */
   interface Control {
 
@@ -40,7 +40,7 @@ public interface LiveView {
      */
     String heal(@Nullable Integer number) throws InterruptedException;
 
-    /** Sends so many messages, each once. */
+    /** Sends a number of messages, each once. */
     String send(int count) throws InterruptedException;
 
     /** Reads every queue to its end, and says which acknowledged messages are there. */

@@ -27,7 +27,7 @@ import org.ordeal.runner.nemesis.FaultAction;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.plan.FaultCatalogue;
 
-/** Faults that people inject into a cluster for manual tests, and heal. Thread-safe. */
+/** Faults that users inject into a cluster for manual tests, and heal. Thread-safe. */
 final class ManualFaults {
 
   private static final int MOST_REMEMBERED = 100;

@@ -8,10 +8,10 @@ import java.util.List;
 /** Times in which steady traffic got no acknowledgement. Thread-safe. */
 final class Outages {
 
-  /** Shorter gaps are those of a busy machine. */
+  /** Shortest outage: shorter gaps also occur on a busy machine. */
   private static final long LEAST_MILLIS = 1_000;
 
-  /** A slow stream has gaps of its own. */
+  /** Shortest outage in send intervals: a slow stream has gaps without any fault. */
   private static final int LEAST_INTERVALS = 5;
 
   private static final int MOST = 50;
@@ -21,7 +21,6 @@ final class Outages {
   private long last = NEVER;
   private long least = LEAST_MILLIS;
 
-  /** Notes an acknowledgement. */
   synchronized void acknowledged(long nanos) {
     long now = nanos / 1_000_000;
     if (last != NEVER && now - last >= least) {

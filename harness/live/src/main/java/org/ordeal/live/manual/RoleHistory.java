@@ -33,7 +33,7 @@ final class RoleHistory {
     this.running = running;
   }
 
-  /** Notes who leads a group at a moment, in milliseconds. */
+  /** Records the leader of a group at a moment, in milliseconds. */
   synchronized void note(Roles roles, String group, long now) {
     RoleReport leader = roles.leader(group).orElse(null);
     Long term =
@@ -45,7 +45,7 @@ final class RoleHistory {
               .of(before.node())
               .filter(report -> report.role() == BrokerRole.DOWN)
               .map(report -> report.nanos() / 1_000_000);
-      // A busy leader that misses one question leads still.
+      // A busy leader that misses one poll is still the leader.
       boolean busy =
           running.test(before.node())
               && silentSince.filter(since -> now - since < SILENT_MILLIS).isPresent();

@@ -35,7 +35,7 @@ final class StateSampler implements AutoCloseable {
   private static final Duration ROLES_INTERVAL = Duration.ofMillis(200);
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
 
-  /** Two minutes. */
+  /** Samples that are kept: two minutes. */
   private static final int MOST_SAMPLES = 240;
 
   private final RunningCluster cluster;
@@ -133,7 +133,7 @@ final class StateSampler implements AutoCloseable {
     return cluster.nanos() / 1_000_000;
   }
 
-  /** Toxics change only while a fault begins, lasts or ends: proxies are asked only then. */
+  /** Polls the proxies, but only during faults: toxics do not change at other times. */
   private void sampleLinks() {
     if (harms.isEmpty() && faults.get().stream().allMatch(fault -> fault.stage().over())) {
       return;

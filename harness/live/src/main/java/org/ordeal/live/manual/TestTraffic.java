@@ -100,7 +100,7 @@ final class TestTraffic implements AutoCloseable {
   /** Sends since the last sample; latencies are in milliseconds. */
   record Tally(double refused, @Nullable Double median, @Nullable Double worst) {}
 
-  /** Returns what happened since the last call. */
+  /** Returns the sends since the last call. */
   synchronized Tally take() {
     double[] sorted = latencies.stream().mapToDouble(Double::doubleValue).sorted().toArray();
     Tally tally =

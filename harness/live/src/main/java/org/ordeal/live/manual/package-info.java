@@ -6,8 +6,8 @@
  *                  -> ClusterState (every quarter of a second) -> LiveServer -> browser
  * </pre>
  *
- * Whoever can reach the page can break the cluster: {@link org.ordeal.live.manual.LiveServer} says
- * who can.
+ * Anybody who can reach the page can break the cluster: {@link org.ordeal.live.manual.LiveServer}
+ * says who can.
  */
 @NullMarked
 package org.ordeal.live.manual;

@@ -72,7 +72,7 @@ public final class LoopbackServer implements AutoCloseable {
   /**
    * Begins to answer.
    *
-   * @param command the command that prints the address, for those who lack it
+   * @param command the command that prints the address, named in refusals
    */
   public void serve(String command, Handler handler) {
     server.createContext("/", exchange -> answer(exchange, command, handler));

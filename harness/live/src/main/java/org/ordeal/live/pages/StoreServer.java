@@ -53,7 +53,7 @@ public final class StoreServer implements AutoCloseable {
   }
 
   /**
-   * Starts.
+   * Starts the server.
    *
    * @param port 0 for any that is free
    * @throws UsageException where there is no such store
@@ -123,7 +123,7 @@ public final class StoreServer implements AutoCloseable {
         && !permissions.contains(PosixFilePermission.OTHERS_READ);
   }
 
-  /** The file of that name, or null where it is not in the store, links followed. */
+  /** Returns the file of that name, or null if it is outside the store after following links. */
   private @Nullable Path inside(String name) {
     try {
       Path real = store.resolve(name).toRealPath();

@@ -1,4 +1,4 @@
-/** The store as web pages on loopback, for people who look at runs. */
+/** A secured HTTP server on loopback, and the pages that it serves of a store. */
 @NullMarked
 package org.ordeal.live.pages;
 

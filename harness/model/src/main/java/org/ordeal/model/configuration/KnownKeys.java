@@ -57,7 +57,7 @@ public final class KnownKeys {
    */
   public record Key(Type type, String since, String until) {}
 
-  /** Keys of the reference broker alone begin so. */
+  /** Prefix of the keys that only the reference broker has. */
   private static final String OWN = "ordeal";
 
   private static final String LAST_OF_FOUR = "4.9.7";
@@ -106,12 +106,10 @@ public final class KnownKeys {
     return padded.toString();
   }
 
-  /** Returns the oldest version of the table. */
   public String oldest() {
     return versions.getFirst();
   }
 
-  /** Returns the newest version of the table. */
   public String newest() {
     return versions.getLast();
   }

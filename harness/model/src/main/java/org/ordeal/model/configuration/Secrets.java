@@ -41,7 +41,7 @@ public final class Secrets {
     this.properties = properties;
   }
 
-  /** Returns the secret ones among properties. */
+  /** Returns the secrets among properties. */
   public static Secrets of(Map<String, String> properties) {
     Map<String, String> secret = new TreeMap<>(properties);
     secret.entrySet().removeIf(entry -> !isSecret(entry.getKey()) || entry.getValue().isEmpty());

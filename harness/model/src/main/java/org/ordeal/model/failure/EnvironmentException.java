@@ -2,7 +2,7 @@ package org.ordeal.model.failure;
 
 /**
  * The machine lacks something that the command needs (a JDK, FUSE, a free port, memory, room in the
- * store), said by name. Exit code 75.
+ * store), and the message names it. Exit code 75.
  */
 public final class EnvironmentException extends OrdealException {
 

@@ -23,12 +23,12 @@ public enum ExitCode {
     this.number = number;
   }
 
-  /** The number that the shell sees. */
+  /** Returns the number that the shell sees. */
   public int number() {
     return number;
   }
 
-  /** The code of a command whose verdict this is. */
+  /** Returns the code of a command whose verdict this is. */
   public static ExitCode of(Verdict verdict) {
     return switch (verdict) {
       case PASS -> PASS;

@@ -20,7 +20,6 @@ public sealed class OrdealException extends RuntimeException
     this.exitCode = exitCode;
   }
 
-  /** The code that the command ends with. */
   public ExitCode exitCode() {
     return exitCode;
   }

@@ -13,8 +13,8 @@ public final class Suggestions {
   private Suggestions() {}
 
   /**
-   * One sentence to put behind "there is no such name": the nearest names, or all of them where
-   * none is near.
+   * Returns one sentence to put behind "there is no such name": the nearest names, or all of them
+   * where none is near.
    */
   public static String sentence(String name, Iterable<String> known) {
     List<String> near = nearest(name, known);
@@ -26,7 +26,9 @@ public final class Suggestions {
     return all.isEmpty() ? "None is known." : "Known: " + String.join(", ", all) + ".";
   }
 
-  /** Up to three known names within a third of the name's length in edits, nearest first. */
+  /**
+   * Returns up to three known names within a third of the name's length in edits, nearest first.
+   */
   public static List<String> nearest(String name, Iterable<String> known) {
     record Scored(String name, int distance) {}
     String wanted = name.toLowerCase(Locale.ROOT);

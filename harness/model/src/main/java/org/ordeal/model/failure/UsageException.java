@@ -34,11 +34,11 @@ public sealed class UsageException extends OrdealException permits ImpossibleExc
   }
 
   /**
-   * An unknown name, with the nearest known ones.
+   * Returns the error for an unknown name, with the nearest known names.
    *
    * @param kind what it should have been the name of, such as {@code fault}
    * @param name what was given
-   * @param known every name that would have done
+   * @param known all valid names
    */
   public static UsageException unknownName(String kind, String name, Iterable<String> known) {
     return new UsageException(

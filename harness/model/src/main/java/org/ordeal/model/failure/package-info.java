@@ -1,7 +1,7 @@
 /**
  * Exceptions that end a command early, each with one sentence for the user, and the exit codes.
  *
- * <p>Every other package of the runner may use this one; it uses none of them.
+ * <p>This package depends on no other package of the model.
  */
 @NullMarked
 package org.ordeal.model.failure;

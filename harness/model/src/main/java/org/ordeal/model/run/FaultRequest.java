@@ -26,12 +26,12 @@ public record FaultRequest(
     attributes = Map.copyOf(attributes);
   }
 
-  /** With every setting as the fault has it by default. */
+  /** Creates a request with the fault's default settings. */
   public FaultRequest(String fault, @Nullable FaultTarget target) {
     this(fault, target, Map.of());
   }
 
-  /** The same request with one more setting. */
+  /** Returns the same request with one more setting. */
   public FaultRequest with(String attribute, Object value) {
     Map<String, Object> more = new TreeMap<>(attributes);
     more.put(attribute, value);

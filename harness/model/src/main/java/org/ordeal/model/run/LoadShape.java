@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.UsageException;
 
 /**
- * Size of messages and number of queues of a load, where a user wants others than the workload has.
+ * Size of messages and number of queues of a load, where a user wants to override the workload's
+ * defaults.
  *
  * @param topics 1 to 16; null for the workload's own
  * @param queues of each topic in each broker group, 1 to 16; null for the workload's own
@@ -14,7 +15,7 @@ import org.ordeal.model.failure.UsageException;
 public record LoadShape(
     @Nullable Integer topics, @Nullable Integer queues, @Nullable Integer messageBytes) {
 
-  /** The workload's own. */
+  /** The workload's defaults. */
   public static final LoadShape DEFAULT = new LoadShape(null, null, null);
 
   private static final int MOST_QUEUES = 16;

@@ -8,12 +8,12 @@ import java.util.TreeSet;
  * Promise of a configuration under the faults of a run.
  *
  * @param keeps whether one lost acknowledged message is a failure
- * @param waived whether any loss is permitted, also one that no fault explains; never of one that
- *     keeps
+ * @param waived whether any loss is permitted, also one that no fault explains; never true if
+ *     {@code keeps} is
  * @param losesTo positions in the schedule, from 0, of the faults under which messages may be lost;
- *     a loss that only other faults explain is a failure. Empty where all may cost messages. Of a
- *     promise that keeps: those under which the configuration may lose messages, and was asked to
- *     keep them all the same.
+ *     a loss that only other faults explain is a failure. Empty where all may cost messages. If
+ *     {@code keeps} is true: the faults under which the configuration may lose messages, and was
+ *     asked to keep them all the same.
  * @param sentence the promise and its reason
  */
 public record Promise(boolean keeps, boolean waived, Set<Integer> losesTo, String sentence) {
@@ -22,7 +22,7 @@ public record Promise(boolean keeps, boolean waived, Set<Integer> losesTo, Strin
     losesTo = Collections.unmodifiableSet(new TreeSet<>(losesTo));
   }
 
-  /** Makes one that nobody has waived, and that treats all faults alike. */
+  /** Creates a promise that is not waived, and that treats all faults alike. */
   public Promise(boolean keeps, String sentence) {
     this(keeps, false, Set.of(), sentence);
   }
@@ -37,7 +37,7 @@ public record Promise(boolean keeps, boolean waived, Set<Integer> losesTo, Strin
     return !keeps && (losesTo.isEmpty() || losesTo.contains(fault));
   }
 
-  /** {@code keeps} or {@code may-lose}. */
+  /** Returns {@code keeps} or {@code may-lose}. */
   public String word() {
     return keeps ? "keeps" : "may-lose";
   }

@@ -15,7 +15,7 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 
 /**
- * {@code run.json}: what was run, on what, with which promise at stake.
+ * {@code run.json}: what was run, on what, under which promise.
  *
  * <p>The document repeats workload, system and some more at its top level, where every version has
  * had them. Reports and scripts read them there; this class does not.
@@ -78,7 +78,7 @@ public record RunInfo(
     return spec.seed();
   }
 
-  /** Returns the promise at stake, in a sentence. */
+  /** Returns the tested promise, in a sentence. */
   @JsonProperty
   public String promise() {
     return criteria.promise.sentence();

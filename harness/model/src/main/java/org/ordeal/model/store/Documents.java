@@ -22,8 +22,8 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
 /**
- * Reads and writes the JSON documents of run directories. A document is there whole or not at all:
- * it is written beside its place and moved. Safe for use by several threads, not on one file.
+ * Reads and writes the JSON documents of run directories. Writes are atomic: a temporary file is
+ * written and then moved. Safe for use by several threads, not on one file.
  */
 public final class Documents {
 
@@ -42,7 +42,7 @@ public final class Documents {
 
   private Documents() {}
 
-  /** A document as indented text; maps in order of their keys. */
+  /** Returns a document as indented text; maps in order of their keys. */
   public static String text(Object document) {
     try {
       return JSON.writeValueAsString(document);
@@ -73,12 +73,12 @@ public final class Documents {
     }
   }
 
-  /** Writes a document. */
+  /** Writes a document atomically. */
   public static void write(Path file, Object document) throws IOException {
     writeText(file, text(document) + "\n");
   }
 
-  /** Writes a text in the way of a document. */
+  /** Writes a text atomically. */
   public static void writeText(Path file, String text) throws IOException {
     Path beside = file.resolveSibling("." + file.getFileName() + ".part");
     Files.writeString(beside, text);

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A directory that was made for a while. */
+/** Deletes directory trees. */
 public final class FileTree {
 
   private FileTree() {}

@@ -11,13 +11,13 @@ import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 
 /**
- * Price of a configuration, as one run measured it.
+ * Performance cost of a configuration, as one run measured it.
  *
  * @param carriedPerSecond operations a second that the cluster carried before the load; null if the
  *     rate of the load was given
  * @param sendP99Millis 99th percentile of the latency of sends; null if none was recorded
- * @param quietP99Millis the same of the sends before the first fault; over the whole run it tells
- *     more of the outage than of the configuration
+ * @param quietP99Millis that percentile before the first fault; over the whole run it reflects the
+ *     outage more than the configuration
  * @param outageMillis longest time in which no queue could be written
  * @param sendsPerMessage sends for each message that was acknowledged, at least 1; null if none
  *     was. Only these have a latency
@@ -31,7 +31,7 @@ public record RunCost(
 
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** Reads the price from the files of a finished run. */
+  /** Reads the cost from the files of a finished run. */
   public static RunCost of(RunDirectory run, Results results) {
     OptionalDouble p99 = sendP99Millis(run.path());
     OptionalDouble quiet = p99Millis(run.path(), "send-before");

@@ -31,7 +31,7 @@ public record RunDirectory(Path path) {
   /** Directory of a store with runs of the detection benchmark. */
   public static final String DETECTION = "detection";
 
-  /** Less room than this and no run is begun: histories and broker stores would not fit. Bytes. */
+  /** Free bytes that a run needs for its history and the brokers' stores. */
   static final long LEAST_ROOM = 256L << 20;
 
   private static final DateTimeFormatter STAMP =
@@ -67,7 +67,7 @@ public record RunDirectory(Path path) {
   }
 
   /**
-   * The directory that a user named, which may be {@code store/latest}.
+   * Returns the directory that a user named, which may be {@code store/latest}.
    *
    * @throws UsageException where it is no run
    */
@@ -100,7 +100,7 @@ public record RunDirectory(Path path) {
     Path beside = store.resolve(".latest-" + ProcessHandle.current().pid());
     try {
       if (Files.isDirectory(latest, LinkOption.NOFOLLOW_LINKS)) {
-        return; // somebody's own directory is not ours to replace
+        return; // do not replace a directory that the user made
       }
       Files.deleteIfExists(beside);
       Files.createSymbolicLink(beside, store.relativize(path));
@@ -114,7 +114,7 @@ public record RunDirectory(Path path) {
       try {
         Files.deleteIfExists(beside);
       } catch (IOException ignored) {
-        // It never came to be.
+        // The link was never created.
       }
     }
   }
@@ -129,7 +129,7 @@ public record RunDirectory(Path path) {
     };
   }
 
-  /** A file of the run. */
+  /** Returns a file of the run. */
   public Path file(String name) {
     return path.resolve(name);
   }
@@ -163,7 +163,7 @@ public record RunDirectory(Path path) {
     return file("junit.xml");
   }
 
-  /** The directory of a node. */
+  /** Returns the directory of a node. */
   public Path node(String name) {
     return path.resolve("nodes").resolve(name);
   }
