@@ -14,30 +14,14 @@ import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /** Batches of unique messages: an acknowledged one is stored whole and in one piece. */
-public final class BatchWorkload implements Workload {
+public final class BatchWorkload extends DescribedWorkload {
 
   /** Option: most messages of a batch. */
   static final String BATCH = "batch";
 
-  @Override
-  public String name() {
-    return "batch";
-  }
-
-  @Override
-  public String description() {
-    return "Sends batches of up to 16 messages: an acknowledged batch is stored completely, in order,"
-        + " at consecutive offsets.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(200, 2, 1, 4, 4);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("batches", "durability", "availability");
+  public BatchWorkload() {
+    super("batch", "Sends batches of up to 16 messages: an acknowledged batch is stored completely, in order,"
+        + " at consecutive offsets.", new LoadDefaults(200, 2, 1, 4, 4), List.of("batches", "durability", "availability"));
   }
 
   @Override
@@ -45,18 +29,14 @@ public final class BatchWorkload implements Workload {
     return (load, random) -> new Batches(environment, load, random);
   }
 
-  private static final class Batches extends QueueTraffic {
-    private final ClientEnvironment environment;
-    private final Operations operations;
+  private static final class Batches extends SendTraffic {
     private final int most;
 
     /** Processes for the messages behind the first of a batch. */
     private final Queue<RecordedProcess> idle = new ConcurrentLinkedQueue<>();
 
     Batches(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
-      super(load, random);
-      this.environment = environment;
-      this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
+      super(environment, load, random);
       this.most = options.whole(BATCH, 16);
     }
 
@@ -76,11 +56,6 @@ public final class BatchWorkload implements Workload {
       }
       operations.sendBatch(processes, queue);
       idle.addAll(processes.subList(1, messages));
-    }
-
-    @Override
-    public Map<String, ClientProgram.Background> background() {
-      return oneReaderPerQueue("follow", queue -> QueueFollower.of(operations, queue));
     }
   }
 }

@@ -13,7 +13,7 @@ import org.ordeal.workloads.features.QueueRegister;
  * outcome is what the queue up to that message makes of it. Linearizable if the queue is the log
  * that its acknowledgements promise.
  */
-public final class CasRegisterWorkload implements Workload {
+public final class CasRegisterWorkload extends DescribedWorkload {
 
   /** Option: share of operations that read. */
   static final String READS = "reads";
@@ -24,25 +24,9 @@ public final class CasRegisterWorkload implements Workload {
   /** Option: how many different values are written. Few, so that a cas now and then succeeds. */
   static final String VALUES = "values";
 
-  @Override
-  public String name() {
-    return "cas-register";
-  }
-
-  @Override
-  public String description() {
-    return "Reads, writes and compares-and-sets registers that are stored in queues: they must be"
-        + " linearizable.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(200, 2, 1, 4, 4);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("linearizable-cas-register", "displacement", "availability");
+  public CasRegisterWorkload() {
+    super("cas-register", "Reads, writes and compares-and-sets registers that are stored in queues: they must be"
+        + " linearizable.", new LoadDefaults(200, 2, 1, 4, 4), List.of("linearizable-cas-register", "displacement", "availability"));
   }
 
   @Override

@@ -20,7 +20,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * Topics and consumer groups that are created and deleted while messages are sent to others: does a
  * new leader know all that the old one had acknowledged?
  */
-public final class ChurnWorkload implements Workload {
+public final class ChurnWorkload extends DescribedWorkload {
 
   /** Option: share of operations that create, delete or list names. */
   static final String NAMES = "names";
@@ -35,25 +35,9 @@ public final class ChurnWorkload implements Workload {
   private static final long SETTLE_MILLIS = 30_000;
   private static final long RETRY_MILLIS = 200;
 
-  @Override
-  public String name() {
-    return "churn";
-  }
-
-  @Override
-  public String description() {
-    return "Creates and deletes topics and consumer groups during the load: each exists until it is"
-        + " deleted, also after a change of leader.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(200, 2, 1, 4, 4);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("existence", "durability", "availability");
+  public ChurnWorkload() {
+    super("churn", "Creates and deletes topics and consumer groups during the load: each exists until it is"
+        + " deleted, also after a change of leader.", new LoadDefaults(200, 2, 1, 4, 4), List.of("existence", "durability", "availability"));
   }
 
   @Override
@@ -79,8 +63,7 @@ public final class ChurnWorkload implements Workload {
     };
   }
 
-  private static final class SendsAndNames extends QueueTraffic {
-    private final Operations operations;
+  private static final class SendsAndNames extends SendTraffic {
     private final Names names;
     private final double share;
     private final List<String> groups;
@@ -89,8 +72,7 @@ public final class ChurnWorkload implements Workload {
     private final List<Queue<String>> existing;
 
     SendsAndNames(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
-      super(load, random);
-      this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
+      super(environment, load, random);
       this.names = new Names(environment, PREFIX, load.sendTimeoutMillis());
       this.share = options.share(NAMES, 0.2);
       this.groups = load.layout().groups();
@@ -109,9 +91,7 @@ public final class ChurnWorkload implements Workload {
     @Override
     public ClientProgram.Draw next() {
       if (random.nextDouble() >= share) {
-        int lane = random.nextInt(queues.size());
-        Layout.Queue queue = queues.get(lane);
-        return new ClientProgram.Draw(lane, process -> operations.send(process, queue));
+        return super.next();
       }
       int group = random.nextInt(groups.size());
       boolean list = random.nextInt(4) == 0;
@@ -139,11 +119,6 @@ public final class ChurnWorkload implements Workload {
       if (created != null) {
         kept.add(created);
       }
-    }
-
-    @Override
-    public Map<String, ClientProgram.Background> background() {
-      return oneReaderPerQueue("follow", queue -> QueueFollower.of(operations, queue));
     }
   }
 }

@@ -6,30 +6,14 @@ import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 
 /** Messages with a delay level, and followers that look when they come. */
-public final class DelayWorkload implements Workload {
+public final class DelayWorkload extends DescribedWorkload {
 
   /** A level, from 1, is its place in {@code messageDelayLevel}, whose defaults begin so. */
   private static final long[] LEVEL_MILLIS = {1_000, 5_000, 10_000};
 
-  @Override
-  public String name() {
-    return "delay";
-  }
-
-  @Override
-  public String description() {
-    return "Sends messages with a delay of 1, 5 or 10 s: each is delivered after its delay, at most"
-        + " 15 s late.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(200, 2, 1, 4, 4);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("delay", "availability");
+  public DelayWorkload() {
+    super("delay", "Sends messages with a delay of 1, 5 or 10 s: each is delivered after its delay, at most"
+        + " 15 s late.", new LoadDefaults(200, 2, 1, 4, 4), List.of("delay", "availability"));
   }
 
   /** The levels that the check counts with. */

@@ -45,7 +45,7 @@ final class DelayedProgram implements ClientProgram {
 
   @Override
   public Traffic traffic(Request.Load load, RandomGenerator random) {
-    return new Delayed(load, random);
+    return new Delayed(environment, load, random);
   }
 
   // Goes on following: what was sent towards the end comes after the load.
@@ -62,12 +62,10 @@ final class DelayedProgram implements ClientProgram {
     }
   }
 
-  private final class Delayed extends QueueTraffic {
-    private final Operations operations;
+  private final class Delayed extends SendTraffic {
 
-    Delayed(Request.Load load, RandomGenerator random) {
-      super(load, random);
-      this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
+    Delayed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
+      super(environment, load, random);
     }
 
     @Override
@@ -76,11 +74,6 @@ final class DelayedProgram implements ClientProgram {
       Send send = delays.draw(random);
       Layout.Queue queue = queues.get(lane);
       return new ClientProgram.Draw(lane, process -> send.to(operations, process, queue));
-    }
-
-    @Override
-    public Map<String, ClientProgram.Background> background() {
-      return oneReaderPerQueue("follow", queue -> QueueFollower.of(operations, queue));
     }
   }
 }

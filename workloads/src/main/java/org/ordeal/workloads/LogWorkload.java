@@ -18,7 +18,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * <p>After a change of leaders some reads go on to the one of before, as those of a client do that
  * has not looked at its route since: nobody else would notice a deposed leader that answers.
  */
-public final class LogWorkload implements Workload {
+public final class LogWorkload extends DescribedWorkload {
 
   /** Option: share of operations that read one offset. */
   static final String READS = "reads";
@@ -32,25 +32,9 @@ public final class LogWorkload implements Workload {
   /** Option: share of operations that ask for the end. */
   static final String ENDS = "ends";
 
-  @Override
-  public String name() {
-    return "log";
-  }
-
-  @Override
-  public String description() {
-    return "Sends, reads at offsets and asks for end offsets, all at the leader: each queue must be"
-        + " a linearizable log.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(1_000, 2, 1, 4, 8);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("log", "linearizable-log", "availability");
+  public LogWorkload() {
+    super("log", "Sends, reads at offsets and asks for end offsets, all at the leader: each queue must be"
+        + " a linearizable log.", new LoadDefaults(1_000, 2, 1, 4, 8), List.of("log", "linearizable-log", "availability"));
   }
 
   @Override

@@ -18,7 +18,7 @@ import org.ordeal.workloads.features.OrderlyConsumer;
  * Producers, and a group that consumes in order while its members come and go: each queue has one
  * consumer at a time, and messages of one sharding key are consumed in their order.
  */
-public final class OrderlyWorkload implements Workload {
+public final class OrderlyWorkload extends DescribedWorkload {
 
   /** The consumer group. */
   static final String GROUP = "ordeal-orderly";
@@ -29,25 +29,9 @@ public final class OrderlyWorkload implements Workload {
   /** A lock that nobody renews ends after 60 s, and consumers look for free queues every 20 s. */
   private static final long SETTLE_MILLIS = 90_000;
 
-  @Override
-  public String name() {
-    return "orderly";
-  }
-
-  @Override
-  public String description() {
-    return "Sends, and consumes in order with a changing group: each queue has one consumer at a"
-        + " time, and each sharding key is delivered in order.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(200, 2, 1, 4, 4);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("ordered-delivery", "durability", "availability");
+  public OrderlyWorkload() {
+    super("orderly", "Sends, and consumes in order with a changing group: each queue has one consumer at a"
+        + " time, and each sharding key is delivered in order.", new LoadDefaults(200, 2, 1, 4, 4), List.of("ordered-delivery", "durability", "availability"));
   }
 
   @Override
@@ -70,18 +54,14 @@ public final class OrderlyWorkload implements Workload {
     };
   }
 
-  private static final class ProducersAndGroup extends QueueTraffic {
-    private final ClientEnvironment environment;
-    private final Operations operations;
+  private static final class ProducersAndGroup extends SendTraffic {
     private final int stayMillis;
     private final List<OrderlyConsumer> consumers = new ArrayList<>();
     private int members;
     private boolean closed;
 
     ProducersAndGroup(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
-      super(load, random);
-      this.environment = environment;
-      this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
+      super(environment, load, random);
       this.stayMillis = options.whole(STAY_MILLIS, 5_000);
     }
 
@@ -101,13 +81,6 @@ public final class OrderlyWorkload implements Workload {
       if (!consumers.isEmpty()) {
         consumers.removeLast().close();
       }
-    }
-
-    @Override
-    public ClientProgram.Draw next() {
-      int lane = random.nextInt(queues.size());
-      Layout.Queue queue = queues.get(lane);
-      return new ClientProgram.Draw(lane, process -> operations.send(process, queue));
     }
 
     @Override

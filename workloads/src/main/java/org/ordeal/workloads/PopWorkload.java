@@ -20,7 +20,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * Producers, and consumers of one group that pop from every queue side by side: most messages are
  * acknowledged, some are left to come again.
  */
-public final class PopWorkload implements Workload {
+public final class PopWorkload extends DescribedWorkload {
 
   private static final String GROUP = "ordeal-pop";
   private static final long HIDDEN_MILLIS = 3_000;
@@ -31,25 +31,9 @@ public final class PopWorkload implements Workload {
   private static final long SETTLE_MILLIS = 90_000;
   private static final long IDLE_MILLIS = 100;
 
-  @Override
-  public String name() {
-    return "pop";
-  }
-
-  @Override
-  public String description() {
-    return "Sends, and pops with several consumers from each queue: a message is hidden while one"
-        + " has it, and comes again until it is acknowledged.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(200, 2, 1, 4, 4);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("pops", "durability", "availability");
+  public PopWorkload() {
+    super("pop", "Sends, and pops with several consumers from each queue: a message is hidden while one"
+        + " has it, and comes again until it is acknowledged.", new LoadDefaults(200, 2, 1, 4, 4), List.of("pops", "durability", "availability"));
   }
 
   @Override
@@ -120,21 +104,10 @@ public final class PopWorkload implements Workload {
     };
   }
 
-  private static final class ProducersAndPops extends QueueTraffic {
-    private final ClientEnvironment environment;
-    private final Operations operations;
+  private static final class ProducersAndPops extends SendTraffic {
 
     ProducersAndPops(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
-      super(load, random);
-      this.environment = environment;
-      this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
-    }
-
-    @Override
-    public ClientProgram.Draw next() {
-      int lane = random.nextInt(queues.size());
-      Layout.Queue queue = queues.get(lane);
-      return new ClientProgram.Draw(lane, process -> operations.send(process, queue));
+      super(environment, load, random);
     }
 
     /** One for every queue in each client node: several share a queue. */

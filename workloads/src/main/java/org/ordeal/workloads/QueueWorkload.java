@@ -18,7 +18,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * Producers, and one consumer for each queue that commits how far it has come and now and then
  * starts afresh from what it committed: delivery at least once, in order, without gaps.
  */
-public final class QueueWorkload implements Workload {
+public final class QueueWorkload extends DescribedWorkload {
 
   /** The consumer group whose offsets are committed. */
   static final String GROUP = "ordeal-queue";
@@ -35,25 +35,9 @@ public final class QueueWorkload implements Workload {
   /** Time for the consumers to come to the end of what was sent. */
   private static final long SETTLE_MILLIS = 60_000;
 
-  @Override
-  public String name() {
-    return "queue";
-  }
-
-  @Override
-  public String description() {
-    return "Sends, and consumes each queue with committed offsets: every acknowledged message is"
-        + " delivered at least once, in order.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(1_000, 2, 1, 4, 8);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("durability", "consumption", "availability");
+  public QueueWorkload() {
+    super("queue", "Sends, and consumes each queue with committed offsets: every acknowledged message is"
+        + " delivered at least once, in order.", new LoadDefaults(1_000, 2, 1, 4, 8), List.of("durability", "consumption", "availability"));
   }
 
   /** A group's offsets count as written 10 s after their first commit. */
@@ -132,31 +116,20 @@ public final class QueueWorkload implements Workload {
     }
   }
 
-  private static final class ProducersAndConsumers extends QueueTraffic {
-    private final Operations operations;
-    private final ClientEnvironment.Masters masters;
+  private static final class ProducersAndConsumers extends SendTraffic {
     private final int restartAfter;
 
     ProducersAndConsumers(
         ClientEnvironment environment, Request.Load load, RandomGenerator random) {
-      super(load, random);
-      this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
-      this.masters = environment.leaders();
+      super(environment, load, random);
       this.restartAfter = options.whole(RESTART_AFTER, DEFAULT_RESTART_AFTER);
-    }
-
-    @Override
-    public ClientProgram.Draw next() {
-      int lane = random.nextInt(queues.size());
-      Layout.Queue queue = queues.get(lane);
-      return new ClientProgram.Draw(lane, process -> operations.send(process, queue));
     }
 
     @Override
     public Map<String, ClientProgram.Background> background() {
       return oneReaderPerQueue(
           "consume",
-          queue -> process -> consume(operations, masters, process, queue, restartAfter));
+          queue -> process -> consume(operations, environment.leaders(), process, queue, restartAfter));
     }
   }
 }

@@ -21,7 +21,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * <p>Some writes repeat a value that was written before: a broker that takes a write of what it
  * holds already for done, without asking whether it still leads, shows itself by these only.
  */
-public final class RegisterWorkload implements Workload {
+public final class RegisterWorkload extends DescribedWorkload {
 
   /** Option: share of operations that read. */
   static final String READS = "reads";
@@ -39,25 +39,9 @@ public final class RegisterWorkload implements Workload {
 
   private static final long CREATE_MILLIS = 1_000;
 
-  @Override
-  public String name() {
-    return "register";
-  }
-
-  @Override
-  public String description() {
-    return "Writes and reads the committed offset of a consumer group at the leader: it is a"
-        + " linearizable register, if the system promises that.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(200, 2, 1, 4, 4);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("linearizable-register", "availability");
+  public RegisterWorkload() {
+    super("register", "Writes and reads the committed offset of a consumer group at the leader: it is a"
+        + " linearizable register, if the system promises that.", new LoadDefaults(200, 2, 1, 4, 4), List.of("linearizable-register", "availability"));
   }
 
   @Override

@@ -10,27 +10,11 @@ import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 
 /** Consumers that turn to the other replicas of a group while its master is down. */
-public final class ReplicaReadsWorkload implements Workload {
+public final class ReplicaReadsWorkload extends DescribedWorkload {
 
-  @Override
-  public String name() {
-    return "replica-reads";
-  }
-
-  @Override
-  public String description() {
-    return "Sends, and reads from any replica: consumers can read while the master is down, and what"
-        + " they read does not disappear.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(500, 2, 1, 4, 8);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("read-availability", "durability", "availability");
+  public ReplicaReadsWorkload() {
+    super("replica-reads", "Sends, and reads from any replica: consumers can read while the master is down, and what"
+        + " they read does not disappear.", new LoadDefaults(500, 2, 1, 4, 8), List.of("read-availability", "durability", "availability"));
   }
 
   @Override
@@ -38,19 +22,10 @@ public final class ReplicaReadsWorkload implements Workload {
     return (load, random) -> new SendsAndReads(environment, load, random);
   }
 
-  private static final class SendsAndReads extends QueueTraffic {
-    private final Operations operations;
+  private static final class SendsAndReads extends SendTraffic {
 
     SendsAndReads(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
-      super(load, random);
-      this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
-    }
-
-    @Override
-    public ClientProgram.Draw next() {
-      int lane = random.nextInt(queues.size());
-      Layout.Queue queue = queues.get(lane);
-      return new ClientProgram.Draw(lane, process -> operations.send(process, queue));
+      super(environment, load, random);
     }
 
     @Override

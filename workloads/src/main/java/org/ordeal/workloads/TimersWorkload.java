@@ -5,30 +5,14 @@ import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 
 /** Messages with a delay to the millisecond, and followers that look when they come. */
-public final class TimersWorkload implements Workload {
+public final class TimersWorkload extends DescribedWorkload {
 
   private static final int SHORTEST_MILLIS = 1_000;
   private static final int LONGEST_MILLIS = 10_000;
 
-  @Override
-  public String name() {
-    return "timers";
-  }
-
-  @Override
-  public String description() {
-    return "Sends messages with any delay from 1 to 10 s: each is delivered after its delay, at"
-        + " most 15 s late.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(200, 2, 1, 4, 4);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("delay", "availability");
+  public TimersWorkload() {
+    super("timers", "Sends messages with any delay from 1 to 10 s: each is delivered after its delay, at"
+        + " most 15 s late.", new LoadDefaults(200, 2, 1, 4, 4), List.of("delay", "availability"));
   }
 
   @Override

@@ -16,7 +16,7 @@ import org.ordeal.workloads.features.TransactionSender;
  * Transactional messages, some committed, some rolled back, some left open until the broker asks;
  * followers look at what is to be seen meanwhile.
  */
-public final class TransactionsWorkload implements Workload {
+public final class TransactionsWorkload extends DescribedWorkload {
 
   private static final String GROUP = "ordeal-transactions";
 
@@ -28,25 +28,9 @@ public final class TransactionsWorkload implements Workload {
   private static final String HALF_TOPIC = "RMQ_SYS_TRANS_HALF_TOPIC";
   private static final long SETTLE_MILLIS = 90_000;
 
-  @Override
-  public String name() {
-    return "transactions";
-  }
-
-  @Override
-  public String description() {
-    return "Sends transactional messages that are committed, rolled back or left open until the"
-        + " broker asks: only committed messages are delivered, and all of them.";
-  }
-
-  @Override
-  public LoadDefaults defaults() {
-    return new LoadDefaults(200, 2, 1, 4, 2);
-  }
-
-  @Override
-  public List<String> checks() {
-    return List.of("transactions", "availability");
+  public TransactionsWorkload() {
+    super("transactions", "Sends transactional messages that are committed, rolled back or left open until the"
+        + " broker asks: only committed messages are delivered, and all of them.", new LoadDefaults(200, 2, 1, 4, 2), List.of("transactions", "availability"));
   }
 
   /** The defaults of Apache's broker, 6 s and 30 s, would make a run wait for minutes. */
@@ -79,15 +63,13 @@ public final class TransactionsWorkload implements Workload {
     };
   }
 
-  private static final class Transactions extends QueueTraffic {
+  private static final class Transactions extends SendTraffic {
     private static final TransactionSender.Fate[] FATES = TransactionSender.Fate.values();
-    private final Operations operations;
     private final TransactionSender sender;
 
     Transactions(ClientEnvironment environment, Request.Load load, RandomGenerator random)
         throws MQClientException {
-      super(load, random);
-      this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
+      super(environment, load, random);
       this.sender =
           new TransactionSender(
               environment,
@@ -106,11 +88,6 @@ public final class TransactionsWorkload implements Workload {
       TransactionSender.Fate fate = kind < 4 ? FATES[0] : kind < 6 ? FATES[1] : FATES[kind - 4];
       String topic = queues.get(lane).topic();
       return new ClientProgram.Draw(lane, process -> sender.transact(process, topic, fate));
-    }
-
-    @Override
-    public Map<String, ClientProgram.Background> background() {
-      return oneReaderPerQueue("follow", queue -> QueueFollower.of(operations, queue));
     }
 
     @Override

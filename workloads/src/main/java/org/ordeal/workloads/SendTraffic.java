@@ -1,0 +1,37 @@
+package org.ordeal.workloads;
+
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.Operations;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Request;
+
+/**
+ * Unique messages to queues drawn at random, and one reader that follows each queue. A subclass
+ * replaces the sends ({@link #next}), the readers ({@link #background}) or both.
+ */
+class SendTraffic extends QueueTraffic {
+
+  final ClientEnvironment environment;
+  final Operations operations;
+
+  SendTraffic(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
+    super(load, random);
+    this.environment = environment;
+    this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
+  }
+
+  @Override
+  public ClientProgram.Draw next() {
+    int lane = random.nextInt(queues.size());
+    Layout.Queue queue = queues.get(lane);
+    return new ClientProgram.Draw(lane, process -> operations.send(process, queue));
+  }
+
+  @Override
+  public Map<String, ClientProgram.Background> background() {
+    return oneReaderPerQueue("follow", queue -> QueueFollower.of(operations, queue));
+  }
+}
