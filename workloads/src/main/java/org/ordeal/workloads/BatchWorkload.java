@@ -2,13 +2,11 @@ package org.ordeal.workloads;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -20,8 +18,12 @@ public final class BatchWorkload extends DescribedWorkload {
   static final String BATCH = "batch";
 
   public BatchWorkload() {
-    super("batch", "Sends batches of up to 16 messages: an acknowledged batch is stored completely, in order,"
-        + " at consecutive offsets.", new LoadDefaults(200, 2, 1, 4, 4), List.of("batches", "durability", "availability"));
+    super(
+        "batch",
+        "Sends batches of up to 16 messages: an acknowledged batch is stored completely, in order,"
+            + " at consecutive offsets.",
+        new LoadDefaults(200, 2, 1, 4, 4),
+        List.of("batches", "durability", "availability"));
   }
 
   @Override

@@ -25,8 +25,12 @@ public final class CasRegisterWorkload extends DescribedWorkload {
   static final String VALUES = "values";
 
   public CasRegisterWorkload() {
-    super("cas-register", "Reads, writes and compares-and-sets registers that are stored in queues: they must be"
-        + " linearizable.", new LoadDefaults(200, 2, 1, 4, 4), List.of("linearizable-cas-register", "displacement", "availability"));
+    super(
+        "cas-register",
+        "Reads, writes and compares-and-sets registers that are stored in queues: they must be"
+            + " linearizable.",
+        new LoadDefaults(200, 2, 1, 4, 4),
+        List.of("linearizable-cas-register", "displacement", "availability"));
   }
 
   @Override

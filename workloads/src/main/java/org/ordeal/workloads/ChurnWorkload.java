@@ -3,15 +3,12 @@ package org.ordeal.workloads;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.Operations;
-import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.features.Names;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -36,8 +33,12 @@ public final class ChurnWorkload extends DescribedWorkload {
   private static final long RETRY_MILLIS = 200;
 
   public ChurnWorkload() {
-    super("churn", "Creates and deletes topics and consumer groups during the load: each exists until it is"
-        + " deleted, also after a change of leader.", new LoadDefaults(200, 2, 1, 4, 4), List.of("existence", "durability", "availability"));
+    super(
+        "churn",
+        "Creates and deletes topics and consumer groups during the load: each exists until it is"
+            + " deleted, also after a change of leader.",
+        new LoadDefaults(200, 2, 1, 4, 4),
+        List.of("existence", "durability", "availability"));
   }
 
   @Override

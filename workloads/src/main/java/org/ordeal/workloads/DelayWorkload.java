@@ -12,8 +12,12 @@ public final class DelayWorkload extends DescribedWorkload {
   private static final long[] LEVEL_MILLIS = {1_000, 5_000, 10_000};
 
   public DelayWorkload() {
-    super("delay", "Sends messages with a delay of 1, 5 or 10 s: each is delivered after its delay, at most"
-        + " 15 s late.", new LoadDefaults(200, 2, 1, 4, 4), List.of("delay", "availability"));
+    super(
+        "delay",
+        "Sends messages with a delay of 1, 5 or 10 s: each is delivered after its delay, at most"
+            + " 15 s late.",
+        new LoadDefaults(200, 2, 1, 4, 4),
+        List.of("delay", "availability"));
   }
 
   /** The levels that the check counts with. */

@@ -1,6 +1,5 @@
 package org.ordeal.workloads;
 
-import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.checks.delivery.DelayCheck;
 import org.ordeal.workloads.client.ClientEnvironment;

@@ -1,13 +1,8 @@
 package org.ordeal.workloads;
 
 import java.util.List;
-import java.util.Map;
-import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.Operations;
-import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Request;
 
 /**
  * Unique messages to several queues of several topics, a reader that follows each queue, and at the
@@ -16,8 +11,12 @@ import org.ordeal.workloads.control.Request;
 public final class DurabilityWorkload extends DescribedWorkload {
 
   public DurabilityWorkload() {
-    super("durability", "Sends unique messages to several queues and reads them all back from every node:"
-        + " no acknowledged message may be lost, altered or moved.", new LoadDefaults(2_000, 2, 2, 4, 16), List.of("durability", "availability"));
+    super(
+        "durability",
+        "Sends unique messages to several queues and reads them all back from every node:"
+            + " no acknowledged message may be lost, altered or moved.",
+        new LoadDefaults(2_000, 2, 2, 4, 16),
+        List.of("durability", "availability"));
   }
 
   @Override

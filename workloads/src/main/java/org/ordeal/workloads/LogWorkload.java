@@ -33,8 +33,12 @@ public final class LogWorkload extends DescribedWorkload {
   static final String ENDS = "ends";
 
   public LogWorkload() {
-    super("log", "Sends, reads at offsets and asks for end offsets, all at the leader: each queue must be"
-        + " a linearizable log.", new LoadDefaults(1_000, 2, 1, 4, 8), List.of("log", "linearizable-log", "availability"));
+    super(
+        "log",
+        "Sends, reads at offsets and asks for end offsets, all at the leader: each queue must be"
+            + " a linearizable log.",
+        new LoadDefaults(1_000, 2, 1, 4, 8),
+        List.of("log", "linearizable-log", "availability"));
   }
 
   @Override

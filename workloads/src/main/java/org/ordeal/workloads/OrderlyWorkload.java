@@ -7,8 +7,6 @@ import java.util.random.RandomGenerator;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.Operations;
-import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.features.GroupCatchUp;
 import org.ordeal.workloads.features.LockRivals;
@@ -30,8 +28,12 @@ public final class OrderlyWorkload extends DescribedWorkload {
   private static final long SETTLE_MILLIS = 90_000;
 
   public OrderlyWorkload() {
-    super("orderly", "Sends, and consumes in order with a changing group: each queue has one consumer at a"
-        + " time, and each sharding key is delivered in order.", new LoadDefaults(200, 2, 1, 4, 4), List.of("ordered-delivery", "durability", "availability"));
+    super(
+        "orderly",
+        "Sends, and consumes in order with a changing group: each queue has one consumer at a"
+            + " time, and each sharding key is delivered in order.",
+        new LoadDefaults(200, 2, 1, 4, 4),
+        List.of("ordered-delivery", "durability", "availability"));
   }
 
   @Override

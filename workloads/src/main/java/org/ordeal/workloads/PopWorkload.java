@@ -9,7 +9,6 @@ import java.util.random.RandomGenerator;
 import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.Readers;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -32,8 +31,12 @@ public final class PopWorkload extends DescribedWorkload {
   private static final long IDLE_MILLIS = 100;
 
   public PopWorkload() {
-    super("pop", "Sends, and pops with several consumers from each queue: a message is hidden while one"
-        + " has it, and comes again until it is acknowledged.", new LoadDefaults(200, 2, 1, 4, 4), List.of("pops", "durability", "availability"));
+    super(
+        "pop",
+        "Sends, and pops with several consumers from each queue: a message is hidden while one"
+            + " has it, and comes again until it is acknowledged.",
+        new LoadDefaults(200, 2, 1, 4, 4),
+        List.of("pops", "durability", "availability"));
   }
 
   @Override

@@ -36,8 +36,12 @@ public final class QueueWorkload extends DescribedWorkload {
   private static final long SETTLE_MILLIS = 60_000;
 
   public QueueWorkload() {
-    super("queue", "Sends, and consumes each queue with committed offsets: every acknowledged message is"
-        + " delivered at least once, in order.", new LoadDefaults(1_000, 2, 1, 4, 8), List.of("durability", "consumption", "availability"));
+    super(
+        "queue",
+        "Sends, and consumes each queue with committed offsets: every acknowledged message is"
+            + " delivered at least once, in order.",
+        new LoadDefaults(1_000, 2, 1, 4, 8),
+        List.of("durability", "consumption", "availability"));
   }
 
   /** A group's offsets count as written 10 s after their first commit. */
@@ -129,7 +133,8 @@ public final class QueueWorkload extends DescribedWorkload {
     public Map<String, ClientProgram.Background> background() {
       return oneReaderPerQueue(
           "consume",
-          queue -> process -> consume(operations, environment.leaders(), process, queue, restartAfter));
+          queue ->
+              process -> consume(operations, environment.leaders(), process, queue, restartAfter));
     }
   }
 }

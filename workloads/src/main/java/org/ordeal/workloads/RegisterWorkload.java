@@ -40,8 +40,12 @@ public final class RegisterWorkload extends DescribedWorkload {
   private static final long CREATE_MILLIS = 1_000;
 
   public RegisterWorkload() {
-    super("register", "Writes and reads the committed offset of a consumer group at the leader: it is a"
-        + " linearizable register, if the system promises that.", new LoadDefaults(200, 2, 1, 4, 4), List.of("linearizable-register", "availability"));
+    super(
+        "register",
+        "Writes and reads the committed offset of a consumer group at the leader: it is a"
+            + " linearizable register, if the system promises that.",
+        new LoadDefaults(200, 2, 1, 4, 4),
+        List.of("linearizable-register", "availability"));
   }
 
   @Override

@@ -5,16 +5,18 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.Operations;
-import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 
 /** Consumers that turn to the other replicas of a group while its master is down. */
 public final class ReplicaReadsWorkload extends DescribedWorkload {
 
   public ReplicaReadsWorkload() {
-    super("replica-reads", "Sends, and reads from any replica: consumers can read while the master is down, and what"
-        + " they read does not disappear.", new LoadDefaults(500, 2, 1, 4, 8), List.of("read-availability", "durability", "availability"));
+    super(
+        "replica-reads",
+        "Sends, and reads from any replica: consumers can read while the master is down, and what"
+            + " they read does not disappear.",
+        new LoadDefaults(500, 2, 1, 4, 8),
+        List.of("read-availability", "durability", "availability"));
   }
 
   @Override

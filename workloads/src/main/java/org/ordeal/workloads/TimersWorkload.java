@@ -11,8 +11,12 @@ public final class TimersWorkload extends DescribedWorkload {
   private static final int LONGEST_MILLIS = 10_000;
 
   public TimersWorkload() {
-    super("timers", "Sends messages with any delay from 1 to 10 s: each is delivered after its delay, at"
-        + " most 15 s late.", new LoadDefaults(200, 2, 1, 4, 4), List.of("delay", "availability"));
+    super(
+        "timers",
+        "Sends messages with any delay from 1 to 10 s: each is delivered after its delay, at"
+            + " most 15 s late.",
+        new LoadDefaults(200, 2, 1, 4, 4),
+        List.of("delay", "availability"));
   }
 
   @Override

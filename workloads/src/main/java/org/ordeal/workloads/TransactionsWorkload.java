@@ -6,7 +6,6 @@ import java.util.random.RandomGenerator;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.features.GroupCatchUp;
@@ -29,8 +28,12 @@ public final class TransactionsWorkload extends DescribedWorkload {
   private static final long SETTLE_MILLIS = 90_000;
 
   public TransactionsWorkload() {
-    super("transactions", "Sends transactional messages that are committed, rolled back or left open until the"
-        + " broker asks: only committed messages are delivered, and all of them.", new LoadDefaults(200, 2, 1, 4, 2), List.of("transactions", "availability"));
+    super(
+        "transactions",
+        "Sends transactional messages that are committed, rolled back or left open until the"
+            + " broker asks: only committed messages are delivered, and all of them.",
+        new LoadDefaults(200, 2, 1, 4, 2),
+        List.of("transactions", "availability"));
   }
 
   /** The defaults of Apache's broker, 6 s and 30 s, would make a run wait for minutes. */

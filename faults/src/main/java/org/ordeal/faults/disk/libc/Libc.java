@@ -68,144 +68,74 @@ public final class Libc {
 
   /** See {@code open(2)}. */
   public static int open(String path, int flags, int mode) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int) OPEN.invokeExact(state, Native.string(arena, path), flags, mode), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) -> (int) OPEN.invokeExact(state, Native.string(arena, path), flags, mode));
   }
 
   /** See {@code close(2)}. */
   public static int close(int fd) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((int) CLOSE.invokeExact(state, fd), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.call(state -> (int) CLOSE.invokeExact(state, fd));
   }
 
   /** See {@code read(2)}. */
   public static long read(int fd, MemorySegment buffer, long length) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((long) READ.invokeExact(state, fd, buffer, length), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callLong(state -> (long) READ.invokeExact(state, fd, buffer, length));
   }
 
   /** See {@code write(2)}. */
   public static long write(int fd, MemorySegment buffer, long length) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((long) WRITE.invokeExact(state, fd, buffer, length), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callLong(state -> (long) WRITE.invokeExact(state, fd, buffer, length));
   }
 
   /** See {@code pread(2)}. */
   public static long pread(int fd, MemorySegment buffer, long length, long offset) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((long) PREAD.invokeExact(state, fd, buffer, length, offset), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callLong(state -> (long) PREAD.invokeExact(state, fd, buffer, length, offset));
   }
 
   /** See {@code pwrite(2)}. */
   public static long pwrite(int fd, MemorySegment buffer, long length, long offset) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((long) PWRITE.invokeExact(state, fd, buffer, length, offset), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callLong(state -> (long) PWRITE.invokeExact(state, fd, buffer, length, offset));
   }
 
   /** See {@code fsync(2)}. */
   public static int fsync(int fd) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((int) FSYNC.invokeExact(state, fd), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.call(state -> (int) FSYNC.invokeExact(state, fd));
   }
 
   /** See {@code fdatasync(2)}. */
   public static int fdatasync(int fd) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((int) FDATASYNC.invokeExact(state, fd), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.call(state -> (int) FDATASYNC.invokeExact(state, fd));
   }
 
   /** See {@code ftruncate(2)}. */
   public static int ftruncate(int fd, long length) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((int) FTRUNCATE.invokeExact(state, fd, length), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.call(state -> (int) FTRUNCATE.invokeExact(state, fd, length));
   }
 
   /** See {@code fallocate(2)}. */
   public static int fallocate(int fd, int mode, long offset, long length) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((int) FALLOCATE.invokeExact(state, fd, mode, offset, length), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.call(state -> (int) FALLOCATE.invokeExact(state, fd, mode, offset, length));
   }
 
   /** See {@code lseek(2)}. */
   public static long lseek(int fd, long offset, int whence) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((long) LSEEK.invokeExact(state, fd, offset, whence), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callLong(state -> (long) LSEEK.invokeExact(state, fd, offset, whence));
   }
 
   /** See {@code sync_file_range(2)}. */
   public static int syncFileRange(int fd, long offset, long length, int flags) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int) SYNC_FILE_RANGE.invokeExact(state, fd, offset, length, flags), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.call(
+        state -> (int) SYNC_FILE_RANGE.invokeExact(state, fd, offset, length, flags));
   }
 
   /** See {@code setsid(2)}. */
   public static int setsid() {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((int) SETSID.invokeExact(state), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.call(state -> (int) SETSID.invokeExact(state));
   }
 
   /** See {@code umask(2)}. */
   public static int umask(int mask) {
-    try {
-      MemorySegment state = Native.state();
-      return Native.result((int) UMASK.invokeExact(state, mask), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.call(state -> (int) UMASK.invokeExact(state, mask));
   }
 
   /** Returns the attributes of an open file. */
@@ -217,21 +147,21 @@ public final class Libc {
   static FileStat stat(int directory, String path, int flags) throws ErrnoException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(FileStat.SIZE, 8);
-      MemorySegment state = Native.state();
       int r =
-          Native.result(
-              (int)
-                  STATX.invokeExact(
-                      state, directory, Native.string(arena, path), flags, STATX_BASIC, buffer),
-              state);
+          Native.call(
+              state ->
+                  (int)
+                      STATX.invokeExact(
+                          state,
+                          directory,
+                          Native.string(arena, path),
+                          flags,
+                          STATX_BASIC,
+                          buffer));
       if (r < 0) {
         throw new ErrnoException(-r, "stat " + PathBytes.display(path));
       }
       return FileStat.of(buffer);
-    } catch (ErrnoException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
     }
   }
 }

@@ -38,6 +38,37 @@ final class Native {
         Linker.Option.firstVariadicArg(firstVariadic));
   }
 
+  /** A downcall that leaves its errno in {@code state}. */
+  interface Call {
+    long invoke(MemorySegment state) throws Throwable;
+  }
+
+  /** A downcall whose arguments, such as strings, need memory for as long as it runs. */
+  interface ArenaCall {
+    int invoke(MemorySegment state, Arena arena) throws Throwable;
+  }
+
+  /** Returns the result of a call, or the negated errno where it is negative. */
+  static long callLong(Call call) {
+    MemorySegment state = state();
+    try {
+      return result(call.invoke(state), state);
+    } catch (Throwable e) {
+      throw unexpected(e);
+    }
+  }
+
+  /** As {@link #callLong}, for a function that returns an {@code int}. */
+  static int call(Call call) {
+    return (int) callLong(call);
+  }
+
+  static int callWithArena(ArenaCall call) {
+    try (Arena arena = Arena.ofConfined()) {
+      return call(state -> call.invoke(state, arena));
+    }
+  }
+
   static MemorySegment state() {
     return STATE.get();
   }

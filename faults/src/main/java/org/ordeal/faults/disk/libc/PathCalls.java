@@ -69,142 +69,94 @@ public final class PathCalls {
 
   /** See {@code mkdir(2)}. */
   public static int mkdir(String path, int mode) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result((int) MKDIR.invokeExact(state, Native.string(arena, path), mode), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) -> (int) MKDIR.invokeExact(state, Native.string(arena, path), mode));
   }
 
   /** See {@code mknod(2)}. */
   public static int mknod(String path, int mode, long device) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int) MKNOD.invokeExact(state, Native.string(arena, path), mode, device), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) -> (int) MKNOD.invokeExact(state, Native.string(arena, path), mode, device));
   }
 
   /** See {@code unlink(2)}. */
   public static int unlink(String path) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result((int) UNLINK.invokeExact(state, Native.string(arena, path)), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) -> (int) UNLINK.invokeExact(state, Native.string(arena, path)));
   }
 
   /** See {@code rmdir(2)}. */
   public static int rmdir(String path) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result((int) RMDIR.invokeExact(state, Native.string(arena, path)), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) -> (int) RMDIR.invokeExact(state, Native.string(arena, path)));
   }
 
   /** See {@code link(2)}. */
   public static int link(String existing, String path) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int) LINK.invokeExact(state, Native.string(arena, existing), Native.string(arena, path)),
-          state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) ->
+            (int)
+                LINK.invokeExact(
+                    state, Native.string(arena, existing), Native.string(arena, path)));
   }
 
   /** See {@code symlink(2)}. */
   public static int symlink(String target, String path) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int)
-              SYMLINK.invokeExact(state, Native.string(arena, target), Native.string(arena, path)),
-          state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) ->
+            (int)
+                SYMLINK.invokeExact(
+                    state, Native.string(arena, target), Native.string(arena, path)));
   }
 
   /** See {@code chmod(2)}. */
   public static int chmod(String path, int mode) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result((int) CHMOD.invokeExact(state, Native.string(arena, path), mode), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) -> (int) CHMOD.invokeExact(state, Native.string(arena, path), mode));
   }
 
   /** See {@code lchown(2)}. */
   public static int lchown(String path, int uid, int gid) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int) LCHOWN.invokeExact(state, Native.string(arena, path), uid, gid), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) -> (int) LCHOWN.invokeExact(state, Native.string(arena, path), uid, gid));
   }
 
   /** See {@code lsetxattr(2)}. */
   public static int lsetxattr(
       String path, String name, MemorySegment value, long length, int flags) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int)
-              LSETXATTR.invokeExact(
-                  state,
-                  Native.string(arena, path),
-                  Native.string(arena, name),
-                  value,
-                  length,
-                  flags),
-          state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) ->
+            (int)
+                LSETXATTR.invokeExact(
+                    state,
+                    Native.string(arena, path),
+                    Native.string(arena, name),
+                    value,
+                    length,
+                    flags));
   }
 
   /** See {@code lremovexattr(2)}. */
   public static int lremovexattr(String path, String name) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int)
-              LREMOVEXATTR.invokeExact(
-                  state, Native.string(arena, path), Native.string(arena, name)),
-          state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) ->
+            (int)
+                LREMOVEXATTR.invokeExact(
+                    state, Native.string(arena, path), Native.string(arena, name)));
   }
 
   /** See {@code renameat2(2)}, with absolute paths; flags 0 replaces. */
   public static int rename(String from, String to, int flags) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int)
-              RENAMEAT2.invokeExact(
-                  state,
-                  AT_FDCWD,
-                  Native.string(arena, from),
-                  AT_FDCWD,
-                  Native.string(arena, to),
-                  flags),
-          state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) ->
+            (int)
+                RENAMEAT2.invokeExact(
+                    state,
+                    AT_FDCWD,
+                    Native.string(arena, from),
+                    AT_FDCWD,
+                    Native.string(arena, to),
+                    flags));
   }
 
   /**
@@ -228,31 +180,21 @@ public final class PathCalls {
 
   /** Sets both times of a path, in nanoseconds since 1970; symbolic links not followed. */
   public static int setTimes(String path, long atime, long mtime) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int)
-              UTIMENSAT.invokeExact(
-                  state,
-                  AT_FDCWD,
-                  Native.string(arena, path),
-                  times(arena, atime, mtime),
-                  AT_SYMLINK_NOFOLLOW),
-          state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) ->
+            (int)
+                UTIMENSAT.invokeExact(
+                    state,
+                    AT_FDCWD,
+                    Native.string(arena, path),
+                    times(arena, atime, mtime),
+                    AT_SYMLINK_NOFOLLOW));
   }
 
   /** Sets both times of an open file, in nanoseconds since 1970. */
   public static int setTimes(int fd, long atime, long mtime) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int) FUTIMENS.invokeExact(state, fd, times(arena, atime, mtime)), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) -> (int) FUTIMENS.invokeExact(state, fd, times(arena, atime, mtime)));
   }
 
   private static MemorySegment times(Arena arena, long atime, long mtime) {
@@ -272,18 +214,14 @@ public final class PathCalls {
   public static String readlink(String path) throws ErrnoException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(4096);
-      MemorySegment state = Native.state();
       long r =
-          Native.result(
-              (long) READLINK.invokeExact(state, Native.string(arena, path), buffer, 4096L), state);
+          Native.callLong(
+              state ->
+                  (long) READLINK.invokeExact(state, Native.string(arena, path), buffer, 4096L));
       if (r < 0) {
         throw new ErrnoException((int) -r, "readlink " + PathBytes.display(path));
       }
       return PathBytes.latin1(buffer.asSlice(0, r).toArray(ValueLayout.JAVA_BYTE));
-    } catch (ErrnoException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
     }
   }
 
@@ -295,25 +233,20 @@ public final class PathCalls {
   public static byte[] getXattr(String path, String name) throws ErrnoException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(65536);
-      MemorySegment state = Native.state();
       long r =
-          Native.result(
-              (long)
-                  LGETXATTR.invokeExact(
-                      state,
-                      Native.string(arena, path),
-                      Native.string(arena, name),
-                      buffer,
-                      65536L),
-              state);
+          Native.callLong(
+              state ->
+                  (long)
+                      LGETXATTR.invokeExact(
+                          state,
+                          Native.string(arena, path),
+                          Native.string(arena, name),
+                          buffer,
+                          65536L));
       if (r < 0) {
         throw new ErrnoException((int) -r, "getxattr " + PathBytes.display(path));
       }
       return buffer.asSlice(0, r).toArray(ValueLayout.JAVA_BYTE);
-    } catch (ErrnoException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
     }
   }
 
@@ -321,18 +254,15 @@ public final class PathCalls {
   public static List<String> listXattr(String path) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(65536);
-      MemorySegment state = Native.state();
       long r =
-          Native.result(
-              (long) LLISTXATTR.invokeExact(state, Native.string(arena, path), buffer, 65536L),
-              state);
+          Native.callLong(
+              state ->
+                  (long) LLISTXATTR.invokeExact(state, Native.string(arena, path), buffer, 65536L));
       if (r <= 0) {
         return List.of();
       }
       String names = PathBytes.latin1(buffer.asSlice(0, r).toArray(ValueLayout.JAVA_BYTE));
       return List.of(names.split("\0"));
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
     }
   }
 
@@ -349,9 +279,8 @@ public final class PathCalls {
     List<String> names = new ArrayList<>();
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(65536, 8);
-      MemorySegment state = Native.state();
       while (true) {
-        long r = Native.result((long) GETDENTS64.invokeExact(state, fd, buffer, 65536L), state);
+        long r = Native.callLong(state -> (long) GETDENTS64.invokeExact(state, fd, buffer, 65536L));
         if (r < 0) {
           throw new ErrnoException((int) -r, "read directory " + PathBytes.display(path));
         }
@@ -367,10 +296,6 @@ public final class PathCalls {
           }
         }
       }
-    } catch (ErrnoException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
     } finally {
       Libc.close(fd);
     }
