@@ -11,7 +11,7 @@ public final class Binomial {
   private Binomial() {}
 
   /**
-   * The largest probability under which seeing so few hits is not too unlikely.
+   * Returns the upper confidence bound on the probability of a hit.
    *
    * @param hits 0 to trials
    * @param trials at least 0; of none, nothing is known and the bound is 1
@@ -34,7 +34,7 @@ public final class Binomial {
     return high;
   }
 
-  /** The probability of at most so many hits. */
+  /** Returns the probability of at most the given number of hits. */
   private static double atMost(int hits, int trials, double p) {
     double sum = 0;
     double logChoose = 0;

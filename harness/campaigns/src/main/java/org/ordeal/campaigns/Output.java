@@ -3,7 +3,7 @@ package org.ordeal.campaigns;
 /** The lines that a campaign prints. Thread-safe. */
 public interface Output {
 
-  /** Prints progress, for whoever waits. */
+  /** Prints a line of progress. */
   void say(String line);
 
   /** Prints a result. */

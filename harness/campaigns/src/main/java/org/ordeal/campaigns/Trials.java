@@ -117,7 +117,7 @@ public final class Trials {
   }
 
   /**
-   * Carries out one run of a campaign.
+   * Executes one run of a campaign.
    *
    * @throws ImpossibleException where the system cannot be run in this way
    * @throws InterruptedException where the user asked to stop; a run that has a verdict keeps it
@@ -126,7 +126,7 @@ public final class Trials {
     return run(() -> prepare(plan, Progress.silent()).execute(invocation, pool));
   }
 
-  /** Applies the rules for stopping to a run that another class carries out. */
+  /** Applies the rules for stopping to a run that another class executes. */
   public RunOutcome run(Trial<RunOutcome> trial) throws InterruptedException {
     stopIfAsked();
     RunOutcome outcome = trial.run();

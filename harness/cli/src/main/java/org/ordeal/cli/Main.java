@@ -108,7 +108,8 @@ public final class Main implements Runnable {
   }
 
   /**
-   * An error that nobody handles ends a JVM with 1, which here means that a promise was broken.
+   * Runs a command and catches errors: an uncaught error would exit with 1, which means that a
+   * promise was broken.
    *
    * @param command gives the exit code
    */
@@ -116,7 +117,7 @@ public final class Main implements Runnable {
     try {
       return command.getAsInt();
     } catch (OutOfMemoryError exhausted) {
-      // A constant: there may be no room for more.
+      // A constant message: there may be no memory left to build one.
       err.println(NO_MEMORY);
       return ExitCode.ENVIRONMENT.number();
     } catch (RuntimeException | Error unforeseen) {

@@ -11,7 +11,7 @@
  * <pre>
  *   cases/AREA.yaml --&gt; CaseRun --&gt; AnswerView --&gt; Recorder --&gt; answers/AREA.json
  *                                       |                            |
- *                                       +--------------&gt; AnswerComparison+
+ *                                       +---&gt; AnswerComparison &lt;-----+
  * </pre>
  */
 @NullMarked

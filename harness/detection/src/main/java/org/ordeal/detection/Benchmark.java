@@ -16,7 +16,7 @@ import org.ordeal.model.store.Documents;
  */
 public final class Benchmark {
 
-  /** Carries out one run. */
+  /** Executes one run. */
   @FunctionalInterface
   public interface Runs {
     /**
@@ -34,7 +34,7 @@ public final class Benchmark {
   private final Consumer<String> progress;
 
   /**
-   * Makes a benchmark, or goes on with one.
+   * Creates or resumes a benchmark.
    *
    * @param digest gives that of the harness and the reference broker, as they are on the disk now
    * @param progress takes a line for whoever waits

@@ -48,7 +48,7 @@ record LibraryCache(Path directory, List<Path> broker) {
   }
 
   /**
-   * Makes the cache unless it is there. A failure is told in {@code training.log}. For one thread
+   * Makes the cache unless it is there. A failure is logged in {@code training.log}. For one thread
    * of each process.
    */
   void train() throws IOException, InterruptedException {

@@ -60,7 +60,7 @@ public final class MutantProvider implements SystemProvider {
     return ReferenceProvider.home().resolve("reference-broker/target/mutants");
   }
 
-  /** Trains the cache where the harness has one itself: a few runs in a test do not repay it. */
+  /** Trains the cache only if the harness itself uses a cache: a few test runs do not repay it. */
   private static LibraryCache cache(SystemUnderTest sound, Consumer<String> progress) {
     LibraryCache cache =
         new LibraryCache(

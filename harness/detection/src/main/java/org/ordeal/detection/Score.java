@@ -16,7 +16,9 @@ public record Score(Subject subject, List<Trial> trials) {
     trials = List.copyOf(trials);
   }
 
-  /** Returns the best outcome of a mutant, and the worst of a control: only all runs are quiet. */
+  /**
+   * Returns the best outcome of a mutant, and the worst of a control: all its runs must be quiet.
+   */
   public Outcome outcome() {
     List<Outcome> outcomes = trials.stream().map(Trial::outcome).toList();
     if (outcomes.contains(Outcome.FALSE_ALARM)) {
@@ -32,7 +34,7 @@ public record Score(Subject subject, List<Trial> trials) {
     return outcome() == Outcome.CAUGHT || outcome() == Outcome.QUIET;
   }
 
-  /** The table of mutants or of controls in Markdown. */
+  /** Returns the table of mutants or of controls in Markdown. */
   public static String table(List<Score> scores) {
     StringBuilder text = new StringBuilder();
     List<Score> mutants = scores.stream().filter(score -> !score.subject.control()).toList();

@@ -40,7 +40,7 @@ public record Subject(
     code = Objects.requireNonNullElse(code, new Code(List.of(), ""));
   }
 
-  /** Returns whether nothing is wrong with it. */
+  /** Returns whether the subject is a control, which has no bug. */
   public boolean control() {
     return anomalies.isEmpty();
   }
@@ -102,7 +102,7 @@ public record Subject(
       faults = List.copyOf(Objects.requireNonNullElse(faults, List.of()));
     }
 
-    /** The schedule, for a seed that decides what it leaves open. */
+    /** Returns the schedule, for a seed that decides what it leaves open. */
     public Schedule schedule(long seed) {
       return new Schedule(seed, seconds * 1_000L, faults.stream().map(Step::entry).toList());
     }

@@ -131,7 +131,7 @@ public final class Judge {
       throws IOException {
     Exposure exposure = Exposure.of(history, evidence.faults());
     Excuses excuses = Excuses.of(info).in(exposure.groups());
-    // Of a load that never began, the harness's doubts say more than the checks could.
+    // If the load never began, the harness's doubts explain more than the checks could.
     Map<String, CheckResult> found =
         new TreeMap<>(
             exposure.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
@@ -145,7 +145,7 @@ public final class Judge {
     }
     List<Doubt> doubts = doubts(exposure);
     if (!found.isEmpty() || !doubts.isEmpty()) {
-      // Beside other checks only: that a disk is one proves nothing of what runs on it.
+      // Only beside other checks: a correct disk proves nothing about the system that runs on it.
       evidence.proofs().forEach(proof -> found.put(proof.check(), proof));
     }
     Judgement judgement = weigh(excuses, found, missing, doubts);
@@ -208,16 +208,15 @@ public final class Judge {
     exposure
         .truncated()
         .ifPresent(why -> doubts.add(new Doubt(Doubt.Kind.INCOMPLETE_HISTORY, why)));
-    // Where the harness has failed, that explains what was not at stake.
+    // A failure of the harness already explains why too little was tested.
     return doubts.isEmpty()
         ? exposure.doubts(info.criteria().floor(), checks.names().contains(CONSUMPTION))
         : doubts;
   }
 
   /**
-   * Judges a second time what failed over reads, where the system may answer them with what it held
-   * a moment ago: what remains is more than that. Where that cannot be decided, nothing but late
-   * answers proves no failure.
+   * Rechecks failed read checks if the system may return slightly stale data: anomalies that remain
+   * exceed that allowance. If the recheck is undecided, stale reads alone prove no failure.
    */
   private CheckResult withLateReads(CheckResult result, Excuses excuses, CheckBudget budget) {
     Unpromised entry = excuses.ofReads(result.check()).orElse(null);
@@ -261,7 +260,7 @@ public final class Judge {
     try {
       return Availability.of(history).unavailability();
     } catch (IllegalArgumentException malformed) {
-      return List.of(); // the check of availability has met the same, and says so
+      return List.of(); // the availability check hits the same error, and reports it
     }
   }
 }

@@ -20,7 +20,7 @@ import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.promise.Excuses;
 
 /**
- * The verdict of a run and why.
+ * The verdict of a run, with its reasons.
  *
  * <p>A failure outweighs a doubt, which outweighs a pass, unless a fault disk did what no local
  * disk does: then there is no verdict. Two things soften that. A check whose findings all have an
@@ -40,7 +40,7 @@ public record Judgement(
     List<Failure> failures,
     List<Doubt> doubts) {
 
-  /** Anomalies that an incomplete drain reports of messages that are there. */
+  /** Anomalies that an incomplete drain causes although the messages exist. */
   private static final Set<AnomalyKind> FOLLOW_FROM_NOT_READING =
       EnumSet.of(
           AnomalyKind.LOST,
@@ -86,7 +86,7 @@ public record Judgement(
     List<CheckResult> failed = new ArrayList<>();
     List<CheckResult> excused = new ArrayList<>();
     Set<String> excuses = new LinkedHashSet<>();
-    // What the harness knows of itself explains more than what the checks miss in consequence.
+    // The harness's own doubts come first: the doubts of checks are often their consequence.
     List<Doubt> doubts = new ArrayList<>(evidence.doubts());
     boolean read = doubts.stream().map(Doubt::kind).noneMatch(NOT_READ::contains);
     new TreeMap<>(evidence.checks())
@@ -123,11 +123,11 @@ public record Judgement(
       doubts.add(new Doubt(Doubt.Kind.UNDECIDED_CHECK, "No check was run."));
     }
     Causes causes = new Causes(evidence.faults(), evidence.missing());
-    // What became of the messages comes first: that a node stays behind may follow from it.
+    // Findings about messages come first: an unrecovered node may be their consequence.
     List<Failure> failures = new ArrayList<>(causes.of(failed));
     failures.addAll(causes.ofUnrecovered(evidence.unrecovered()));
     if (failures.isEmpty()) {
-      // No sentence was found for it: it is a failure all the same.
+      // No cause was described, but it is still a failure.
       failed.forEach(check -> failures.add(new Failure(sentence(check.reason()), Map.of())));
     }
     List<Doubt> unlikeReality = DiskFacts.doubts(evidence.faults());
@@ -152,7 +152,7 @@ public record Judgement(
     return new Judgement(Verdict.PASS, reason, checks, failures, doubts);
   }
 
-  /** Leaves out what is permitted beside a failure. Missing messages are told all together. */
+  /** Leaves out what is permitted beside a failure. Missing messages are reported together. */
   private static CheckResult unexcused(CheckResult result, Evidence evidence) {
     Set<AnomalyKind> wrong = Causes.anomalies(result);
     wrong.removeIf(
@@ -180,7 +180,7 @@ public record Judgement(
             .formatted(fault.fault(), result.reason()));
   }
 
-  /** Permits what was found; where not all was judged, there may be more. */
+  /** Marks the findings as permitted; an incomplete check may have missed further findings. */
   private static CheckResult permitted(CheckResult result, String excuse) {
     String found = "%s This is permitted: %s".formatted(sentence(result.reason()), excuse);
     String doubt = result.doubt();

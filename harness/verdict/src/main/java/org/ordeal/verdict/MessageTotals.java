@@ -27,10 +27,10 @@ final class MessageTotals {
 
   /**
    * Returns the counts of the check that accounts for every message. Without it the largest count
-   * of any check stands: what consumers miss is lost, or unreadable if a log holds it, and where a
+   * of any check is used: what consumers miss is lost, or unreadable if a log holds it, and where a
    * check could not judge, the rest is undecided.
    *
-   * @param attempted sends in the history; stands where no check counted
+   * @param attempted sends in the history; used where no check counted
    * @param acknowledged those that certainly took effect
    */
   static MessageCounts of(Map<String, CheckResult> checks, long attempted, long acknowledged) {

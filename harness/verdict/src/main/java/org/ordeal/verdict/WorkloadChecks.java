@@ -36,7 +36,7 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
   }
 
   /**
-   * Judges a history by one check. One that breaks, or that passes a history of which it judged
+   * Judges a history by one check. A check that throws, or that passes a history of which it judged
    * nothing, is unknown.
    *
    * @throws IOException if the history cannot be read

@@ -1,6 +1,6 @@
 /**
  * The verdict of a run, derived from its directory alone. {@link org.ordeal.verdict.Judge} is the
- * only way to one: {@code run}, {@code audit}, {@code check} and {@code gate} all ask it.
+ * only source of verdicts: {@code run}, {@code audit}, {@code check} and {@code gate} all ask it.
  */
 @NullMarked
 package org.ordeal.verdict;

@@ -11,15 +11,15 @@ import org.ordeal.campaigns.compare.Ratio.Change;
 import org.ordeal.model.store.RunCost;
 
 /**
- * Times of two systems under the same load, and what they say. One that refuses sends answers the
- * others sooner: how many it takes for a message counts like a time.
+ * Comparison of the times of two systems under the same load. A system that refuses sends answers
+ * the remaining sends sooner, so the number of sends per message is compared too.
  *
  * @param times one for each kind of time; unknown where a run did not measure it
  * @param margin factor within which two systems count as equally fast
  */
 public record Comparison(List<Compared> times, double margin) {
 
-  /** Of two-sided intervals. */
+  /** Confidence level of the two-sided intervals. */
   public static final double CONFIDENCE = 0.95;
 
   /** Shorter outages are gaps between operations. */
@@ -82,7 +82,7 @@ public record Comparison(List<Compared> times, double margin) {
         .toArray();
   }
 
-  /** Returns what all times say together: one that is slower decides, then one that is unknown. */
+  /** Returns the overall result: any slower time decides, then any unknown time. */
   public Change change() {
     List<Change> changes = times.stream().map(time -> time.ratio().change(margin)).toList();
     if (changes.contains(Change.SLOWER)) {

@@ -17,7 +17,7 @@ import org.ordeal.workloads.Workloads;
  * Number of pairs of properties of a situation that were tested.
  *
  * @param tested pairs that a fault with evidence has shown
- * @param possible all pairs; a fault and a role that it cannot hit are none
+ * @param possible all pairs; a fault and a role that it cannot hit do not count
  */
 public record Coverage(int tested, int possible) {
 

@@ -41,7 +41,7 @@ public record Build(String system, String digest, String from, String to, int ru
     return started.substring(0, Math.min(DATE_LETTERS, started.length()));
   }
 
-  /** Returns the builds of these runs, that of the newest run first. */
+  /** Returns the builds of these runs, newest first. */
   static List<Build> all(Collection<StoredRun> runs) {
     Map<String, List<StoredRun>> byDigest = new TreeMap<>();
     for (StoredRun run : runs) {

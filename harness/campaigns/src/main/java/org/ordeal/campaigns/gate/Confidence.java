@@ -9,7 +9,10 @@ final class Confidence {
 
   private Confidence() {}
 
-  /** Returns the share of runs that may lose messages although so many did not; 1 for no run. */
+  /**
+   * Returns the share of runs that may lose messages given a number of runs without a loss; 1 for
+   * no run.
+   */
   static double share(int runs) {
     return Binomial.upperBound(0, runs, LEVEL);
   }

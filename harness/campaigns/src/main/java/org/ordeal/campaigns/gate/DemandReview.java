@@ -9,7 +9,7 @@ import org.ordeal.campaigns.gate.KnownFindings.Answer;
 import org.ordeal.history.Verdict;
 
 /**
- * Holds runs against single demands of a policy.
+ * Checks runs against single demands of a policy.
  *
  * @param known failures that do not close the gate
  * @param findings takes the outcome of each demand
@@ -81,8 +81,8 @@ record DemandReview(KnownFindings known, List<Finding> findings) {
   }
 
   /**
-   * Refuses a run that cannot tell whether messages are lost, where that was the question. What
-   * nodes have that are known not to come back is no question.
+   * Rejects a run that cannot tell whether messages were lost, if the demand is about losses.
+   * Messages on nodes that a known finding leaves unrecovered are exempt.
    */
   private boolean decided(int line, String what, StoredRun run) {
     long undecided = run.results().messages().undecided();
@@ -179,8 +179,8 @@ record DemandReview(KnownFindings known, List<Finding> findings) {
   }
 
   /**
-   * A control may lose what is not promised. Held to more than that by {@code --require keeps} it
-   * fails as it should; a failure by what is documented is a broken promise here as anywhere.
+   * Returns whether a run can serve as a positive control. It may fail only because of {@code
+   * --require keeps}; a run that breaks its documented promise is a real failure.
    */
   private static boolean mayBeControl(StoredRun run) {
     return switch (run.results().verdict()) {

@@ -18,7 +18,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 
-/** Weighs stored runs against a policy. Stateless; safe for use by several threads. */
+/** Checks stored runs against a policy. Stateless; safe for use by several threads. */
 public final class Gate {
 
   /**
@@ -34,11 +34,11 @@ public final class Gate {
       int line, boolean held, String sentence, @Nullable String run, @Nullable String known) {}
 
   /**
-   * The decision.
+   * The decision on a release.
    *
    * @param policy name of the policy
    * @param open whether the release passes
-   * @param runs how many runs were weighed
+   * @param runs how many runs were checked
    * @param judged the builds that were judged; one for each system that the policy names
    * @param leftOut the builds whose runs were left out
    * @param comparedWith the builds of the baseline
@@ -63,7 +63,7 @@ public final class Gate {
   }
 
   /**
-   * Weighs runs.
+   * Checks runs against a policy.
    *
    * @param policyFile the policy
    * @param runs directories of runs, or of stores

@@ -199,7 +199,9 @@ record KnownFindings(List<KnownFinding> findings, LocalDate today) {
                                     : found(check, kind))));
   }
 
-  /** Accepts faults of these names, unless they left no evidence or hit no broker or controller. */
+  /**
+   * Returns a filter for faults of these names that left evidence and hit a broker or controller.
+   */
   private static Predicate<Explanation.Candidate> named(Set<String> faults, StoredRun run) {
     return fault ->
         faults.contains(fault.fault())

@@ -12,7 +12,7 @@ import org.ordeal.campaigns.gate.Gate.Finding;
 import org.ordeal.model.store.RunCost;
 
 /**
- * Holds the times of runs against the limits of a demand. Single runs scatter, and the worst of
+ * Checks the times of runs against the limits of a demand. Single runs scatter, and the worst of
  * many scatters most, so medians of like runs are compared.
  *
  * @param demand the demand
@@ -86,7 +86,9 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
                 factor));
   }
 
-  /** A slower build gets a lighter load from its warm-up, and may then answer just as fast. */
+  /**
+   * Compares the rates too: a slower build gets a lighter load, and may then answer just as fast.
+   */
   private void compareLoads(LikeRuns like, double rate, double factor, double before) {
     if (rate * Math.max(1, factor) < before) {
       refuse(

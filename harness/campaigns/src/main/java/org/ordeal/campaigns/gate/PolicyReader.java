@@ -36,7 +36,7 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** Reads a policy and keeps its line numbers. Every mistake is told with its line. */
+/** Reads a policy and keeps its line numbers. Every mistake is reported with its line. */
 final class PolicyReader {
   private static final Set<String> SCOPE =
       Set.of("workload", "system", "topology", "flush", "runtime", "faults");
@@ -61,7 +61,7 @@ final class PolicyReader {
   /**
    * Reads a policy file.
    *
-   * @throws UsageException if it is missing or does not say what a policy says
+   * @throws UsageException if it is missing or is not a valid policy
    */
   static Policy read(Path path) {
     String text;
@@ -207,7 +207,7 @@ final class PolicyReader {
     throw error(node, "one word is expected here");
   }
 
-  /** Reads a name and refuses one that nothing has. */
+  /** Reads a name and rejects it if it is unknown. */
   private String name(Node node, Function<String, Optional<String>> complaint) {
     return checked(node, text(node).strip(), complaint);
   }
@@ -277,7 +277,7 @@ final class PolicyReader {
         return OptionalDouble.of(number);
       }
     } catch (NumberFormatException e) {
-      // told below
+      // reported below
     }
     throw error(node, "%s is expected, not '%s'".formatted(what, text(node)));
   }
@@ -302,7 +302,7 @@ final class PolicyReader {
         return OptionalDouble.of(amount * unit);
       }
     } catch (NumberFormatException e) {
-      // told below
+      // reported below
     }
     throw error(node, "a time such as 250ms or 10s is expected, not '%s'".formatted(text));
   }

@@ -113,7 +113,7 @@ record StoredRun(Path path, RunInfo info, Results results) {
 
   /**
    * Returns whether {@code ordeal reproduce} or {@code ordeal detect} keeps its runs here. The name
-   * alone does not tell: somebody may have called a directory with failed runs so.
+   * alone does not tell: a user's directory of failed runs may have the same name.
    */
   private static boolean brokenOnPurpose(Path directory) {
     return switch (directory.getFileName().toString()) {

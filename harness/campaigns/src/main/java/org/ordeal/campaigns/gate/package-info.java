@@ -5,7 +5,7 @@
  * often enough and never been broken, a positive control that must have been shown, a limit on
  * unavailability or latency. {@link org.ordeal.campaigns.gate.Policy} keeps the line number of each
  * demand, so that a refusal names the line and the run. {@link org.ordeal.campaigns.gate.Gate}
- * weighs the runs. Nothing passes by absence: a demand for which there is no run has failed, and so
+ * checks the runs. Nothing passes by absence: a demand for which there is no run has failed, and so
  * has one for which a run is {@code unknown}.
  */
 @NullMarked

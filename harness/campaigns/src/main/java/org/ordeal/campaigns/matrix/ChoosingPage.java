@@ -16,8 +16,8 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.reports.MatrixReport.Cost;
 
 /**
- * Page for whoever must choose a topology and a flush mode: what each lost under which fault, and
- * what it costs. Written in Markdown.
+ * Page that helps to choose a topology and a flush mode: what each lost under which fault, and what
+ * it costs. Written in Markdown.
  *
  * <p>Unlike a {@link MatrixSummary}, it takes what several builds of Ordeal measured, and names
  * each: a table over hours of runs is seldom measured by one commit.
@@ -214,7 +214,7 @@ public final class ChoosingPage {
     return String.join("; ", phrases);
   }
 
-  /** Returns what became of the messages: the worst that any of the runs showed comes first. */
+  /** Returns the outcome for the messages, beginning with the worst result of any run. */
   private static String outcome(Collection<MatrixEntry> runs) {
     long losing = runs.stream().filter(run -> run.lost() > 0).count();
     long gone = runs.stream().filter(run -> run.unrecovered() > 0).count();

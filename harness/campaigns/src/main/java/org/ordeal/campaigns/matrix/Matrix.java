@@ -21,7 +21,7 @@ import org.ordeal.history.Verdict;
 /** Runs the cells of a matrix and keeps an entry of each run. For one use. */
 public final class Matrix {
 
-  /** Carries out one run of one cell. */
+  /** Executes one run of one cell. */
   @FunctionalInterface
   public interface Trial {
     /** Runs; a cell that cannot be run gives an entry without a verdict. */
@@ -43,12 +43,12 @@ public final class Matrix {
   }
 
   /**
-   * Runs what has no conclusive entry of this configuration yet. What the directory was to measure
-   * in the same configuration before stays planned.
+   * Runs what has no conclusive entry of this configuration yet. Earlier planned runs of the same
+   * configuration stay in the plan.
    *
    * @param parallel runs at once
    * @return the plan that the directory has now
-   * @throws InterruptedException where it was broken off
+   * @throws InterruptedException where it was interrupted
    */
   public MatrixPlan run(MatrixPlan wanted, int parallel) throws InterruptedException {
     directory
@@ -133,7 +133,7 @@ public final class Matrix {
     }
   }
 
-  /** A run that proved nothing is done again when the matrix goes on, and so is one left out. */
+  /** Returns whether a run is done. Inconclusive and skipped runs are repeated when resuming. */
   private boolean done(MatrixRun run, MatrixPlan plan) {
     Verdict verdict =
         directory.entry(run, plan.configuration()).map(MatrixEntry::verdict).orElse(null);

@@ -17,7 +17,7 @@ import org.ordeal.model.run.FaultRequest;
  */
 public record MatrixCell(Topology topology, Flush flush, String fault) {
 
-  /** The columns where nobody says otherwise. */
+  /** The default columns. */
   public static final List<String> FAULTS =
       List.of(
           "kill:one",
@@ -30,7 +30,7 @@ public record MatrixCell(Topology topology, Flush flush, String fault) {
           "disk-error",
           "disk-full");
 
-  /** The faults that are injected together, as {@code --faults} takes them. */
+  /** Returns the faults that are injected together, as {@code --faults} takes them. */
   public List<String> words() {
     return Arrays.asList(fault.split("\\+"));
   }
@@ -45,7 +45,7 @@ public record MatrixCell(Topology topology, Flush flush, String fault) {
 
   /** Returns a file name for a seed of this cell in a configuration, and for no other run. */
   String fileName(String configuration, long seed) {
-    // Attributes have letters that no file name should: what the name leaves out is in the hash.
+    // Attributes may have characters that are unsafe in file names; the hash covers them.
     String hash = fault.matches("[a-z0-9:+-]*") ? "" : "-%08x".formatted(fault.hashCode());
     return "%s-%s-%s%s-%d-%08x.json"
         .formatted(

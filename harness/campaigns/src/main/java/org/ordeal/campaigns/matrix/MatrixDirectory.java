@@ -26,7 +26,7 @@ public record MatrixDirectory(Path path) {
     return path.resolve("plan.json");
   }
 
-  /** Returns where the plan of a configuration is kept while that of another one holds. */
+  /** Returns where the plan of a configuration is kept while another plan is current. */
   private Path planFile(String configuration) {
     return path.resolve("plan-%08x.json".formatted(configuration.hashCode()));
   }
@@ -40,9 +40,9 @@ public record MatrixDirectory(Path path) {
   }
 
   /**
-   * Keeps every other holder out, in this process and in others.
+   * Locks the directory against other users, in this process and in other processes.
    *
-   * @throws UsageException where somebody holds it
+   * @throws UsageException if it is already locked
    */
   public Hold hold() {
     try {
@@ -75,8 +75,8 @@ public record MatrixDirectory(Path path) {
   }
 
   /**
-   * A directory held; it ends with the process at the latest. Its file stays, since one that is
-   * removed could be held twice.
+   * A lock on the directory, released at process exit at the latest. The lock file stays: removing
+   * it would allow two holders.
    */
   public record Hold(FileLock lock) implements AutoCloseable {
     @Override
@@ -89,7 +89,7 @@ public record MatrixDirectory(Path path) {
     }
   }
 
-  /** Removes what was said of it, until it is said anew. */
+  /** Removes the report files until they are written again. */
   public void removeReport() {
     try {
       for (String name : MatrixSummary.FILES) {
@@ -123,10 +123,10 @@ public record MatrixDirectory(Path path) {
   }
 
   /**
-   * Adds to what is to be measured. A plan of another configuration is laid aside: it and its
-   * entries count no more, and do again when that configuration is measured again.
+   * Adds to what is to be measured. A plan of another configuration is set aside: it and its
+   * entries do not count until that configuration is measured again.
    *
-   * @return the plan that holds now
+   * @return the current plan
    */
   MatrixPlan add(MatrixPlan plan) {
     Optional<MatrixPlan> holding = plan();
@@ -148,7 +148,7 @@ public record MatrixDirectory(Path path) {
     Documents.save(planFile(), plan);
   }
 
-  /** Returns the result of a run; empty where it was not carried out in this configuration. */
+  /** Returns the result of a run; empty where it was not executed in this configuration. */
   Optional<MatrixEntry> entry(MatrixRun run, String configuration) {
     return read(file(run, configuration), MatrixEntry.class)
         .filter(entry -> configuration.equals(entry.configuration()));
@@ -164,7 +164,7 @@ public record MatrixDirectory(Path path) {
         "The matrix cannot be written to %s: %s.".formatted(path, cause.getMessage()), cause);
   }
 
-  /** The entries of a plan's share, in the plan's order. */
+  /** Returns the entries of a plan's share, in the plan's order. */
   List<MatrixEntry> entries(MatrixPlan plan) {
     return plan.share().stream().flatMap(run -> entry(run, plan.configuration()).stream()).toList();
   }
@@ -187,10 +187,7 @@ public record MatrixDirectory(Path path) {
     }
   }
 
-  /**
-   * Directories of the runs that its entries stand for: not those that were done again, nor such as
-   * were broken off.
-   */
+  /** Returns the run directories of the entries, without superseded and interrupted runs. */
   public List<Path> runs() {
     return entries(requirePlan()).stream()
         .map(MatrixEntry::run)

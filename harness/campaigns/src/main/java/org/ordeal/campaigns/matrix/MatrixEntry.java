@@ -73,7 +73,7 @@ public record MatrixEntry(
     return followerOnly == null ? 0 : followerOnly;
   }
 
-  /** The same entry in another matrix directory; both paths are absolute. */
+  /** Returns the same entry in another matrix directory; both paths are absolute. */
   MatrixEntry seenFrom(Path directory, Path before) {
     String path =
         run == null ? null : directory.relativize(before.resolve(run).normalize()).toString();

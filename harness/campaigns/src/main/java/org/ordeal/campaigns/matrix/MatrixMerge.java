@@ -23,10 +23,10 @@ public final class MatrixMerge {
   private MatrixMerge() {}
 
   /**
-   * Merges into a directory. Of several entries of one run the worst stays: a promise that was
-   * broken once is broken, whatever another attempt came to; what was conclusive outweighs what was
-   * not; of one verdict, the more that did not come back, then the more that was lost, the worse.
-   * Entries that the target holds already count as one more share.
+   * Merges into a directory. Of several entries of one run the worst is kept: a failure outweighs a
+   * pass, and a pass outweighs an inconclusive run; among equal verdicts, more unrecovered nodes
+   * are worse, then more lost messages. Entries that the target holds already count as one more
+   * share.
    *
    * @throws UsageException where a source is no matrix, or one of another configuration; nothing is
    *     written then

@@ -8,7 +8,7 @@ import org.ordeal.model.failure.UsageException;
 
 /**
  * Plan of a matrix: {@code plan.json} of its directory. Without it nobody could tell a run that was
- * never carried out from one that was never wanted.
+ * never executed from one that was never wanted.
  *
  * @param system the system under test
  * @param configuration what all runs have in common, as a line for people; entries are summed up
@@ -27,7 +27,7 @@ public record MatrixPlan(
   }
 
   /**
-   * Refuses a share that there is not.
+   * Rejects a shard number that is out of range.
    *
    * @throws UsageException with a sentence
    */
@@ -39,7 +39,7 @@ public record MatrixPlan(
     }
   }
 
-  /** The runs of this machine's share. */
+  /** Returns the runs of this machine's share. */
   public List<MatrixRun> share() {
     return IntStream.range(0, runs.size())
         .filter(i -> i % shards == shard - 1)
@@ -57,7 +57,7 @@ public record MatrixPlan(
     return new MatrixPlan(system, configuration, runs, 1, 1);
   }
 
-  /** The runs of both, in the place of this; of two shares of one matrix, the whole matrix. */
+  /** Returns a plan with the runs of both plans; two shares of one matrix give the whole matrix. */
   MatrixPlan with(MatrixPlan other) {
     Set<MatrixRun> both = new LinkedHashSet<>(runs);
     both.addAll(other.runs);

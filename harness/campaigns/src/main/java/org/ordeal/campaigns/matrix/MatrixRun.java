@@ -1,4 +1,3 @@
 package org.ordeal.campaigns.matrix;
 
-/** One run of a matrix. */
 public record MatrixRun(MatrixCell cell, long seed) {}

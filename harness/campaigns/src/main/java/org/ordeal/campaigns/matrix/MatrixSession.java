@@ -17,8 +17,8 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.MatrixReport;
 
 /**
- * One call of {@code ordeal matrix} at work on its directory, which it has to itself: it adds to
- * it, and says what it holds then.
+ * One invocation of {@code ordeal matrix}: locks the directory, adds entries, and writes the
+ * report.
  *
  * @param json whether standard output gets {@code matrix.json}
  * @param startedAt wall-clock time of the call
@@ -27,14 +27,14 @@ public record MatrixSession(
     Output output, MatrixDirectory matrix, boolean json, Instant startedAt) {
 
   /**
-   * Carries out what is wanted and was not yet. The report is written whatever ends it: a promise
-   * that was broken by then is one, though a later run could not be carried out.
+   * Executes the planned runs that have no entry yet. The report is always written, so that a
+   * broken promise is reported even if a later run cannot be executed.
    *
    * @param parallel runs at once
    */
   public ExitCode run(Matrix.Trial trial, MatrixPlan wanted, int parallel) {
     try (MatrixDirectory.Hold _ = matrix.hold()) {
-      // A harness that is killed must not leave what an earlier call said.
+      // A harness that is killed must not leave a stale report behind.
       matrix.removeReport();
       try {
         new Matrix(matrix, trial, output::say).run(wanted, parallel);
@@ -53,7 +53,7 @@ public record MatrixSession(
 
   /** Puts the entries of other directories into this one. */
   public ExitCode merge(List<Path> sources) {
-    // Before the directory is held, and so made.
+    // Check first: locking the directory creates it.
     MatrixMerge.check(matrix, sources);
     try (MatrixDirectory.Hold _ = matrix.hold()) {
       MatrixMerge.into(matrix, sources);
@@ -71,7 +71,9 @@ public record MatrixSession(
     }
   }
 
-  /** A defect of Ordeal with its stack trace, of which nobody else will be told. */
+  /**
+   * Describes a failure; a defect of Ordeal gets its stack trace, which is printed nowhere else.
+   */
   private static String sentence(Throwable failed) {
     if (failed instanceof OrdealException known) {
       return String.valueOf(known.getMessage());

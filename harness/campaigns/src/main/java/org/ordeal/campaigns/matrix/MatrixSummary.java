@@ -23,7 +23,7 @@ import org.ordeal.reports.MatrixReport;
 import org.ordeal.reports.MatrixReport.Cell;
 import org.ordeal.reports.MatrixReport.Outcome;
 
-/** From entries to the report of a matrix: JSON, JUnit XML, HTML, and the exit code. */
+/** Builds the report of a matrix from its entries: JSON, JUnit XML, HTML, and the exit code. */
 public final class MatrixSummary {
 
   /** Files that {@link #write} writes. */
@@ -82,7 +82,8 @@ public final class MatrixSummary {
         ran.stream().filter(e -> e.verdict() != Verdict.UNKNOWN).toList();
     int inconclusive = ran.size() - conclusive.size();
     boolean keeps = !ran.isEmpty() && ran.stream().allMatch(MatrixEntry::keeps);
-    // A system that does not come back has lost what it acknowledged, whoever could count it.
+    // A system that does not come back has lost what it acknowledged, even if the loss cannot be
+    // counted.
     int losing = (int) conclusive.stream().filter(e -> e.lost() > 0 || e.unrecovered() > 0).count();
     Outcome outcome;
     String note = "";

@@ -18,7 +18,7 @@ public record ClusterTrials(
     Trials trials, RunSpec request, Invocation invocation, Signature signature)
     implements Reproducer.Trial {
 
-  /** A candidate that no cluster can carry out proves nothing. */
+  /** Runs a candidate; the result is inconclusive if no cluster can execute it. */
   @Override
   public Attempt run(Candidate candidate) throws InterruptedException {
     long begun = System.nanoTime();

@@ -15,7 +15,7 @@ public record Frequency(int failures, int runs) {
   /** One-sided level of each bound: 95 % lie between the two. */
   private static final double LEVEL = 0.975;
 
-  /** Chance to take a fault for needed that is not. */
+  /** Probability of wrongly deciding that a fault is needed. */
   private static final double ERROR = 0.05;
 
   public Frequency {

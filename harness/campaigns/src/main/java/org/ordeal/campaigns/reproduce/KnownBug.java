@@ -50,7 +50,7 @@ public record KnownBug(
    */
   public record WrongAnswer(String id, Map<String, String> properties) implements Symptom {}
 
-  /** Returns all, in the order of the file. */
+  /** Returns all known bugs, in the order of the file. */
   public static List<KnownBug> all() {
     try (InputStream text = KnownBug.class.getResourceAsStream(FILE)) {
       Object yaml = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);

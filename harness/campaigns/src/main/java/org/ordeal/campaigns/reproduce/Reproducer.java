@@ -52,11 +52,10 @@ public final class Reproducer {
   /** A candidate and how often it is known to fail. */
   private record Known(Candidate candidate, Frequency frequency) {}
 
-  /** Results of a run, in respect of the failure that is looked for. */
+  /** Result of a run with respect to the failure that is searched for. */
   public enum Result {
-    /** The failure occurred. */
     FAILED,
-    /** It did not. */
+    /** The failure did not occur. */
     HELD,
     /** The run proved nothing. */
     INCONCLUSIVE
@@ -74,7 +73,7 @@ public final class Reproducer {
     }
   }
 
-  /** Carries a candidate out once. */
+  /** Executes a candidate once. */
   @FunctionalInterface
   public interface Trial {
     /**
@@ -211,7 +210,7 @@ public final class Reproducer {
     Candidate first = field.getFirst().candidate();
     Frequency frequency = trials.repeat(first, RUNS_OF_BEST_VARIANT);
     tell("the best variant", frequency);
-    // Chosen because it failed often, it fails less often than that: the original's runs count too.
+    // A variant chosen for failing often is overestimated, so the original's runs count too.
     return frequency.share() > original.frequency().share()
         ? new Known(first, frequency.plus(original.frequency()))
         : original;
@@ -222,7 +221,7 @@ public final class Reproducer {
         + ROUNDS.stream().mapToInt(round -> round.variants() * round.runs()).sum();
   }
 
-  /** Runs the first of a field, and sorts them by frequency. */
+  /** Runs the leading candidates, and sorts them by frequency. */
   private List<Known> best(List<Known> field, Round round) throws InterruptedException {
     List<Known> measured = new ArrayList<>();
     for (Known known : field.subList(0, Math.min(field.size(), round.variants()))) {

@@ -5,7 +5,7 @@ import picocli.CommandLine.IVersionProvider;
 /** Output of {@code ordeal --version}. */
 public final class Version implements IVersionProvider {
 
-  /** Version of Ordeal, from the jar's manifest, or {@code development}. */
+  /** Returns the version of Ordeal, from the jar's manifest, or {@code development}. */
   public static String ordeal() {
     String version = Version.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;

@@ -170,7 +170,7 @@ public final class CheckCommand extends Subcommand {
     return sentence.endsWith(".") ? sentence : sentence + ".";
   }
 
-  /** Runs by their workloads' own checks. */
+  /** Checks runs again, each with the checks of its workload. */
   private Verdict recheck(PrintWriter out) throws IOException {
     if (initial != null
         || knossosClasspath != null
@@ -250,7 +250,7 @@ public final class CheckCommand extends Subcommand {
     throw UsageException.unknownName("engine", engine, List.of("native", "knossos", "both"));
   }
 
-  /** A whole number is one, everything else is text. */
+  /** Parses a value: a whole number becomes a number, everything else stays text. */
   private static @Nullable Object value(@Nullable String text) {
     if (text == null) {
       return null;

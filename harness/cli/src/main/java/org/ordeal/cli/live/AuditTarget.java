@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** The options that say which cluster is audited, and how clients get into it. */
 final class AuditTarget {
 
-  /** Variables of an account. They are no options: command lines are stored and shown. */
+  /** Environment variables of an account. Not options, since command lines are stored and shown. */
   static final String ACCESS_KEY = "ORDEAL_ACCESS_KEY";
 
   static final String SECRET_KEY = "ORDEAL_SECRET_KEY";
@@ -73,7 +73,7 @@ final class AuditTarget {
    * Returns the cluster.
    *
    * @param environment variables of this process
-   * @throws UsageException where an address is none, or half an account is given
+   * @throws UsageException where an address is invalid, or only one key of an account is given
    */
   AuditRequest.Target target(Map<String, String> environment) {
     for (String address : nameServers) {

@@ -44,7 +44,7 @@ final class ClusterDirectory {
     return directory.toAbsolutePath().normalize();
   }
 
-  /** The cluster that runs there; empty where none does, or its keeper was killed. */
+  /** Returns the cluster that runs there; empty where none does, or its keeper was killed. */
   Optional<ClusterFile> running() {
     try {
       return ClusterFile.read(path()).filter(ClusterDirectory::kept);
@@ -55,7 +55,7 @@ final class ClusterDirectory {
   }
 
   /**
-   * Writes down whose data the directory holds. Another version of a system may go on with them.
+   * Records which system's data the directory holds. Another version of that system may reuse it.
    *
    * @param system such as {@code rocketmq:5.5.0}
    * @throws UsageException where it holds those of another topology, or of the other broker

@@ -101,7 +101,9 @@ final class ClusterKeepCommand extends Subcommand {
                 err::println));
   }
 
-  /** Clients see the cluster as the client node does, so that faults of its links reach them. */
+  /**
+   * Opens a gateway through the client node's links, so that faults of these links reach clients.
+   */
   private static RouteGateway gateway(RunningCluster cluster) throws IOException {
     ClusterNode client =
         cluster.nodes().stream()

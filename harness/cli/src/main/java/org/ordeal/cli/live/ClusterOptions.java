@@ -44,7 +44,7 @@ final class ClusterOptions {
     return !plain && FuseSupport.probe().available();
   }
 
-  /** The cluster that these options describe. */
+  /** Returns the cluster that these options describe. */
   ClusterSpec spec() {
     Map<String, String> properties = tested.properties();
     GivenProperties.check(properties, tested.topology, tested.flush, Map.of(), Duration.ZERO);

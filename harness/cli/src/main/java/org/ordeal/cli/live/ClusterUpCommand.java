@@ -31,7 +31,7 @@ final class ClusterUpCommand extends Subcommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    options.spec(); // bad options are better told here than in the keeper's log
+    options.spec(); // report bad options here, and not in the keeper's log
     Path directory = place.path();
     if (place.running().isPresent()) {
       throw new UsageException(
@@ -56,7 +56,7 @@ final class ClusterUpCommand extends Subcommand {
   private Process startKeeper(Path directory, Path log) {
     List<String> command = new ArrayList<>();
     if (Files.isExecutable(Path.of("/usr/bin/setsid"))) {
-      command.add("/usr/bin/setsid"); // it shall not hear the Ctrl-C of this terminal
+      command.add("/usr/bin/setsid"); // it must not receive the Ctrl-C of this terminal
     }
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("--enable-native-access=ALL-UNNAMED");

@@ -140,7 +140,7 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
     return WEAKENING.contains(name) && Boolean.parseBoolean(value);
   }
 
-  /** Returns what a run takes for granted although the files do not say it, a sentence each. */
+  /** Returns what a run assumes because the files do not say it, a sentence each. */
   public static List<String> assumptions(Deployment files) {
     List<String> assumed = new ArrayList<>(files.assumptions());
     if (files.losesStore()) {

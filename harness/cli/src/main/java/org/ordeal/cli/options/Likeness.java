@@ -111,7 +111,9 @@ record Likeness(Map<String, String> properties, List<String> sentences, List<Str
     return caveats;
   }
 
-  /** A new layout mends what is wrong with names, addresses and paths, and hides it. */
+  /**
+   * Returns the errors in the files that a run would hide: it replaces names, addresses and paths.
+   */
   private static Optional<String> errors(List<Path> paths, String release) {
     return new Lint(release.matches("[45](\\.\\d+)*") ? release : "")
         .check(paths).stream()

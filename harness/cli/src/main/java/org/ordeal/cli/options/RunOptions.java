@@ -141,7 +141,7 @@ public final class RunOptions {
   Duration recovery;
 
   /**
-   * Turns the words into values.
+   * Returns the run that the options describe.
    *
    * @param seed null to draw one
    * @throws UsageException where a file is missing or corrupt, or options exclude each other

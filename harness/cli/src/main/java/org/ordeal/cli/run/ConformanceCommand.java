@@ -117,7 +117,7 @@ public final class ConformanceCommand extends Subcommand {
       description = "Write the pages of the documentation into this directory, and no more.")
   @Nullable Path pages;
 
-  /** Something that is done with a broker. */
+  /** An action on a broker. */
   private interface Work<T> {
     T with(Target target) throws InterruptedException;
   }
@@ -195,7 +195,7 @@ public final class ConformanceCommand extends Subcommand {
   }
 
   /**
-   * Does something with the broker behind {@code --namesrv}, or with one that is started for it.
+   * Applies an action to the broker behind {@code --namesrv}, or with one that is started for it.
    */
   private <T> T on(String name, Path directory, Work<T> work) throws InterruptedException {
     if (nameServer != null) {

@@ -269,7 +269,7 @@ public final class MatrixCommand extends Subcommand {
         return share;
       }
     } catch (NumberFormatException notNumbers) {
-      // Said below.
+      // Reported below.
     }
     throw new UsageException("--shard '%s' is invalid: write, for example, 2/4.".formatted(shard));
   }

@@ -81,7 +81,7 @@ public final class ReplayCommand extends Subcommand {
     return dryRun ? replay.dryRun() : replay.run(console.progress());
   }
 
-  /** A replay has the cluster of its run, and so its differences from the user's files. */
+  /** Returns the caveats of the recorded run, whose cluster the replay shares. */
   private static List<Note> caveats(RunDirectory stored) {
     return Files.exists(stored.results())
         ? stored.readResults().notes().stream()

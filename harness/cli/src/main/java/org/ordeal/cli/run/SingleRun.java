@@ -29,7 +29,7 @@ record SingleRun(Console console, RunPlan plan, Invocation invocation, List<Note
     return ExitCode.PASS.number();
   }
 
-  /** Carries the run out, and returns its exit code. */
+  /** Executes the run, and returns its exit code. */
   int run(Progress progress) {
     console.seed(plan.request().seed(), plan.traits());
     console.say(plan.promise().sentence());

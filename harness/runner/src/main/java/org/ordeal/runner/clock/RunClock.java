@@ -35,7 +35,7 @@ public interface RunClock {
   /**
    * Waits until a condition holds, or until a time, and returns whether the condition holds.
    *
-   * @param condition must not block; whoever makes it true must then call {@link #signal}
+   * @param condition must not block; the thread that makes it true must then call {@link #signal}
    */
   boolean await(BooleanSupplier condition, long untilNanos) throws InterruptedException;
 

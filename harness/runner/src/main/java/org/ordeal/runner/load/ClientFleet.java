@@ -195,7 +195,7 @@ public final class ClientFleet implements Fleet {
               control.ask(
                   new Request.Stop(grace.toMillis()), Reply.Progress.class, grace.plus(ANSWER));
         } catch (IOException unreachable) {
-          // Its operations stay open in the history, which is what is known of them.
+          // Its operations stay open in the history: their outcome is unknown.
         }
       }
     }
@@ -259,7 +259,7 @@ public final class ClientFleet implements Fleet {
           }
           control.close();
         } catch (IOException gone) {
-          // The cluster ends what does not end by itself.
+          // The cluster kills clients that do not exit.
         } catch (InterruptedException ended) {
           Thread.currentThread().interrupt();
         }

@@ -28,7 +28,7 @@ public record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long origin
 
   public static final String FILE = "client.json";
 
-  /** Enough for some ten thousand operations a second; a client that is short of memory lies. */
+  /** JVM flags for some ten thousand operations a second; too little memory distorts results. */
   private static final List<String> FLAGS =
       List.of(
           "-ea:org.ordeal...",
@@ -70,7 +70,9 @@ public record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long origin
         NodeProgram.ownAotCache().orElse(null));
   }
 
-  /** The Apache client keeps a log of its own below the home directory: that is not the user's. */
+  /**
+   * Returns the JVM flags, with a private home directory: the Apache client writes its log there.
+   */
   private static List<String> flags(Path directory) {
     List<String> flags = new ArrayList<>(FLAGS);
     flags.add("-Duser.home=" + directory);

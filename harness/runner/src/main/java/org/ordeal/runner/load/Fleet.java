@@ -10,16 +10,16 @@ import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.ServingNode;
 
 /**
- * The client nodes of a run, as one. Methods throw {@link IOException} where a client node fails
- * for a reason that is the harness's own; what the system under test does is in the replies. Used
- * by one thread.
+ * The client nodes of a run, controlled together. Methods throw {@link IOException} where a client
+ * node fails for a reason that is the harness's own; what the system under test does is in the
+ * replies. Used by one thread.
  */
 public interface Fleet extends AutoCloseable {
 
   /**
    * Load that the fleet is to run.
    *
-   * @param options of the workload, beside those that tell client nodes apart
+   * @param options of the workload, except the options that differ by client node
    */
   record LoadOrder(
       String workload,

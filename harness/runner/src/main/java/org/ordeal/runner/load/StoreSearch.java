@@ -27,17 +27,16 @@ import org.ordeal.workloads.client.MessageBody;
  * Looks for messages in the files of a node, whatever their format: each has a {@link MessageBody}.
  * What a log holds but no node returns is unreadable, not lost.
  *
- * <p>Bytes behind the end of a truncated log are no messages. The end is not read from the format,
- * which each broker has its own of: before each drain a probe is appended to the log of every
- * group, and a log is written in one direction, so that what stands before the last probe is in the
- * log.
+ * <p>Bytes behind the end of a truncated log are not messages. Each broker has its own format, so
+ * the end is found by a marker: before each drain a probe is appended to the log of every group,
+ * and a log is written in one direction, so everything before the last probe is in the log.
  */
 public final class StoreSearch {
 
   private static final byte[] MAGIC = MessageBody.MAGIC.getBytes(StandardCharsets.US_ASCII);
   private static final int CHUNK = 1 << 20;
 
-  /** No value, with its checksum and colons, is longer. */
+  /** Maximum length of a value, with its checksum and colons. */
   private static final int LONGEST = 256;
 
   private static final byte[] BLANK = new byte[4096];
@@ -45,9 +44,9 @@ public final class StoreSearch {
   private StoreSearch() {}
 
   /**
-   * Returns those of some values that logs below a directory hold: the files of one folder, in
-   * order of their names, are one log. A file that cannot be read is passed over: a message that
-   * only it has counts as lost.
+   * Returns the given values that occur in the logs below a directory: the files of one folder, in
+   * order of their names, are one log. A file that cannot be read is skipped: a message that is
+   * only in that file counts as lost.
    *
    * @param last the value of a message that was appended to every log after all others
    */
@@ -111,7 +110,7 @@ public final class StoreSearch {
   }
 
   /**
-   * Returns whether a value stands near the beginning of a file below a directory, where the first
+   * Returns whether a value occurs near the beginning of a file below a directory, where the first
    * messages of a log are.
    */
   public static boolean holdsEarly(Path directory, String value) {

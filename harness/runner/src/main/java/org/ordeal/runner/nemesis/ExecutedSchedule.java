@@ -9,7 +9,7 @@ import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Trigger;
 
 /**
- * Writes down what a run's faults did, as a schedule that repeats it.
+ * Records what a run's faults did, as a schedule that repeats it.
  *
  * @param loadStartNanos start of the load, in nanoseconds since the start of the run
  * @param nowNanos the present, in the same way: the end of faults that are still in force
@@ -40,7 +40,7 @@ record ExecutedSchedule(RunEvents events, long loadStartNanos, long nowNanos) {
     long start = action.actedNanos().orElseThrow();
     long atMillis = Math.max(0, start - loadStartNanos) / 1_000_000;
     Trigger planned = action.entry.when();
-    // An event that was asked for stands; the clock's place takes what happened last before.
+    // A requested trigger is kept; a start by the clock is replaced by the last event before it.
     Trigger when = planned == null ? events.before(start).orElse(null) : planned;
     if (planned == null && when != null && when.event() == Schedule.Event.LEADER_ELECTED) {
       when = when.asInferred();

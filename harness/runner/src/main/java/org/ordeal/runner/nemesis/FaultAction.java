@@ -16,7 +16,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.Schedule;
 
-/** One fault of a schedule, or one that a user ordered, and what became of it. Thread-safe. */
+/** One fault of a schedule, or one that a user ordered, and its state. Thread-safe. */
 public final class FaultAction {
   public final int number;
   public final Schedule.Entry entry;
@@ -37,10 +37,10 @@ public final class FaultAction {
   volatile @Nullable Long endNanos;
   volatile @Nullable String trouble;
 
-  /** The role of each node that it hit, when it did. */
+  /** The role of each affected node at the time of the injection. */
   volatile List<Schedule.Role> roles = List.of();
 
-  /** True once the fault itself is gone and only the system has not come back from it. */
+  /** True once the fault is removed, even if the system has not recovered yet. */
   volatile boolean lifted;
 
   /** True where the system failed under it before the injection was complete. */
@@ -52,19 +52,19 @@ public final class FaultAction {
     this.seed = seed;
   }
 
-  /** Notes that its injection begins, at a time since the start of the run. */
+  /** Records that the injection begins, at a time since the start of the run. */
   public void begin(long nanos) {
     begunNanos = nanos;
     stage = Stage.BEGINNING;
   }
 
-  /** Notes that it is in force. */
+  /** Records that the fault is in force. */
   public void injected(Injection result) {
     injection = result;
     stage = Stage.IN_FORCE;
   }
 
-  /** Notes that it could not be injected. */
+  /** Records that the fault could not be injected. */
   public void refused(Exception failure) {
     brokeSystem =
         failure instanceof NotRecoveredException
@@ -73,7 +73,7 @@ public final class FaultAction {
     stage = injection == null ? Stage.REFUSED : stage;
   }
 
-  /** Tries once to heal it, after it was injected; returns why that failed, if it did. */
+  /** Tries once to heal the injected fault; returns why that failed, if it did. */
   public synchronized Optional<String> heal(FaultEnvironment environment)
       throws InterruptedException {
     if (healBegunNanos == 0) {

@@ -21,19 +21,19 @@ import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.workloads.control.Request;
 
 /**
- * Tells which messages a damage to a log has spared: those acknowledged before the last message in
+ * Finds the messages that survive damage to a log: those acknowledged before the last message in
  * front of the first damaged byte was sent, since a log is written in one direction.
  *
- * <p>The fault runner notes that message, whose value it finds in the file, in {@link
- * FaultChanged#lastIntact}. The history has the time of its send in its place, in nanoseconds since
- * the start of the run: the sends are with the clients until the histories are merged.
+ * <p>The nemesis records that message, whose value it finds in the file, in {@link
+ * FaultChanged#lastIntact}. The history replaces the value by the time of its send, in nanoseconds
+ * since the start of the run: the sends are with the clients until the histories are merged.
  */
 public final class IntactMessages {
 
   private final Set<String> wanted = new HashSet<>();
   private final Map<String, Long> sentNanos = new HashMap<>();
 
-  /** Makes one for the given events of the fault runner, which are all that it wrote. */
+  /** Creates a converter; needs all events of the nemesis. */
   public IntactMessages(Iterable<Operation> nemesis) {
     nemesis.forEach(
         operation -> {

@@ -29,7 +29,7 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.SeededRandom;
 
 /**
- * Carries out a schedule of faults, each entry on its own thread, and records what happened.
+ * Executes a schedule of faults, each entry on its own thread, and records what happened.
  *
  * <p>An entry waits for its time and until every earlier entry is in force, is injected, waits for
  * its end, and is healed. So a power loss within slow syncs comes after a sync was held back, on a
@@ -93,7 +93,7 @@ public final class Nemesis {
     }
   }
 
-  /** Waits until every entry was carried out or {@link #stop} was called. */
+  /** Waits until every entry was executed or {@link #stop} was called. */
   public void await() throws InterruptedException {
     clock.await(() -> !started || actions.stream().allMatch(action -> action.finished));
   }
@@ -181,7 +181,7 @@ public final class Nemesis {
     }
   }
 
-  /** Waits for an entry's time or event; false where it must not begin any more. */
+  /** Waits for an entry's time or event; returns false if the entry must not begin any more. */
   private boolean awaitStart(FaultAction action) throws InterruptedException {
     Trigger when = action.entry.when();
     if (when != null && when.inferred()) {
@@ -252,7 +252,7 @@ public final class Nemesis {
     }
   }
 
-  /** Waits for a moment of the run; true where the run was stopped before. */
+  /** Waits until a moment of the run; returns true if the run was stopped first. */
   private boolean awaitStop(long atNanos) throws InterruptedException {
     return clock.await(events::stopped, atNanos);
   }

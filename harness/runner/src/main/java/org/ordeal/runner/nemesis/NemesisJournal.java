@@ -16,7 +16,7 @@ import org.ordeal.history.format.HistoryWriter;
 
 /**
  * Journal of the nemesis, in order of time: kept in memory for the merge, and on disk line by line,
- * so that a crash of the harness leaves it. Safe for use by several threads.
+ * so that a crash of the harness does not lose it. Safe for use by several threads.
  */
 public final class NemesisJournal implements Closeable {
 

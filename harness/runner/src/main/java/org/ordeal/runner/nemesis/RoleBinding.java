@@ -20,10 +20,10 @@ import org.ordeal.history.Schedule.Role;
 /**
  * Binds the names of a recorded schedule to the nodes that have the same roles now. Thread-safe.
  *
- * <p>Within each group the binding is a permutation, so two entries that hit one node then hit one
- * node now, and two that hit different ones still do. It changes only where a leader's name stands
- * for a node that does not lead, or a follower's for one that does: then the two nodes change
- * places. A follower that an earlier fault held back therefore keeps its name.
+ * <p>Within each group the binding is a permutation, so entries that hit the same node in the
+ * recorded run hit the same node now, and others still hit different nodes. It changes only where a
+ * leader's name stands for a node that does not lead, or a follower's for one that does: then the
+ * two nodes change places. A follower that an earlier fault held back therefore keeps its name.
  */
 final class RoleBinding {
 
@@ -44,7 +44,7 @@ final class RoleBinding {
   }
 
   /**
-   * Returns the nodes that an entry is to hit now: those of its names where it gives no roles.
+   * Returns the nodes that an entry is to hit now: the named nodes if the entry has no roles.
    *
    * @param hitByOthers the nodes that other faults have hit, as in {@link Order}
    * @throws FaultException where it was aimed at a leader and there is none for a while
@@ -65,7 +65,7 @@ final class RoleBinding {
         case CONTROLLER_LEADER -> exchange(name, environment.controllerLeader().orElse(name));
         case FOLLOWER -> avoidLeader(name, group, entry.nodes());
         case NAMESERVER, CLIENT -> {
-          // They are alike: any name will do, and its own does.
+          // These nodes are interchangeable, so each keeps its own name.
         }
       }
     }
@@ -94,7 +94,7 @@ final class RoleBinding {
         : environment.leader(group).or(() -> events.leader(group));
   }
 
-  /** Makes a name stand for a node, and gives the node's former name what the name stood for. */
+  /** Binds a name to a node, swapping with the name that the node had. */
   private void exchange(String name, String node) {
     String before = nodes.get(name);
     if (before != null && !before.equals(node)) {
@@ -104,7 +104,7 @@ final class RoleBinding {
     assert nodes.values().stream().distinct().count() == nodes.size() : nodes;
   }
 
-  /** Gives a follower's name another node where its own leads: at best one that was never hit. */
+  /** Rebinds a follower's name if its node now leads; prefers a node that was never hit. */
   private void avoidLeader(String name, String group, List<String> hit)
       throws InterruptedException {
     Optional<String> leader = environment.leader(group);

@@ -24,7 +24,7 @@ public final class Roles {
 
   private int leaderChanges;
 
-  /** Takes what brokers reported, and returns the news in it. */
+  /** Stores the brokers' reports, and returns the changes of roles. */
   public synchronized List<ClusterEvent> update(List<RoleReport> latest) {
     List<ClusterEvent> changes = new ArrayList<>();
     for (RoleReport report : latest) {
@@ -46,7 +46,7 @@ public final class Roles {
     return new RoleChanged(report.node(), report.group(), report.role(), report.term());
   }
 
-  /** Forgets all roles after a poll has failed, and returns the news in that. */
+  /** Forgets all roles after a failed poll, and returns the changes of roles. */
   synchronized List<ClusterEvent> forget(String error) {
     boolean known = !reports.isEmpty();
     reports.clear();

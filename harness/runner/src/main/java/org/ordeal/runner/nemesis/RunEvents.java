@@ -32,7 +32,7 @@ public final class RunEvents {
   private record Leader(String node, OptionalLong term) {}
 
   /**
-   * Something that happened.
+   * An event of the run.
    *
    * @param number of the entry, or of the election within the group
    * @param acknowledged operations that had succeeded by then
@@ -55,20 +55,20 @@ public final class RunEvents {
     return clock;
   }
 
-  /** Notes when the load starts. */
+  /** Records when the load starts. */
   void loadStarted(long atNanos) {
     note(Event.LOAD_STARTED, 0, null, atNanos);
   }
 
-  /** Notes what became of an entry of the schedule. */
+  /** Records a change in the state of a schedule entry. */
   void entry(Event event, int number, long atNanos) {
     assert event.ofEntry() : event;
     note(event, number, null, atNanos);
   }
 
   /**
-   * Notes who leads a group. A new node or a new term means an election; the first leader that is
-   * seen was elected before the load.
+   * Records the leader of a group. A new node or a new term means an election; the first leader
+   * that is seen was elected before the load.
    *
    * @param term where the leader tells one
    */
@@ -84,12 +84,12 @@ public final class RunEvents {
     }
   }
 
-  /** Returns who led a group when it was last looked at. */
+  /** Returns the leader of a group at the last poll. */
   Optional<String> leader(String group) {
     return Optional.ofNullable(leaders.get(group)).map(Leader::node);
   }
 
-  /** Notes how many operations have succeeded since the load began. */
+  /** Records how many operations have succeeded since the load began. */
   public void acknowledged(long total) {
     acknowledged.accumulateAndGet(total, Math::max);
     clock.signal();

@@ -8,20 +8,20 @@ import org.ordeal.history.Schedule;
 import org.ordeal.verdict.promise.Promises;
 
 /**
- * Leaves out faults at disks that would make another fault of the one that was asked for: such as
- * come so soon after another that the two count as one, and such as are aimed at more or others
- * than the first was, where nobody said at whom.
+ * Removes disk faults that would make a schedule more severe than requested: faults so close to
+ * another that both count as one, and, if no target was requested, faults whose target differs from
+ * that of the first.
  *
- * <p>A long load has room for several faults, and each draws its own member. Where two members
- * forget within a few seconds, a group may lose what it promises to keep when one does: the cell of
- * a matrix would be judged by the promise of its neighbour, and by another one for each length of
- * the load.
+ * <p>A long load has room for several faults, and each draws its own member. Where two members lose
+ * data within a few seconds, a group may lose messages that survive the loss of one member: the
+ * cell of a matrix would be judged by the promise of its neighbour, and by another one for each
+ * length of the load.
  */
 public final class DiskFaultSpacing {
 
   private DiskFaultSpacing() {}
 
-  /** The schedule without them; the first entry of each fault always stays. */
+  /** Returns the schedule without such faults; the first entry of each fault always stays. */
   public static Schedule of(Schedule schedule) {
     List<Schedule.Entry> kept = new ArrayList<>();
     List<Schedule.Entry> leftOut = new ArrayList<>();
@@ -47,7 +47,7 @@ public final class DiskFaultSpacing {
         && (before.target() != entry.target() || (!same && Promises.together(before, entry)));
   }
 
-  /** Slow syncs around a fault are of no use without it. */
+  /** Returns whether an entry slows syncs around a fault, and is of no use without it. */
   private static boolean opens(Schedule.Entry entry, Schedule.Entry fault) {
     return entry.traits().has(Trait.SLOWS_SYNCS)
         && entry.atMillis() <= fault.atMillis()

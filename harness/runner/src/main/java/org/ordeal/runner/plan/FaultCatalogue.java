@@ -19,13 +19,13 @@ public record FaultCatalogue(List<Fault> faults) {
     faults = List.copyOf(faults);
   }
 
-  /** Those that the class path offers. */
+  /** Returns the faults on the class path. */
   public static FaultCatalogue ofClassPath() {
     return new FaultCatalogue(FaultRegistry.all());
   }
 
   /**
-   * The fault of that name.
+   * Returns the fault of that name.
    *
    * @throws UsageException where there is none
    */

@@ -30,7 +30,7 @@ public record FaultNeeds(
     Optional<String> upgradeTo) {
 
   /**
-   * Asks the faults.
+   * Collects the requirements of the faults.
    *
    * @throws UsageException where two of them contradict each other
    */

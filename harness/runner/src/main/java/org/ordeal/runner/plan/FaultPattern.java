@@ -16,7 +16,10 @@ enum FaultPattern {
   KILLED_LEADER(1),
   /** All brokers lose power, and everything that was not synced. */
   POWER_LOSS(1),
-  /** The followers forget and elect while the leader, which has everything, is stopped. */
+  /**
+   * The followers lose unsynced data and elect a leader while the leader, which has everything, is
+   * stopped.
+   */
   FORGETFUL_FOLLOWERS(2),
   /** All brokers restart while the old leader has entries that were never committed. */
   UNCOMMITTED_TAIL(2),
@@ -48,7 +51,7 @@ enum FaultPattern {
     this.leastBrokers = leastBrokers;
   }
 
-  /** Returns whether a group of so many brokers can have it. */
+  /** Returns whether the pattern applies to a group of this size. */
   boolean fits(int brokers) {
     return brokers >= leastBrokers;
   }

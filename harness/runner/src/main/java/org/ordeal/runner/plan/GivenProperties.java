@@ -30,7 +30,7 @@ import org.ordeal.model.failure.UsageException;
  */
 public final class GivenProperties {
 
-  /** Names, addresses and places; also every property that begins with storePath. */
+  /** Names, addresses and paths; also every property that begins with storePath. */
   private static final Set<String> LAYOUT =
       Set.of(
           "listenPort",
@@ -112,7 +112,7 @@ public final class GivenProperties {
    *
    * @param workload the properties that the workload's checks rest on
    * @param time length of the load
-   * @throws UsageException that names every property which has to go
+   * @throws UsageException that names every property which must be removed
    */
   public static void check(
       Map<String, String> given,
@@ -235,7 +235,7 @@ public final class GivenProperties {
 
   /**
    * Returns a sentence for each property that no release of Apache RocketMQ knows. Forks have keys
-   * of their own, so these are no mistakes by themselves.
+   * of their own, so these are not errors.
    */
   public static List<String> unknown(Map<String, String> given) {
     KnownKeys keys = KnownKeys.load();

@@ -8,31 +8,31 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 
 /**
- * Holds other members of a group back around a fault of a disk, so that what its members forget can
- * show.
+ * Makes other members of a group lag around a disk fault, so that data lost by the disk becomes
+ * visible.
  *
- * <p>A group that replicates by majorities forgives one forgetful member, and even two, as long as
- * the others have everything and are there when a leader is elected. Whether an acknowledgement
- * needed the disk of the member that is struck shows only if they are not: so enough of the others
- * to form a majority with those struck are cut off for a while before the fault, and the rest is
- * frozen from the fault on. The majority that elects the next leader then knows of the last
- * messages only what the struck disks have kept.
+ * <p>A group that replicates by majorities tolerates data loss on one member, and even on two, as
+ * long as the others have everything and are there when a leader is elected. Whether an
+ * acknowledgement needed the disk of the member that is hit shows only if they are not: so enough
+ * of the others to form a majority with the hit members are cut off for a while before the fault,
+ * and the rest is frozen from the fault on. The majority that elects the next leader then knows of
+ * the last messages only what the hit disks have kept.
  *
  * <pre>
- *   struck         ----------------------|cut|====back==========   votes with what its disk has kept
+ *   hit            ----------------------|cut|====back==========   votes with what its disk has kept
  *   held back      -----|##### cut off #####|====================   has nothing of the last seconds
  *   the rest       ----------------------|##### frozen #####|----   has everything, and cannot tell
  * </pre>
  *
- * <p>The case is that of the loss of NATS 2.12.1 that Jepsen found: one node that had forgotten,
- * elected, or electing, while another lagged. A system that keeps its promise loses nothing here
+ * <p>The case is that of the loss of NATS 2.12.1 that Jepsen found: a node that had lost data took
+ * part in an election while another node lagged. A system that keeps its promise loses nothing here
  * either: a majority had the messages on disk, and each two majorities share a member.
  */
 public final class LaggingReplicas {
 
   private static final long LAG = 4_000;
 
-  /** Before the first fault: something must succeed, then another leader may have to be found. */
+  /** Least time before the first fault, for some operations to succeed and for an election. */
   private static final long LEAST_BEFORE = 6_500;
 
   private static final long AFTER_STRIKE = 50;
@@ -41,10 +41,10 @@ public final class LaggingReplicas {
   private LaggingReplicas() {}
 
   /**
-   * The schedule with the others held back around each fault of a disk that leaves some of the
-   * group alone. A fault aimed at whoever leads then is aimed at one member drawn now, since who
-   * lags and who is frozen must be told beforehand. Where the first such fault comes too early for
-   * the others to have lagged, everything comes later, and the load is as much longer.
+   * Returns the schedule with lagging replicas around each disk fault that spares part of the
+   * group. A fault aimed at the leader gets a fixed random member instead, since the lagging and
+   * the frozen members must be known in advance. Where the first such fault comes too early for the
+   * others to have lagged, everything comes later, and the load is as much longer.
    *
    * @param brokers the members of the one group, at least one
    */

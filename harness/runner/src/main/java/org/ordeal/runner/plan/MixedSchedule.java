@@ -31,7 +31,9 @@ final class MixedSchedule {
   private long nextMillis;
   private @Nullable Trigger next;
 
-  /** Makes one whose first fault comes at {@code firstMillis} after the start of the load. */
+  /**
+   * Creates a schedule whose first fault comes at {@code firstMillis} after the start of the load.
+   */
   MixedSchedule(long seed, long firstMillis, long durationMillis) {
     this.seed = seed;
     this.durationMillis = durationMillis;
@@ -39,7 +41,7 @@ final class MixedSchedule {
     this.nextMillis = firstMillis;
   }
 
-  /** Returns the schedule for groups of so many brokers, at least 1. */
+  /** Returns the schedule for groups of the given size, at least 1. */
   Schedule draw(int brokers) {
     List<FaultPattern> patterns =
         Arrays.stream(FaultPattern.values()).filter(pattern -> pattern.fits(brokers)).toList();

@@ -26,19 +26,19 @@ import org.ordeal.model.run.FaultRequest;
 /** Draws a schedule of faults from a seed. Immutable and safe for use by several threads. */
 public final class Planner {
 
-  /** The shortest time that leaves room for one fault between two quiet times. Milliseconds. */
+  /** Shortest load, in milliseconds, with room for one fault between two quiet times. */
   static final long LEAST_WITH_FAULTS = 6_000;
 
   private static final long SLOT = 13_000;
   private static final long LEAST_SLOT = 3_000;
   private static final long LONGEST_FAULT = 15_000;
 
-  /** A disk writes metadata back after about 5 s: before that, a cut takes topics away too. */
+  /** A disk writes metadata back after about 5 s: before that, a power loss removes topics too. */
   static final long WRITE_BACK = 7_000;
 
   /**
-   * Effects that only weaken: another fault may begin and end while a fault of only these is in
-   * force, and the evidence of both stands.
+   * Effects that only weaken a node. Another fault may run inside a fault that has only such
+   * effects, and the evidence of both stays valid.
    */
   private static final Set<Trait> WEAKENING =
       Set.of(Trait.SLOWS_NETWORK, Trait.SLOWS_SYNCS, Trait.SLOWS_DISK, Trait.SHIFTS_CLOCK);
@@ -57,7 +57,7 @@ public final class Planner {
     this(catalogue, members, offers, 0);
   }
 
-  /** Makes one that plans no fault before a time, if that is at most half of the load's. */
+  /** Creates a planner that plans no fault before a time, if that is at most half of the load's. */
   public Planner(
       FaultCatalogue catalogue,
       List<PlannedNode> members,
@@ -114,7 +114,7 @@ public final class Planner {
    * Returns a schedule that was written by hand, or for another cluster, with the traits that its
    * faults declare.
    *
-   * @throws UsageException where it cannot be carried out on this cluster
+   * @throws UsageException where it cannot be executed on this cluster
    */
   public Schedule declare(Schedule schedule) {
     ScheduleRules.check(schedule);
@@ -139,7 +139,7 @@ public final class Planner {
   // ---- which faults, at whom ------------------------------------------------------------------
 
   /**
-   * A request that was found possible.
+   * A request that passed validation.
    *
    * @param target null where each act draws its own
    * @param attributes the value of every attribute
@@ -244,7 +244,7 @@ public final class Planner {
     boolean opens = !openers.isEmpty() && chosen.stream().anyMatch(Chosen::dropsUnsynced);
     List<Chosen> alone =
         opens ? chosen.stream().filter(c -> !openers.contains(c)).toList() : chosen;
-    // A target that means the nodes of the fault before needs that very fault before it.
+    // A target that refers to the previous fault's nodes must directly follow that fault.
     boolean ordered = alone.stream().anyMatch(Chosen::isRelative);
     checkRelativeTargets(chosen, opens ? openers.getFirst() : null);
     List<Chosen> weak = ordered ? List.of() : alone.stream().filter(Chosen::weakens).toList();
@@ -352,8 +352,8 @@ public final class Planner {
       long lead = Math.max(opens(act) ? length / 2 : length / 4, 250);
       Schedule.Entry inner =
           entry(drawn.split("inner"), act.inner(), at + lead, length - lead, seen);
-      // A node restarts on a disk that works again; links are mended when the node is back, so that
-      // both ends of each can bear witness.
+      // A node restarts on a disk that works again; links are healed when the node is back, so that
+      // both ends of each can give evidence.
       long outerLength = disk ? length - 100 : length + width / 10;
       entries.add(
           act.outer().target() == null && opens(act)
@@ -377,7 +377,7 @@ public final class Planner {
     int before = seen.merge(chosen.fault().name(), 1, Integer::sum) - 1;
     FaultTarget target = chosen.target();
     if (target == null) {
-      // The first time a fault is free to choose it goes for the leader: that is what hurts.
+      // The first fault with a free choice targets the leader, which has the most effect.
       target =
           before == 0 && chosen.candidates().contains(FaultTarget.LEADER)
               ? FaultTarget.LEADER

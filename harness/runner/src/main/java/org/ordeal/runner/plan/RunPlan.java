@@ -33,7 +33,7 @@ import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.control.Layout;
 
 /**
- * Everything that is decided before anything runs. Making one refuses, by name, what is unknown or
+ * Everything that is decided before anything runs. Planning rejects, by name, what is unknown or
  * cannot be combined.
  *
  * @param request what was asked for
@@ -61,10 +61,10 @@ public record RunPlan(
   private static final Duration LEAST_RECOVERY = Duration.ofSeconds(1);
 
   /**
-   * Plans.
+   * Plans a run.
    *
    * @param workloads every workload there is
-   * @throws UsageException where the request cannot be carried out, whatever the machine
+   * @throws UsageException where the request cannot be run on any machine
    */
   public static RunPlan of(
       RunSpec request, List<Workload> workloads, FaultCatalogue catalogue, ClusterRuntime runtime) {
@@ -297,7 +297,7 @@ public record RunPlan(
     }
   }
 
-  /** The names of the brokers, by group. */
+  /** Returns the names of the brokers, by group. */
   public static List<List<String>> groups(ClusterSpec spec) {
     Map<String, List<String>> groups = new LinkedHashMap<>();
     for (PlannedNode broker : spec.members(NodeKind.BROKER)) {

@@ -30,7 +30,7 @@ public final class ScheduleFile {
 
   private ScheduleFile() {}
 
-  /** The schedule as text; equal schedules give equal text. */
+  /** Returns the schedule as text; equal schedules give equal text. */
   public static String text(Schedule schedule) {
     try {
       return JSON.writeValueAsString(schedule) + "\n";
@@ -42,7 +42,7 @@ public final class ScheduleFile {
   /**
    * Reads a schedule.
    *
-   * @throws UsageException where there is no such file, or it is none
+   * @throws UsageException where there is no such file, or it is not a schedule
    */
   public static Schedule read(Path file) {
     String text;

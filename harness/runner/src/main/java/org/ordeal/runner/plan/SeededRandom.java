@@ -26,7 +26,9 @@ public final class SeededRandom implements RandomGenerator {
     this.state = seed;
   }
 
-  /** An independent stream; the same for the same seed and name, whatever was drawn before. */
+  /**
+   * Returns an independent stream; the same for the same seed and name, whatever was drawn before.
+   */
   public SeededRandom split(String name) {
     long hash = FNV_OFFSET;
     for (int i = 0; i < name.length(); i++) {
@@ -41,7 +43,7 @@ public final class SeededRandom implements RandomGenerator {
     return mix(state);
   }
 
-  /** Uniform in 0 (included) to the bound (excluded), without modulo bias. */
+  /** Returns a uniform value from 0 (included) to the bound (excluded), without modulo bias. */
   @Override
   public long nextLong(long bound) {
     if (bound <= 0) {
@@ -83,17 +85,17 @@ public final class SeededRandom implements RandomGenerator {
     return nextLong() < 0;
   }
 
-  /** Uniform in {@code least} to {@code most}, both included. */
+  /** Returns a uniform value from {@code least} to {@code most}, both included. */
   public long between(long least, long most) {
     return least + nextLong(most - least + 1);
   }
 
-  /** One of the values, each as likely. */
+  /** Returns one of the values, with equal probability. */
   public <T> T pick(List<T> values) {
     return values.get((int) nextLong(values.size()));
   }
 
-  /** The values in a random order (Fisher and Yates). */
+  /** Returns the values in a random order (Fisher and Yates). */
   public <T> List<T> shuffled(List<T> values) {
     List<T> shuffled = new ArrayList<>(values);
     for (int i = shuffled.size() - 1; i > 0; i--) {

@@ -20,8 +20,8 @@ public final class SilentFaults {
   private SilentFaults() {}
 
   /**
-   * Returns a schedule in which the first of each silent fault and target lasts at least so long.
-   * The load and the faults around it grow by as much, and later faults start as much later.
+   * Returns a schedule in which the first of each silent fault and target lasts at least the given
+   * time. The load and the faults around it grow by as much, and later faults start as much later.
    * Repetitions stay short, since short faults test other code.
    *
    * @param schedule its faults must be started by the clock

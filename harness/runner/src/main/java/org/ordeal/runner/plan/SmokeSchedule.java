@@ -37,8 +37,8 @@ public final class SmokeSchedule {
   public static Schedule of(long seed, boolean replicated, boolean disks) {
     List<Step> steps = new ArrayList<>();
     if (disks) {
-      // First, since it restarts every broker: that would mend one that an earlier fault left
-      // stuck.
+      // First, since it restarts every broker: that would repair a broker that an earlier fault
+      // left stuck.
       steps.add(new Step("power-loss", FaultTarget.ALL, 1_500));
     }
     steps.add(new Step("kill", FaultTarget.LEADER, 2_000));

@@ -15,7 +15,7 @@ public interface ClusterLease extends AutoCloseable {
     return List.of();
   }
 
-  /** Returns how the run's topics begin; those of no earlier run do. */
+  /** Returns the prefix of the run's topics, which no earlier run has used. */
   default String topicPrefix() {
     return earlierRuns().isEmpty() ? "ordeal" : "ordeal-r%d-".formatted(earlierRuns().size());
   }

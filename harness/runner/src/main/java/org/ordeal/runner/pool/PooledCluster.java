@@ -44,7 +44,7 @@ final class PooledCluster implements ClusterLease {
   private Path run;
   private boolean copied;
 
-  /** Makes one that serves the run in the directory {@code run}. */
+  /** Creates a cluster that serves the run in the directory {@code run}. */
   PooledCluster(
       List<FaultRequest> faults,
       Launch launch,
@@ -70,7 +70,8 @@ final class PooledCluster implements ClusterLease {
 
   /**
    * Returns whether it is the cluster that a launch would start, with all servers running, and has
-   * had no other faults. So each fault meets a young store once, and what is found belongs to it.
+   * had no other faults. So each fault also hits a new store once, and findings can be attributed
+   * to that fault.
    */
   boolean fits(List<FaultRequest> next, Launch wanted) {
     return faults.equals(next)
@@ -111,7 +112,7 @@ final class PooledCluster implements ClusterLease {
     copied = true;
   }
 
-  /** A client that is still shutting down would remove its spare segment while the log is read. */
+  /** Kills a client, whose shutdown would remove its spare segment while the log is read. */
   private static void endClient(ClusterNode client) throws IOException {
     try {
       client.kill();

@@ -14,7 +14,7 @@ import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.control.Layout;
 
-/** Makes a cluster that is seconds old like one that has run for long, before the load begins. */
+/** Brings a new cluster into the state of a long-running cluster, before the load begins. */
 record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress progress) {
 
   /** Apache's replicas ask for topics every 10 s, the first time 3 s after they found a leader. */
@@ -24,8 +24,8 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
   private static final Duration SLAVES_BOUND = Duration.ofSeconds(75);
 
   /**
-   * Gives every replica the time to learn of the topics. What comes of a topic that only a leader
-   * knew is another question than which messages survive.
+   * Gives every replica the time to learn of the topics. The loss of a topic that only the leader
+   * knew is not what a run tests.
    */
   void awaitTopics(Layout layout) throws InterruptedException {
     boolean told = slavesAskSeldom(plan.traits(), plan.spec().topology());

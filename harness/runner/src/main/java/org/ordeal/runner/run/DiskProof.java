@@ -8,18 +8,17 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Verdict;
 
 /**
- * Result of the fault disks' canaries, as a check beside the others. No canary, no verdict: a disk
- * that keeps what was not forced would make any system look good, one that drops what was forced
- * would accuse any.
+ * Result of the fault disks' canaries, as a check beside the others. There is no verdict without
+ * canaries: a disk that keeps what was not forced would make any system look good, and a disk that
+ * drops what was forced would make any system fail.
  */
 final class DiskProof {
 
-  /** The check's name. */
   static final String NAME = "disk-canary";
 
   private DiskProof() {}
 
-  /** The check, for a run that has fault disks under these brokers. */
+  /** Returns the check, for a run that has fault disks under these brokers. */
   static CheckResult of(List<String> brokers, List<DiskCanary> canaries) {
     List<String> unproven = new ArrayList<>(brokers);
     boolean together = brokers.size() < 2;

@@ -65,7 +65,7 @@ record DrainStage(
     findings.drained(drainOnce(cluster, fleet, layout));
   }
 
-  /** The second witness beside the drain: what stands in the brokers' files. */
+  /** Searches the brokers' files for missing messages, as evidence beside the drain. */
   private void searchFiles(RunDirectory run, RunningCluster cluster, Layout layout)
       throws IOException {
     Set<String> missing = MissingMessages.in(HistorySource.of(run.history())).values();

@@ -18,14 +18,14 @@ import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.runner.nemesis.NemesisJournal;
 
 /**
- * Looks for the cause before a node that did not come back is held against the system: the harness
- * stands in every connection and under every store, so it must show that its own proxies carry the
- * ones again, its daemon serves the others, and the machine's disk has room.
+ * Rules out the harness before an unrecovered node counts against the system. The harness is in
+ * every connection and under every store, so it must show that its proxies forward traffic again,
+ * its daemon serves the disks, and the machine's disk has free space.
  *
- * <p>Every link from and to such a node is asked through its proxy and, where that fails, past it.
- * One where the node answers only past the proxy is the harness' fault, and the run is unknown.
- * What the links said goes into the history as evidence, and every running node writes its threads'
- * stacks to its console, for whoever looks for the cause in the system.
+ * <p>Every link from and to such a node is probed through its proxy and, if that fails, directly.
+ * If the node answers only directly, the harness is at fault and the run is unknown. The results go
+ * into the history as evidence, and every running node writes its threads' stacks to its console,
+ * to help with the diagnosis.
  */
 final class FailureAnalysis {
 
@@ -43,7 +43,7 @@ final class FailureAnalysis {
   }
 
   /**
-   * Asks all links of these nodes, and the fault disks.
+   * Probes all links of these nodes, and the fault disks.
    *
    * @param unrecovered at least one node or group; a group stands for all of its nodes
    * @return a sentence for each link that the harness does not carry, one where it serves the disks

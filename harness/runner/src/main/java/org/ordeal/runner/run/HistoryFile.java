@@ -16,11 +16,11 @@ import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
- * Makes {@code history.jsonl} and {@code latency.hlog} of what client nodes and the fault runner
- * wrote down, in one pass.
+ * Makes {@code history.jsonl} and {@code latency.hlog} from the records of the client nodes and the
+ * nemesis, in one pass.
  *
  * @param clients directories of the client nodes
- * @param events of the fault runner, or of whoever else is no client, in order of time
+ * @param events of the nemesis, or of any other source than a client, in order of time
  * @param loadEndNanos when the load had ended; later operations are the drain's
  * @param startMillis wall-clock time of the start of the run
  */

@@ -11,14 +11,14 @@ import java.util.Optional;
  */
 final class HostDisk {
 
-  /** Less room than this, and writes may have failed. Bytes. */
+  /** Free bytes below which writes may have failed. */
   private static final long LEAST_ROOM = 16L << 20;
 
   /** RocketMQ's {@code diskSpaceWarningLevelRatio}, which cannot be raised. */
   private static final double BROKERS_REFUSE = 0.9;
 
   /**
-   * Room on a file system, in bytes.
+   * Space on a file system, in bytes.
    *
    * @param total size
    * @param free blocks that nothing occupies
@@ -33,7 +33,7 @@ final class HostDisk {
     }
   }
 
-  /** Asks for the room that there is now. */
+  /** Measures the current space. */
   @FunctionalInterface
   interface Gauge {
     Room read() throws IOException;
@@ -47,7 +47,7 @@ final class HostDisk {
     this.gauge = gauge;
   }
 
-  /** Makes that of a run. */
+  /** Returns the file system of a run. */
   static HostDisk of(Path run) {
     return new HostDisk(
         () -> {
@@ -60,14 +60,14 @@ final class HostDisk {
         });
   }
 
-  /** Takes note of the room that there is now. */
+  /** Samples the current space. */
   void look() {
     try {
       Room room = gauge.read();
       leastUsable = Math.min(leastUsable, room.usable());
       mostUsed = Math.max(mostUsed, room.used());
     } catch (IOException unknown) {
-      // The next look may tell.
+      // The next sample may succeed.
     }
   }
 

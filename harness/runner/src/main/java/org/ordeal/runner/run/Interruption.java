@@ -4,15 +4,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The request of a user (Ctrl-C) or a caller to end runs before they are through. What is known is
- * kept, and the verdict is {@code unknown}. Thread-safe.
+ * The request of a user (Ctrl-C) or a caller to end runs before they finish. What is known is kept,
+ * and the verdict is {@code unknown}. Thread-safe.
  */
 public final class Interruption {
 
   private volatile boolean asked;
   private final Set<Thread> runners = ConcurrentHashMap.newKeySet();
 
-  /** Registers a thread that carries out a run, to be interrupted. */
+  /** Registers a thread that executes a run, to be interrupted. */
   public void runBy(Thread thread) {
     runners.add(thread);
     if (asked) {
@@ -20,7 +20,7 @@ public final class Interruption {
     }
   }
 
-  /** Stops interrupting a thread whose run is through. */
+  /** Stops interrupting a thread whose run has finished. */
   public void done(Thread thread) {
     runners.remove(thread);
   }
@@ -31,7 +31,7 @@ public final class Interruption {
     runners.forEach(Thread::interrupt);
   }
 
-  /** Returns whether somebody asked. */
+  /** Returns whether a stop was requested. */
   public boolean asked() {
     return asked;
   }

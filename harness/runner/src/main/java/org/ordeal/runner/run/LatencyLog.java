@@ -63,7 +63,7 @@ final class LatencyLog implements AutoCloseable {
           histogram.setTag(tag);
           histogram.setStartTimeStamp(second * 1_000);
           histogram.setEndTimeStamp((second + 1) * 1_000);
-          // The largest value stands in milliseconds, for readers by eye.
+          // The maximum is written in milliseconds, for human readers.
           writer.outputIntervalHistogram(
               histogram.getStartTimeStamp() / 1e3,
               histogram.getEndTimeStamp() / 1e3,

@@ -5,17 +5,18 @@ import java.util.function.Supplier;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.runner.nemesis.FaultStatus;
 
-/** Tells whoever waits how far a run is. Safe for use by several threads. */
+/** Receives the progress of a run. Safe for use by several threads. */
 public interface Progress {
 
-  /** A stage begins. */
+  /** Reports that a stage begins. */
   void phase(String phase);
 
-  /** Something worth a line of its own happened. */
+  /** Reports an event on its own line. */
   void say(String line);
 
   /**
-   * Numbers of the moment; a terminal shows them on one line that is rewritten, a log now and then.
+   * Reports the current counters; a terminal shows them on one line that is rewritten, a log now
+   * and then.
    *
    * @param elapsedSeconds since the load began
    * @param totalSeconds of the load
@@ -36,17 +37,17 @@ public interface Progress {
   default void end() {}
 
   /**
-   * The cluster serves, until {@link #stopping}.
+   * Reports that the cluster serves, until {@link #stopping}.
    *
    * @param cluster may be asked, and must not be changed
    * @param faults gives the progress of every fault that was begun
    */
   default void serving(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {}
 
-  /** The cluster is about to be stopped: nobody may ask it any more. */
+  /** Reports that the cluster is about to be stopped, and must not be queried any more. */
   default void stopping() {}
 
-  /** Says nothing. */
+  /** Returns a listener that ignores everything. */
   static Progress silent() {
     return new Progress() {
       @Override

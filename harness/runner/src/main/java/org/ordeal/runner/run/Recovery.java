@@ -24,8 +24,8 @@ import org.ordeal.workloads.control.Reply;
 /**
  * Waits, within a bound, for a cluster to come back after its faults were healed.
  *
- * <p>A node that has ended by itself is started again once, as an operator would: that it ended is
- * reported, but only that it does not come back is a failure of the promise.
+ * <p>A node that has ended by itself is started again once, as an operator would: the exit is
+ * reported, but only a node that does not come back breaks the promise.
  */
 final class Recovery {
 
@@ -65,7 +65,6 @@ final class Recovery {
     this.progress = progress;
   }
 
-  /** Waits. */
   Outcome await(Duration bound) throws InterruptedException {
     long deadline = cluster.nanos() + bound.toNanos();
     List<String> unrecovered = new ArrayList<>();
@@ -141,7 +140,7 @@ final class Recovery {
 
   /**
    * Stops every broker in an orderly way and starts it again: what is on disk is read anew. They
-   * are stopped side by side, since Apache's broker takes ten seconds to leave.
+   * are stopped in parallel, since Apache's broker takes ten seconds to stop.
    */
   void restartBrokers() throws InterruptedException {
     journal.write(new BrokersRestarted(false));

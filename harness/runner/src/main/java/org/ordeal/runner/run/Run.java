@@ -61,7 +61,7 @@ public final class Run {
    */
   private static final long LEAD_NANOS = 500_000_000L;
 
-  /** A load after recovery where the planned one ended before the cluster was back. */
+  /** Length of an extra load, if the planned load ended before the cluster had recovered. */
   private static final long EPILOGUE_MILLIS = 3_000;
 
   private static final long TICK_MILLIS = 500;
@@ -94,7 +94,7 @@ public final class Run {
    * Returns a run with the faults, checks and reports of the class path, on the real clock.
    *
    * @throws UsageException where there is no such system to upgrade to
-   * @throws EnvironmentException where it cannot be had
+   * @throws EnvironmentException where it cannot be obtained
    */
   public static Run of(
       RunPlan plan,
@@ -112,14 +112,14 @@ public final class Run {
         RunClock.startingNow());
   }
 
-  /** Adds notes to the results of this run, before it is carried out, and returns the run. */
+  /** Adds notes to the results of this run, before it is executed, and returns the run. */
   public Run noting(List<Note> notes) {
     notes.forEach(findings::note);
     return this;
   }
 
   /**
-   * Carries the run out.
+   * Executes the run.
    *
    * @throws UsageException where the system cannot be run in this way; a run directory may be there
    * @throws EnvironmentException where the machine lacks something
@@ -129,8 +129,8 @@ public final class Run {
   }
 
   /**
-   * Carries the run out as {@link #execute(Invocation)} does, on a running cluster if the pool has
-   * one that fits.
+   * Executes the run as {@link #execute(Invocation)} does, on a running cluster if the pool has one
+   * that fits.
    */
   public RunOutcome execute(Invocation invocation, ClusterPool pool) {
     interruption.runBy(Thread.currentThread());
@@ -305,7 +305,7 @@ public final class Run {
     return without.isEmpty();
   }
 
-  /** Releases whatever a fault holds when a run is broken off; else the nodes could not end. */
+  /** Releases whatever a fault holds when a run is aborted; else the nodes could not end. */
   private static void closeQuietly(Nemesis nemesis) {
     boolean interrupted = Thread.interrupted();
     try {
@@ -423,7 +423,7 @@ public final class Run {
     nemesis.await();
   }
 
-  /** Makes sure that something is known of the cluster after the last fault. */
+  /** Runs a short extra load if needed, so that the cluster is also tested after the last fault. */
   private void epilogue(RunningCluster cluster, Fleet fleet, Fleet.LoadOrder order)
       throws IOException, InterruptedException {
     fleet.stop(STOP_GRACE);

@@ -49,7 +49,7 @@ final class RunFindings {
     clients = fleet.directories();
   }
 
-  /** Notes that the harness or its machine failed. */
+  /** Records that the harness or its machine failed. */
   void doubt(String sentence) {
     doubt(Doubt.Kind.HARNESS, sentence);
   }
@@ -59,7 +59,7 @@ final class RunFindings {
   }
 
   /**
-   * Notes faults that could not be healed.
+   * Records faults that could not be healed.
    *
    * @param byUs whether any of them is in force still: a cluster that stays down under it has
    *     broken no promise
@@ -139,7 +139,7 @@ final class RunFindings {
     }
   }
 
-  /** Notes that the next counters are those of a new load, from 0. */
+  /** Records that the next counters are those of a new load, from 0. */
   void loadBegins() {
     acknowledgedBefore += acknowledged;
     acknowledged = 0;
@@ -203,7 +203,7 @@ final class RunFindings {
     return runner == null ? List.of() : runner.records();
   }
 
-  /** Messages that were missing and stand in a node's files. */
+  /** Records missing messages that were found in a node's files. */
   void found(String key, String node, Set<String> values) {
     NemesisJournal written = journal;
     if (written != null) {

@@ -44,7 +44,7 @@ public record RunResults(
   }
 
   /**
-   * Judges however much is known, and stores it.
+   * Judges the run, complete or not, and stores the results.
    *
    * @throws EnvironmentException where the directory cannot be written
    */
@@ -63,7 +63,7 @@ public record RunResults(
     return new RunOutcome(run, results, ExitCode.of(results.verdict()));
   }
 
-  /** Leaves what is known of a run that the machine could not carry out. */
+  /** Stores what is known of a run that the machine could not execute. */
   void abandon(HistoryFile history, RunEvidence seen, ExitCode code) {
     write(judge(history, seen).withExitCode(code.number()));
   }

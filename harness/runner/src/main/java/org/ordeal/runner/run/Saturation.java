@@ -5,7 +5,7 @@ import org.ordeal.history.Note;
 import org.ordeal.model.run.RunEvidence;
 
 /**
- * Reaction of a cluster to the load before the first fault. In one that is saturated, messages wait
+ * Reaction of a cluster to the load before the first fault. In a saturated cluster, messages wait
  * for seconds in the clients: neither the moment of a fault nor the length of an outage means much
  * then.
  *
@@ -14,10 +14,10 @@ import org.ordeal.model.run.RunEvidence;
  */
 record Saturation(long medianMillis) {
 
-  /** From here on the verdict says so. */
+  /** Median latency from which the verdict has a note. */
   private static final long NOTED_MILLIS = 1_000;
 
-  /** From here on half of the sends take longer than a client waits: the run proves nothing. */
+  /** Median latency from which half of the sends time out, so that the run proves nothing. */
   private static final long DOUBTED_MILLIS = 3_000;
 
   boolean noted() {

@@ -11,10 +11,10 @@ import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.control.Layout;
 
 /**
- * Finds the rate of a load that nobody set: warms the cluster up with the workload itself until its
- * latency is steady, and takes half of what it carried then, at most the workload's own rate. On a
- * saturated cluster a fault shows little: messages wait in queues of their own, and a leader may be
- * too busy to say that it leads.
+ * Finds a rate for a load without a given rate: warms the cluster up with the workload itself until
+ * its latency is steady, and takes half of what it carried then, at most the workload's own rate.
+ * On a saturated cluster a fault shows little: messages wait in queues of their own, and a leader
+ * may be too busy to say that it leads.
  */
 public final class WarmUp {
 

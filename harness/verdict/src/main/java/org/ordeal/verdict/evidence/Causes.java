@@ -19,8 +19,8 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 
 /**
- * Puts what failing checks found under its causes, a sentence each. What follows from a loss, such
- * as an offset that is given out again, is no entry of its own. Immutable.
+ * Groups the findings of failed checks by cause, a sentence each. What follows from a loss, such as
+ * an offset that is given out again, gets no separate entry. Immutable.
  */
 public final class Causes {
 
@@ -42,14 +42,14 @@ public final class Causes {
           AnomalyKind.NEVER_DELIVERED,
           AnomalyKind.COMMITTED_MISSING);
 
-  /** Reported, and no failure. */
+  /** Anomalies that are reported but fail no run. */
   private static final Set<AnomalyKind> HARMLESS = EnumSet.of(AnomalyKind.DUPLICATE_BY_CLIENT);
 
   private final List<FaultRecord> faults;
   private final MissingMessages missing;
 
   /**
-   * Makes it.
+   * Prepares the analysis of a run.
    *
    * @param faults of the run, in order of the schedule
    * @param missing of its history
@@ -133,7 +133,7 @@ public final class Causes {
   /**
    * Takes missing messages out of what was found, with everything that follows from them.
    *
-   * @param found occurrences by anomaly; those that are told here are taken away
+   * @param found occurrences by anomaly; those that are reported here are taken away
    * @param explained occurrences that a fault explains
    */
   private List<Failure> missing(

@@ -23,8 +23,8 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
 
 /**
- * The load of a run around its faults: how much was at stake. A run in which nothing was at stake
- * proves nothing, whatever its checks say. For one use, by one thread.
+ * The load of a run around its faults: how many messages were at risk. A run that put nothing at
+ * risk proves nothing, whatever its checks say. For one use, by one thread.
  */
 public final class Exposure {
 
@@ -55,7 +55,7 @@ public final class Exposure {
 
   private final Map<String, QueueConsumption> queues = new TreeMap<>();
 
-  /** By name of an operation. */
+  /** Attempts by name of the operation. */
   private final Map<String, Attempts> operations = new TreeMap<>();
 
   /** Sends by queue. */
@@ -69,7 +69,7 @@ public final class Exposure {
 
   private boolean readBack;
 
-  /** Polls that were answered, and whether any of them returned a message. */
+  /** Number of answered polls, and whether any of them returned a message. */
   private long polls;
 
   private boolean received;

@@ -50,7 +50,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
                   .computeIfAbsent(cause(kind, message, candidates), c -> new ArrayList<>())
                   .add(message));
     } else {
-      // The checks count by finer rules, such as copies of one message: tell no times.
+      // The checks count by finer rules, such as copies of one message, so report no times.
       List<FaultRecord> possible = records(candidates);
       byCause.put(
           possible.isEmpty() ? Optional.empty() : Optional.of(possible.getLast()), List.of());
@@ -148,7 +148,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
         .toList();
   }
 
-  /** A fault is in force until its end; one that was never healed, until the end of the run. */
+  /** Returns the end of a fault; for a fault that was never healed, the end of the run. */
   private static long end(FaultRecord fault) {
     return Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE);
   }

@@ -12,7 +12,6 @@ import org.ordeal.history.FaultRecord;
  */
 public record Phases(long firstFaultNanos, long lastHealNanos) {
 
-  /** One phase. */
   public enum Phase {
     BEFORE("before"),
     DURING("during"),

@@ -85,7 +85,7 @@ final class QueueConsumption {
   }
 
   /**
-   * Returns the end that consumers could see at last; where they stopped asking, the end of the
+   * Returns the end that consumers could finally see; where they stopped asking, the end of the
    * queue. What a fault took from the queue afterwards is not counted.
    */
   long there() {

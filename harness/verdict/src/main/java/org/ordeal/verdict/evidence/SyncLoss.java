@@ -20,7 +20,7 @@ final class SyncLoss {
   private final long toNanos;
   private final List<String> nodes;
 
-  /** Brokers that acknowledged messages in that time; null for one without a name. */
+  /** Brokers that acknowledged messages in that time; null for an unnamed broker. */
   private final Set<@Nullable String> acknowledging = new HashSet<>();
 
   private SyncLoss(List<String> nodes, long fromNanos, long toNanos) {
@@ -30,7 +30,7 @@ final class SyncLoss {
   }
 
   /**
-   * Makes one.
+   * Starts to track a fault.
    *
    * @param all the faults of the run: one of them may have held up syncs before
    */

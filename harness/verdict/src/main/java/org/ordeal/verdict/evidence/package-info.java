@@ -1,5 +1,5 @@
 /**
- * Evidence beside the checks: how much a run put at stake, and which fault caused what it found.
+ * Evidence beside the checks: how much a run put at risk, and which fault caused what it found.
  *
  * <p>Everything here is computed from the run's history and its faults, so that a run and a later
  * check of its directory come to the same result.

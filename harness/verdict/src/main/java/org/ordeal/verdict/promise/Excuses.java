@@ -82,7 +82,7 @@ public record Excuses(
     return new Excuses(other, promise, everything, controllers, groups);
   }
 
-  /** Returns the same for a cluster with these groups, by node. */
+  /** Returns these excuses for a cluster with the given groups, by node. */
   public Excuses in(Map<String, String> byNode) {
     return new Excuses(system, promise, everything, controllers, byNode);
   }
@@ -180,7 +180,7 @@ public record Excuses(
                 || Promises.anyController(fault.nodes()));
   }
 
-  /** Returns whether a fault hit the group of a queue, or one that nobody knows. */
+  /** Returns whether a fault hit the group of a queue, or an unknown group. */
   private boolean mayHit(FaultRecord fault, @Nullable String queue) {
     return queue == null
         || fault.nodes().isEmpty()
@@ -194,7 +194,7 @@ public record Excuses(
                             .isPresent());
   }
 
-  /** A fault that the run has no record of excuses nothing, whatever the history says of it. */
+  /** Returns whether a fault may cost messages; false if the run has no record of the fault. */
   private boolean mayLoseTo(Explanation.Candidate fault, List<FaultRecord> faults) {
     return promise.mayLoseTo(fault.number()) && fault.among(faults).isPresent();
   }

@@ -15,7 +15,7 @@ public enum FaultImpact {
   KILL_ALL("kill of several replicas at once"),
   /** The disk of one replica refuses to write or to flush; what it held in memory may be gone. */
   DISK_ERROR("disk errors of one replica"),
-  /** So do several, or while another has lost its power. */
+  /** The disks of several replicas fail, or one disk fails while another replica has lost power. */
   DISK_ERROR_MANY("disk errors of several replicas"),
   /** One replica loses what was not fsynced. */
   POWER_ONE("power loss of one replica"),
@@ -34,7 +34,7 @@ public enum FaultImpact {
     this.words = words;
   }
 
-  /** For sentences. */
+  /** Returns the impact as part of a sentence. */
   public String words() {
     return words;
   }

@@ -24,20 +24,23 @@ import org.ordeal.model.run.Promise;
 public final class Promises {
 
   /**
-   * Power losses and disk errors of several nodes this close together count as one: within it a
-   * system's background flush (500 ms in RocketMQ, 10 ms in DLedger) plus a restart need not have
-   * made safe again what the first loss took. Milliseconds.
+   * Power losses and disk errors of several nodes this close together count as one: within this
+   * time, a restart and the background flush (500 ms in RocketMQ, 10 ms in DLedger) may not have
+   * restored the data of the first loss. Milliseconds.
    */
   static final long TOGETHER_MILLIS = 15_000;
 
-  /** Of several replicas that forget at about the same time, none can help the others. */
+  /**
+   * Impacts that lose data. Replicas that lose data at about the same time cannot repair each
+   * other.
+   */
   private static final Set<FaultImpact> FORGETTING =
       Set.of(FaultImpact.POWER_ONE, FaultImpact.DISK_ERROR, FaultImpact.DISK_LOST);
 
   private Promises() {}
 
   /**
-   * The promise of a configuration under the faults of a schedule: that of its worst fault.
+   * Returns the promise of a configuration under the faults of a schedule: that of its worst fault.
    *
    * @param groups the broker groups, each the names of its replicas
    */
@@ -101,7 +104,7 @@ public final class Promises {
     };
   }
 
-  /** One cell of the table. */
+  /** Returns one cell of the table. */
   public static Promise of(Configuration configuration, FaultImpact fault) {
     FaultImpact felt = felt(configuration, fault);
     boolean keeps =
@@ -203,7 +206,7 @@ public final class Promises {
         : asyncMaster(configuration, fault);
   }
 
-  /** Returns a kill as a power loss where messages wait in the memory of the process. */
+  /** Treats a kill as a power loss if messages wait in the memory of the process. */
   private static FaultImpact felt(Configuration configuration, FaultImpact fault) {
     if (!configuration.forgetsWhenKilled()) {
       return fault;
@@ -238,7 +241,7 @@ public final class Promises {
       Configuration configuration, int number, Schedule schedule, List<List<String>> groups) {
     Schedule.Entry entry = schedule.faults().get(number);
     FaultImpact alone = impactOf(entry);
-    // Replicas that forget in turn cannot help each other any more than those that do at once.
+    // Replicas that lose data in quick succession cannot repair each other either.
     boolean inTurn = entry.traits().has(Trait.IN_TURN) && !entry.traits().destroys();
     int most = inTurn ? 1 : hits(entry, groups);
     if (forgets(configuration, alone)) {
@@ -263,7 +266,7 @@ public final class Promises {
     return most > 1 ? ofMany(alone) : alone;
   }
 
-  /** Returns whether any replica forgets by this impact. */
+  /** Returns whether this impact makes any replica lose data. */
   private static boolean forgets(Configuration configuration, FaultImpact fault) {
     return FORGETTING.contains(felt(configuration, fault));
   }
@@ -291,8 +294,7 @@ public final class Promises {
     if (traits.dropsUnsynced()) {
       return traits.has(Trait.DROPS_UNSYNCED) ? FaultImpact.POWER_ONE : FaultImpact.DISK_ERROR;
     }
-    // Every fault can cause a fail-over. Excuses leaves open what one of unknown traits did beyond
-    // it.
+    // Every fault can cause a fail-over. Excuses handles further effects of undeclared faults.
     return traits.has(Trait.ENDS_PROCESS) ? FaultImpact.KILL_ONE : FaultImpact.FAIL_OVER;
   }
 
@@ -332,7 +334,7 @@ public final class Promises {
         <= TOGETHER_MILLIS + Math.max(one.durationMillis(), other.durationMillis());
   }
 
-  /** Returns how many replicas of one group forget by two faults, at most. */
+  /** Returns how many replicas of one group can lose data through two faults. */
   private static int forgetting(
       Configuration configuration, Schedule.Entry a, Schedule.Entry b, List<List<String>> groups) {
     Optional<List<String>> byA = forgetters(configuration, a, groups);
@@ -341,7 +343,7 @@ public final class Promises {
       return 1;
     }
     if (byA.isEmpty() || byB.isEmpty()) {
-      return 2; // who is hit is not known beforehand: it may be two different ones
+      return 2; // the targets are not known in advance: they may be two different replicas
     }
     Set<String> nodes = new HashSet<>(byA.get());
     nodes.addAll(byB.get());
@@ -349,8 +351,9 @@ public final class Promises {
   }
 
   /**
-   * Returns the nodes that forget by a fault, if they are known beforehand. In {@code sync-master}
-   * the first of a group is its master for good, and only that one forgets when it is killed.
+   * Returns the nodes that lose data through a fault, if they are known in advance. In {@code
+   * sync-master} the first node of a group is always its master, and only the master loses data
+   * when it is killed.
    */
   private static Optional<List<String>> forgetters(
       Configuration configuration, Schedule.Entry entry, List<List<String>> groups) {

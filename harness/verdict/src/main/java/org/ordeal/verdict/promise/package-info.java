@@ -1,5 +1,5 @@
 /**
- * Promises of acknowledgements, and the verdict whether a run kept them.
+ * Promises of acknowledgements, and the findings that break no promise.
  *
  * <p>{@link org.ordeal.verdict.promise.Promises} is the table: topology and flush mode across, what
  * a fault does to a group of replicas ({@link org.ordeal.verdict.promise.FaultImpact}) down, and in
