@@ -8,6 +8,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.model.store.FileTree;
@@ -88,6 +90,17 @@ final class RuntimeLayer {
           "psfontj2d.properties",
           "psfont.properties.ja");
 
+  /** Options of {@code jlink}; the first two halve the processor time of its short-lived JVM. */
+  private static final List<String> OPTIONS =
+      List.of(
+          "-J-XX:+UseSerialGC",
+          "-J-XX:TieredStopAtLevel=1",
+          "--strip-java-debug-attributes",
+          "--no-header-files",
+          "--no-man-pages",
+          "--compress=zip-6",
+          "--vm=server");
+
   private RuntimeLayer() {}
 
   /**
@@ -97,7 +110,7 @@ final class RuntimeLayer {
    * @throws IOException if {@code jlink} fails
    */
   static Layer of(Extent extent, Path cache) throws IOException {
-    String origin = System.getProperty("java.home") + Runtime.version() + extent.modules;
+    String origin = System.getProperty("java.home") + Runtime.version() + extent.modules + OPTIONS;
     Path runtime =
         Files.createDirectories(cache)
             .toRealPath()
@@ -150,25 +163,10 @@ final class RuntimeLayer {
    * on what ran there before, and a second run writes other bytes than the first.
    */
   private static void jlink(Path output, Extent extent) throws IOException {
-    Process process =
-        new ProcessBuilder(
-                program().toString(),
-                // A short-lived JVM: these flags halve its processor time.
-                "-J-XX:+UseSerialGC",
-                "-J-XX:TieredStopAtLevel=1",
-                "--add-modules",
-                extent.modules,
-                "--strip-java-debug-attributes",
-                "--no-header-files",
-                "--no-man-pages",
-                "--compress",
-                "zip-6",
-                "--vm",
-                "server",
-                "--output",
-                output.toString())
-            .redirectErrorStream(true)
-            .start();
+    List<String> command = new ArrayList<>(List.of(program().toString()));
+    command.addAll(OPTIONS);
+    command.addAll(List.of("--add-modules", extent.modules, "--output", output.toString()));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (InputStream out = process.getInputStream()) {
       process.getOutputStream().close();
       String said = new String(out.readAllBytes(), StandardCharsets.UTF_8);
