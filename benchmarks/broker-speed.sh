@@ -34,7 +34,7 @@ trap 'rm -rf "$work"' EXIT
 for name in localhost "$(hostname)" n0 n1 n2 ns0 ns1 ns2; do
   echo "127.0.0.1 $name"
 done >"$work/hosts"
-lib=("$root"/harness/cli/target/lib/*.jar "$root"/harness/runner/target/test-classes)
+lib=("$root"/harness/cli/target/lib/*.jar "$root"/harness/cli/target/test-classes)
 java=("$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx512m
   -Dordeal.home="$root" -Drocketmq.client.logUseSlf4j=true -Dslf4j.internal.verbosity=ERROR
   -cp "$(IFS=:; printf '%s' "${lib[*]}")")

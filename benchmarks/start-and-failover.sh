@@ -14,7 +14,7 @@ if [ $# -eq 0 ]; then set -- reference rocketmq:5.1.0; fi
 (cd "$root" && mvn -q -pl harness/cli -am -DskipTests test-compile) # benchmarks are in the test tree
 # The JDK is looked for where ./ordeal and the scripts of the reference broker look.
 . "$root/reference-broker/bin/launch.bash"
-lib=("$root"/harness/cli/target/lib/*.jar "$root"/harness/runner/target/test-classes)
+lib=("$root"/harness/cli/target/lib/*.jar "$root"/harness/cli/target/test-classes)
 # The JVM that launches and measures starts as that of './ordeal run' does.
 options=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseG1GC -Dordeal.home="$root")
 cache="$root/harness/cli/target/ordeal.aot"

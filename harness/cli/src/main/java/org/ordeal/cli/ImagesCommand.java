@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
-import org.ordeal.cluster.container.ImageShelf;
-import org.ordeal.cluster.container.ImageShelf.Shelved;
+import org.ordeal.cluster.container.StandardImages;
+import org.ordeal.cluster.container.StandardImages.LoadedImage;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
@@ -48,18 +48,18 @@ final class ImagesCommand extends Subcommand {
     PrintWriter out = out();
     PrintWriter err = err();
     if (save != null) {
-      List<String> archives = ImageShelf.save(tag, save).stream().map(Path::toString).toList();
+      List<String> archives = StandardImages.save(tag, save).stream().map(Path::toString).toList();
       out.println(
           json ? Documents.text(Map.of("archives", archives)) : String.join("\n", archives));
       return ExitCode.PASS.number();
     }
 
-    List<Shelved> shelved = ImageShelf.fill(tag, err::println);
+    List<LoadedImage> shelved = StandardImages.fill(tag, err::println);
     if (json) {
       out.println(Documents.text(Map.of("images", shelved)));
     } else {
       out.printf("%-30s %9s %-19s %8s  %s%n", "image", "size", "id", "time", "what it is");
-      for (Shelved image : shelved) {
+      for (LoadedImage image : shelved) {
         out.printf(
             "%-30s %6.1f MB %-19s %6.1f s  %s%s%n",
             image.name(),
@@ -70,7 +70,7 @@ final class ImagesCommand extends Subcommand {
             image.loaded() ? "" : " (was there)");
       }
     }
-    Optional<String> lacking = ImageShelf.lacking();
+    Optional<String> lacking = StandardImages.lacking();
     lacking.ifPresent(err::println);
     return (lacking.isPresent() ? ExitCode.ENVIRONMENT : ExitCode.PASS).number();
   }

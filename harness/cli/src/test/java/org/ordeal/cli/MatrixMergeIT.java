@@ -21,7 +21,7 @@ class MatrixMergeIT {
     CommandRun.of("matrix", "--topology=controller", "--faults=kill", "--dir=" + shard);
     Path whole = store.resolve("whole");
     String[] merge = {"matrix", "--merge", shard.toString(), "--dir", whole.toString()};
-    try (MatrixDirectory.Hold _ = new MatrixDirectory(whole).hold()) {
+    try (MatrixDirectory.DirectoryLock _ = new MatrixDirectory(whole).hold()) {
       assertThat(inAnotherProcess(merge)).isEqualTo(64);
       assertThat(store.resolve("console")).content().contains("is at work in " + whole);
       assertThat(whole.resolve("plan.json")).doesNotExist();

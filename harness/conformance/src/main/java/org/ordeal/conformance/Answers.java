@@ -10,7 +10,7 @@ import org.ordeal.reports.ConformanceReport.Difference;
 /**
  * Answers to the steps of a case, as names and values. In expected answers, a value may also be a
  * reference to an earlier answer ({@code <0 position>}) or a {@link Variable}; see {@link
- * Recorder}.
+ * AnswerRecorder}.
  *
  * @param steps names and values of each answer, in order
  */

@@ -63,7 +63,7 @@ final class CaseRun implements AutoCloseable {
   private final ConformanceCase conformanceCase;
   private final RequestTemplates templates;
   private final Target target;
-  private final Names names;
+  private final PassNames names;
   private final Tools tools;
   private final Duration patience;
   private final RequestWriter writer;
@@ -90,7 +90,7 @@ final class CaseRun implements AutoCloseable {
       ConformanceCase conformanceCase,
       RequestTemplates templates,
       Target target,
-      Names names,
+      PassNames names,
       Tools tools,
       Duration patience) {
     this.conformanceCase = conformanceCase;

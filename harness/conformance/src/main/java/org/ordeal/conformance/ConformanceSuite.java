@@ -29,12 +29,12 @@ public final class ConformanceSuite {
   private static final int PASS_LETTERS = 6;
 
   /** Time-out of every wait: only a broken system reaches it. */
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /**
    * The time-out for cases that are run again, so that one silent case costs less than 3 minutes.
    */
-  private static final Duration PATIENCE_AGAIN = Duration.ofSeconds(30);
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
   private final RequestTemplates templates = new RequestTemplates();
   private final List<Area> areas;
@@ -97,7 +97,7 @@ public final class ConformanceSuite {
 
   /**
    * Runs all cases against a broker and compares the answers with Apache's. A case that differs is
-   * run again, see {@link Tries}.
+   * run again, see {@link CaseRetries}.
    *
    * @param progress takes each result as soon as it is known, from one thread at a time
    * @return one result per case, those that were run again last
@@ -115,12 +115,12 @@ public final class ConformanceSuite {
   }
 
   /** Runs some cases, and again those that differ. */
-  void run(Target target, List<ConformanceCase> cases, Consumer<Tries.Try> progress)
+  void run(Target target, List<ConformanceCase> cases, Consumer<CaseRetries.Try> progress)
       throws InterruptedException {
-    new Tries(
+    new CaseRetries(
             judge(target),
             (some, again, transcripts) ->
-                transcripts(target, some, again ? PATIENCE_AGAIN : PATIENCE, transcripts))
+                transcripts(target, some, again ? RETRY_TIMEOUT : TIMEOUT, transcripts))
         .run(cases, progress);
   }
 
@@ -143,21 +143,21 @@ public final class ConformanceSuite {
                 RandomGenerator.getDefault().nextInt(1 << 30, Integer.MAX_VALUE),
                 Character.MAX_RADIX)
             .substring(0, PASS_LETTERS);
-    Semaphore places = new Semaphore(AT_ONCE);
+    Semaphore permits = new Semaphore(AT_ONCE);
     try (AdminTool tool = new AdminTool(target);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<Transcript>> running = new ArrayList<>();
       for (int i = 0; i < cases.size(); i++) {
         ConformanceCase each = cases.get(i);
-        Names names = new Names(target, pass, i);
+        PassNames names = new PassNames(target, pass, i);
         running.add(
             threads.submit(
                 () -> {
-                  places.acquire();
+                  permits.acquire();
                   try (CaseRun run = new CaseRun(each, templates, target, names, tool, patience)) {
                     return run.run();
                   } finally {
-                    places.release();
+                    permits.release();
                   }
                 }));
       }
@@ -189,7 +189,7 @@ public final class ConformanceSuite {
       throws IOException, InterruptedException {
     Recording recording = new Recording(areas, version, directory);
     for (int pass = 1; pass <= passes; pass++) {
-      transcripts(target, cases(), PATIENCE, recording::add);
+      transcripts(target, cases(), TIMEOUT, recording::add);
       progress.accept("pass %d of %d of %s is recorded".formatted(pass, passes, version));
     }
     return recording.write(directory, passes);

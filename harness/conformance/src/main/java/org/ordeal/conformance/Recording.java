@@ -72,7 +72,7 @@ final class Recording {
           problems.add(each.id() + ": it differs from Apache's in some passes only.");
         } else if (!answers.isEmpty()) {
           try {
-            versions.put(version, Recorder.merge(answers));
+            versions.put(version, AnswerRecorder.merge(answers));
           } catch (IllegalStateException e) {
             problems.add(each.id() + ": " + e.getMessage());
           }

@@ -30,7 +30,7 @@ final class RequestWriter {
   private static final char END = 2;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Names names;
+  private final PassNames names;
 
   /**
    * A request that is ready to be sent.
@@ -41,7 +41,7 @@ final class RequestWriter {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Request(byte[] frame, boolean oneWay) {}
 
-  RequestWriter(Names names) {
+  RequestWriter(PassNames names) {
     this.names = names;
   }
 

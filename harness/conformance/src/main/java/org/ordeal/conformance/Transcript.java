@@ -18,7 +18,7 @@ import org.ordeal.conformance.RequestTemplates.BodyKind;
  */
 record Transcript(
     ConformanceCase conformanceCase,
-    Names names,
+    PassNames names,
     List<Entry> entries,
     String problem,
     double seconds) {

@@ -48,7 +48,8 @@ class AnswerComparisonTest {
               "",
               Transcript.Timing.IN_TIME));
     }
-    Names names = new Names(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c"), "abcdef", 0);
+    PassNames names =
+        new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c"), "abcdef", 0);
     return new AnswerComparison(RECORDED, chosen)
         .judge(new Transcript(CASE, names, entries, "", 0))
         .comparison()

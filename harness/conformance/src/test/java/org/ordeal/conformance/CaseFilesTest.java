@@ -27,7 +27,8 @@ class CaseFilesTest {
   void shouldUseOnlyRequestsAndValuesThatThereAre() {
     RequestTemplates templates = new RequestTemplates();
     for (ConformanceCase each : cases) {
-      Names names = new Names(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c"), "abcdef", 0);
+      PassNames names =
+          new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c"), "abcdef", 0);
       RequestWriter writer = new RequestWriter(names);
       for (Step step : Stream.concat(each.given().stream(), each.steps().stream()).toList()) {
         names.begin(0);

@@ -63,7 +63,9 @@ public final class Benchmark {
       Path file =
           directory.resolve("trials/%s-%s-%d.json".formatted(subject.id(), mode.label(), seed));
       Trial trial = Files.exists(file) ? Documents.read(file, Trial.class) : null;
-      if (trial == null || !trial.build().equals(build) || trial.outcome() == Outcome.VOID) {
+      if (trial == null
+          || !trial.build().equals(build)
+          || trial.outcome() == DetectionOutcome.VOID) {
         trial = conclusive(subject, mode, seed, build);
         if (!digest.get().equals(harness)) {
           throw new EnvironmentException(
@@ -72,7 +74,7 @@ public final class Benchmark {
         Documents.save(file, trial);
       }
       trials.add(trial);
-      if (trial.outcome() == Outcome.CAUGHT) {
+      if (trial.outcome() == DetectionOutcome.CAUGHT) {
         break;
       }
     }
@@ -83,7 +85,8 @@ public final class Benchmark {
   private Trial conclusive(Subject subject, Mode mode, long seed, String build)
       throws InterruptedException {
     return Trials.untilProven(
-        () -> tell(runs.run(subject, mode, seed, build)), trial -> trial.outcome() != Outcome.VOID);
+        () -> tell(runs.run(subject, mode, seed, build)),
+        trial -> trial.outcome() != DetectionOutcome.VOID);
   }
 
   private Trial tell(Trial trial) {

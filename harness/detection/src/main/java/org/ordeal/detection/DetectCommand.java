@@ -118,8 +118,9 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
   }
 
   private static ExitCode exitCode(List<Score> scores, int wanted) {
-    List<Outcome> outcomes = scores.stream().map(Score::outcome).toList();
-    if (outcomes.contains(Outcome.SURVIVED) || outcomes.contains(Outcome.FALSE_ALARM)) {
+    List<DetectionOutcome> outcomes = scores.stream().map(Score::outcome).toList();
+    if (outcomes.contains(DetectionOutcome.SURVIVED)
+        || outcomes.contains(DetectionOutcome.FALSE_ALARM)) {
       return ExitCode.BROKEN;
     }
     return scores.size() == wanted && scores.stream().allMatch(Score::good)

@@ -34,7 +34,7 @@ public record MutantRuns(Path store, Trials trials) implements Benchmark.Runs {
         mode,
         seed,
         build,
-        Outcome.of(subject, outcome.results(), found, reached),
+        DetectionOutcome.of(subject, outcome.results(), found, reached),
         List.copyOf(found),
         reached,
         (System.nanoTime() - begun) / 1e9,

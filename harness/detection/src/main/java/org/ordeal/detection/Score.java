@@ -19,19 +19,19 @@ public record Score(Subject subject, List<Trial> trials) {
   /**
    * Returns the best outcome of a mutant, and the worst of a control: all its runs must be quiet.
    */
-  public Outcome outcome() {
-    List<Outcome> outcomes = trials.stream().map(Trial::outcome).toList();
-    if (outcomes.contains(Outcome.FALSE_ALARM)) {
-      return Outcome.FALSE_ALARM;
+  public DetectionOutcome outcome() {
+    List<DetectionOutcome> outcomes = trials.stream().map(Trial::outcome).toList();
+    if (outcomes.contains(DetectionOutcome.FALSE_ALARM)) {
+      return DetectionOutcome.FALSE_ALARM;
     }
-    return subject.control() && outcomes.contains(Outcome.VOID)
-        ? Outcome.VOID
-        : outcomes.stream().min(Comparator.naturalOrder()).orElse(Outcome.VOID);
+    return subject.control() && outcomes.contains(DetectionOutcome.VOID)
+        ? DetectionOutcome.VOID
+        : outcomes.stream().min(Comparator.naturalOrder()).orElse(DetectionOutcome.VOID);
   }
 
   /** Returns whether this is what a good harness shows. */
   public boolean good() {
-    return outcome() == Outcome.CAUGHT || outcome() == Outcome.QUIET;
+    return outcome() == DetectionOutcome.CAUGHT || outcome() == DetectionOutcome.QUIET;
   }
 
   /** Returns the table of mutants or of controls in Markdown. */

@@ -17,7 +17,7 @@ public record Trial(
     Mode mode,
     long seed,
     String build,
-    Outcome outcome,
+    DetectionOutcome outcome,
     List<String> anomalies,
     long reached,
     double seconds,

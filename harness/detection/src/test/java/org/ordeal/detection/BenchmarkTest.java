@@ -50,17 +50,17 @@ class BenchmarkTest {
         scenario);
   }
 
-  private Benchmark benchmark(String build, Outcome... outcomes) {
+  private Benchmark benchmark(String build, DetectionOutcome... outcomes) {
     return benchmark(() -> build, outcomes);
   }
 
-  private Benchmark benchmark(Supplier<String> build, Outcome... outcomes) {
+  private Benchmark benchmark(Supplier<String> build, DetectionOutcome... outcomes) {
     return new Benchmark(
         directory,
         build,
         (subject, mode, seed, digest) -> {
           ran.add(subject.id() + seed);
-          Outcome outcome = outcomes[(int) seed - 1];
+          DetectionOutcome outcome = outcomes[(int) seed - 1];
           return new Trial(subject.id(), mode, seed, digest, outcome, List.of(), 1, 2, "run");
         },
         _ -> {});
@@ -68,7 +68,8 @@ class BenchmarkTest {
 
   @Test
   void shouldNotKeepARunDuringWhichTheBuildChanged() {
-    Benchmark benchmark = benchmark(() -> "after %d runs".formatted(ran.size()), Outcome.CAUGHT);
+    Benchmark benchmark =
+        benchmark(() -> "after %d runs".formatted(ran.size()), DetectionOutcome.CAUGHT);
     assertThatThrownBy(() -> benchmark.of(subject("m", "lost"), Mode.DIRECTED, 1))
         .hasMessageContaining("built anew");
     assertThat(directory).isEmptyDirectory();
@@ -77,13 +78,15 @@ class BenchmarkTest {
   @Test
   void shouldStopAtTheFirstCatchAndGoOnWhereItWasInterrupted() throws Exception {
     Subject mutant = subject("m", "lost");
-    Outcome[] outcomes = {Outcome.SURVIVED, Outcome.CAUGHT, Outcome.VOID};
+    DetectionOutcome[] outcomes = {
+      DetectionOutcome.SURVIVED, DetectionOutcome.CAUGHT, DetectionOutcome.VOID
+    };
 
     assertThat(benchmark("a", outcomes).of(mutant, Mode.DIRECTED, 1)).hasSize(1);
     List<Trial> trials = benchmark("a", outcomes).of(mutant, Mode.DIRECTED, 3);
 
     assertThat(ran).containsExactly("m1", "m2");
-    assertThat(new Score(mutant, trials).outcome()).isEqualTo(Outcome.CAUGHT);
+    assertThat(new Score(mutant, trials).outcome()).isEqualTo(DetectionOutcome.CAUGHT);
     assertThat(Score.table(List.of(new Score(mutant, trials)))).contains("| caught |", "| 2 | 4 |");
 
     // What another build has shown is no evidence of this one.
@@ -93,9 +96,10 @@ class BenchmarkTest {
 
   @Test
   void shouldRepeatWhatProvedNothing() throws Exception {
-    assertThat(benchmark("a", Outcome.VOID).of(subject("m", "lost"), Mode.BLIND, 1)).hasSize(1);
+    assertThat(benchmark("a", DetectionOutcome.VOID).of(subject("m", "lost"), Mode.BLIND, 1))
+        .hasSize(1);
     assertThat(ran).containsExactly("m1", "m1", "m1");
-    benchmark("a", Outcome.CAUGHT).of(subject("m", "lost"), Mode.BLIND, 1);
+    benchmark("a", DetectionOutcome.CAUGHT).of(subject("m", "lost"), Mode.BLIND, 1);
     assertThat(ran).hasSize(4);
   }
 
@@ -103,20 +107,21 @@ class BenchmarkTest {
   void shouldCountTheWorstRunOfAControl() throws Exception {
     Subject control = subject("c");
     List<Trial> trials =
-        benchmark("a", Outcome.QUIET, Outcome.FALSE_ALARM, Outcome.QUIET)
+        benchmark("a", DetectionOutcome.QUIET, DetectionOutcome.FALSE_ALARM, DetectionOutcome.QUIET)
             .of(control, Mode.DIRECTED, 3);
     assertThat(trials).hasSize(3);
-    assertThat(new Score(control, trials).outcome()).isEqualTo(Outcome.FALSE_ALARM);
+    assertThat(new Score(control, trials).outcome()).isEqualTo(DetectionOutcome.FALSE_ALARM);
     assertThat(new Score(control, trials).good()).isFalse();
   }
 
   /** Runs that proved nothing are no quiet ones. */
   @ParameterizedTest
   @CsvSource({"QUIET, true", "VOID, false"})
-  void shouldCallAControlQuietOnlyIfAllItsRunsAre(Outcome last, boolean good) throws Exception {
+  void shouldCallAControlQuietOnlyIfAllItsRunsAre(DetectionOutcome last, boolean good)
+      throws Exception {
     Subject control = subject("c");
     List<Trial> trials =
-        benchmark("a", Outcome.QUIET, last, last, last).of(control, Mode.DIRECTED, 2);
+        benchmark("a", DetectionOutcome.QUIET, last, last, last).of(control, Mode.DIRECTED, 2);
     assertThat(new Score(control, trials).good()).isEqualTo(good);
   }
 
@@ -133,7 +138,7 @@ class BenchmarkTest {
       Verdict verdict, String found, long reached, String outcome) {
     Results results = results(verdict);
     Set<String> names = found.isEmpty() ? Set.of() : Set.of(found);
-    assertThat(Outcome.of(subject("m", "lost"), results, names, reached).words())
+    assertThat(DetectionOutcome.of(subject("m", "lost"), results, names, reached).words())
         .isEqualTo(outcome);
   }
 
@@ -154,6 +159,7 @@ class BenchmarkTest {
 
   @Test
   void shouldHaveAnOutcomeForEachCase() {
-    assertThat(Arrays.stream(Outcome.values()).map(Outcome::words)).doesNotHaveDuplicates();
+    assertThat(Arrays.stream(DetectionOutcome.values()).map(DetectionOutcome::words))
+        .doesNotHaveDuplicates();
   }
 }

@@ -41,7 +41,7 @@ public record Judgement(
     List<Doubt> doubts) {
 
   /** Anomalies that an incomplete drain causes although the messages exist. */
-  private static final Set<AnomalyKind> FOLLOW_FROM_NOT_READING =
+  private static final Set<AnomalyKind> CAUSED_BY_INCOMPLETE_DRAIN =
       EnumSet.of(
           AnomalyKind.LOST,
           AnomalyKind.UNREADABLE,
@@ -98,7 +98,7 @@ public record Judgement(
                 Optional<String> excuse = evidence.excuses().of(result, found, evidence.faults());
                 Optional<FaultRecord> undeclared =
                     evidence.excuses().undeclared(result, found, evidence.faults());
-                if (!read && FOLLOW_FROM_NOT_READING.containsAll(found)) {
+                if (!read && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(found)) {
                   judged = unread(result);
                 } else if (undeclared.isPresent()) {
                   judged = underUnknownFault(result, undeclared.get());
@@ -157,7 +157,7 @@ public record Judgement(
     Set<AnomalyKind> wrong = Causes.anomalies(result);
     wrong.removeIf(
         kind -> evidence.excuses().of(result, Set.of(kind), evidence.faults()).isPresent());
-    return wrong.isEmpty() || wrong.stream().anyMatch(FOLLOW_FROM_NOT_READING::contains)
+    return wrong.isEmpty() || wrong.stream().anyMatch(CAUSED_BY_INCOMPLETE_DRAIN::contains)
         ? result
         : result.only(wrong);
   }

@@ -32,7 +32,7 @@ record DemandReview(KnownFindings known, List<Finding> findings) {
         }
       }
       for (String fault : demand.scope().faults()) {
-        if (!run.suffered(fault)) {
+        if (!run.hadFault(fault)) {
           add(
               demand.lineOf("faults"),
               false,

@@ -26,7 +26,7 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
 
   void review(List<StoredRun> baseline) {
     Policy.Limits limits = demand.limits();
-    Map<LikeRuns, List<StoredRun>> groups = LikeRuns.groups(runs);
+    Map<ComparableRuns, List<StoredRun>> groups = ComparableRuns.groups(runs);
     limits
         .unavailabilityMillis()
         .ifPresent(
@@ -36,7 +36,7 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
     if (limits.p99Millis().isEmpty() && limits.p99Factor().isEmpty()) {
       return;
     }
-    Map<LikeRuns, List<StoredRun>> earlier = LikeRuns.groups(baseline);
+    Map<ComparableRuns, List<StoredRun>> earlier = ComparableRuns.groups(baseline);
     groups.forEach(
         (like, group) -> {
           double[] found = latencies(group);
@@ -62,7 +62,7 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
         });
   }
 
-  private void compare(LikeRuns like, double[] found, double factor, double[] before) {
+  private void compare(ComparableRuns like, double[] found, double factor, double[] before) {
     if (before.length == 0) {
       refuse(
           "p99Factor",
@@ -89,7 +89,7 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
   /**
    * Compares the rates too: a slower build gets a lighter load, and may then answer just as fast.
    */
-  private void compareLoads(LikeRuns like, double rate, double factor, double before) {
+  private void compareLoads(ComparableRuns like, double rate, double factor, double before) {
     if (rate * Math.max(1, factor) < before) {
       refuse(
           "p99Factor",
@@ -119,7 +119,7 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
         .toArray();
   }
 
-  private void hold(String key, LikeRuns like, String what, double[] found, double limit) {
+  private void hold(String key, ComparableRuns like, String what, double[] found, double limit) {
     double median = Median.of(found);
     add(
         key,

@@ -225,7 +225,7 @@ record StoredRun(Path path, RunInfo info, Results results) {
   }
 
   /** Returns whether a fault, {@code name} or {@code name:target}, was in force with evidence. */
-  boolean suffered(String fault) {
+  boolean hadFault(String fault) {
     return results.faults().stream().anyMatch(record -> named(record, fault) && record.took());
   }
 

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 import org.ordeal.history.Verdict;
 
 /**
- * A column of the overview in a {@link ChoosingPage}: faults that a reader takes for one event.
+ * A column of the overview in a {@link ConfigurationGuide}: faults that a reader takes for one
+ * event.
  *
  * @param title the event in plain words, or the fault's own name
  * @param faults as in {@link MatrixCell#fault}
@@ -73,9 +74,10 @@ record FaultColumn(String title, Set<String> faults) {
       boolean broken = failed.stream().anyMatch(run -> run.lost() > 0 && run.keeps());
       harm.add(String.format(Locale.ROOT, broken ? "**lost %,d**" : "lost %,d", lost));
     }
-    long stranded = runs.stream().mapToLong(MatrixEntry::stranded).max().orElse(0);
-    if (stranded > 0) {
-      harm.add(String.format(Locale.ROOT, "%,d on a slave only", stranded));
+    long knownFollowerOnly =
+        runs.stream().mapToLong(MatrixEntry::knownFollowerOnly).max().orElse(0);
+    if (knownFollowerOnly > 0) {
+      harm.add(String.format(Locale.ROOT, "%,d on a slave only", knownFollowerOnly));
     }
     if (failed.stream().anyMatch(run -> run.unrecovered() > 0)) {
       harm.add("**did not recover**");

@@ -44,7 +44,7 @@ public record MatrixDirectory(Path path) {
    *
    * @throws UsageException if it is already locked
    */
-  public Hold hold() {
+  public DirectoryLock hold() {
     try {
       Files.createDirectories(path);
       FileChannel file =
@@ -52,7 +52,7 @@ public record MatrixDirectory(Path path) {
               path.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       FileLock lock = lock(file);
       if (lock != null) {
-        return new Hold(lock);
+        return new DirectoryLock(lock);
       }
       file.close();
     } catch (IOException unwritable) {
@@ -78,7 +78,7 @@ public record MatrixDirectory(Path path) {
    * A lock on the directory, released at process exit at the latest. The lock file stays: removing
    * it would allow two holders.
    */
-  public record Hold(FileLock lock) implements AutoCloseable {
+  public record DirectoryLock(FileLock lock) implements AutoCloseable {
     @Override
     public void close() {
       try {

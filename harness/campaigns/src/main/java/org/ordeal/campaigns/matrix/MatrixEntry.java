@@ -69,7 +69,7 @@ public record MatrixEntry(
   }
 
   /** Returns how many acknowledged messages are known to be on followers only. */
-  long stranded() {
+  long knownFollowerOnly() {
     return followerOnly == null ? 0 : followerOnly;
   }
 

@@ -33,7 +33,7 @@ public record MatrixSession(
    * @param parallel runs at once
    */
   public ExitCode run(Matrix.Trial trial, MatrixPlan wanted, int parallel) {
-    try (MatrixDirectory.Hold _ = matrix.hold()) {
+    try (MatrixDirectory.DirectoryLock _ = matrix.hold()) {
       // A harness that is killed must not leave a stale report behind.
       matrix.removeReport();
       try {
@@ -55,7 +55,7 @@ public record MatrixSession(
   public ExitCode merge(List<Path> sources) {
     // Check first: locking the directory creates it.
     MatrixMerge.check(matrix, sources);
-    try (MatrixDirectory.Hold _ = matrix.hold()) {
+    try (MatrixDirectory.DirectoryLock _ = matrix.hold()) {
       MatrixMerge.into(matrix, sources);
       return report();
     }

@@ -37,7 +37,7 @@ class MatrixSessionTest {
 
   @Test
   void shouldHaveItsDirectoryToItself() {
-    try (MatrixDirectory.Hold _ = new MatrixDirectory(directory).hold()) {
+    try (MatrixDirectory.DirectoryLock _ = new MatrixDirectory(directory).hold()) {
       assertThatThrownBy(() -> session().run(MatrixSessionTest::held, plan(1), 1))
           .isInstanceOf(UsageException.class)
           .hasMessageContaining("is at work in " + directory);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
-import org.ordeal.campaigns.matrix.ChoosingPage;
+import org.ordeal.campaigns.matrix.ConfigurationGuide;
 import org.ordeal.campaigns.matrix.MatrixCell;
 import org.ordeal.campaigns.matrix.MatrixDirectory;
 import org.ordeal.campaigns.matrix.MatrixPlan;
@@ -196,7 +196,7 @@ public final class MatrixCommand extends Subcommand {
     MatrixSession session =
         new MatrixSession(console, new MatrixDirectory(directory), json, Instant.now());
     if (page != null) {
-      Documents.saveText(page, ChoosingPage.of(new MatrixDirectory(directory)));
+      Documents.saveText(page, ConfigurationGuide.of(new MatrixDirectory(directory)));
       return ExitCode.PASS.number();
     }
     if (!merge.isEmpty()) {

@@ -37,7 +37,7 @@ public final class ContainerDoctor {
     String answers =
         "Engine %s on %s answers.".formatted(info.getServerVersion(), info.getOperatingSystem());
     return List.of(
-        EngineLimits.hindering(info)
+        EngineLimits.firstBlocking(info)
             .map(limit -> missing(RUNTIME, limit))
             .orElse(ok(RUNTIME, answers)),
         tools,

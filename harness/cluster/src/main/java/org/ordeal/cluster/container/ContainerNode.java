@@ -28,8 +28,8 @@ import org.ordeal.cluster.runtime.LogTail;
 import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.cluster.runtime.ServerNode;
+import org.ordeal.cluster.runtime.SignalThrottle;
 import org.ordeal.cluster.runtime.Signals;
-import org.ordeal.cluster.runtime.StopAndGo;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
@@ -184,7 +184,7 @@ final class ContainerNode implements ServerNode {
         "be frozen",
         NodeState.PAUSED,
         () ->
-            insist(
+            retry(
                 ACTION_BOUND,
                 () -> engine.client().pauseContainerCmd(id()).exec(),
                 () -> state() == NodeState.RUNNING));
@@ -198,7 +198,7 @@ final class ContainerNode implements ServerNode {
    * @param worthwhile whether trying again makes sense after a failure
    * @throws InternalServerErrorException the last failure, where the time is over
    */
-  static void insist(Duration atMost, Runnable command, BooleanSupplier worthwhile)
+  static void retry(Duration atMost, Runnable command, BooleanSupplier worthwhile)
       throws InterruptedException {
     List<InternalServerErrorException> failures = new ArrayList<>();
     boolean done =
@@ -233,7 +233,7 @@ final class ContainerNode implements ServerNode {
           "%s cannot be throttled: this user may not signal its process, or the engine runs on another machine (%s)."
               .formatted(member.name(), stateEvidence()));
     }
-    return new StopAndGo(
+    return new SignalThrottle(
         member.name(), share, () -> signal(Signals.STOP), () -> signal(Signals.CONTINUE));
   }
 

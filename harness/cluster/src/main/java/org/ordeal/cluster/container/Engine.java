@@ -85,7 +85,7 @@ final class Engine {
 
   /** Returns why no cluster can be run in containers on this machine; empty where one can. */
   static Optional<String> missing() {
-    return unreachable().or(() -> EngineLimits.hindering(connect().client().infoCmd().exec()));
+    return unreachable().or(() -> EngineLimits.firstBlocking(connect().client().infoCmd().exec()));
   }
 
   DockerClient client() {
@@ -103,7 +103,7 @@ final class Engine {
     container.withImagePullPolicy(image -> false);
     container.withCreateContainerCmdModifier(create -> create.withName(name));
     container.setExposedPorts(List.of());
-    container.setWaitStrategy(Waiting.NOT_AT_ALL);
+    container.setWaitStrategy(NoWait.NOT_AT_ALL);
   }
 
   /**

@@ -20,8 +20,8 @@ final class EngineLimits {
   /**
    * Returns the first blocking limit of the engine at {@code DOCKER_HOST}; empty if there is none.
    */
-  static Optional<String> hindering(Info engine) {
-    return hindering(System.getenv().getOrDefault("DOCKER_HOST", ""), engine);
+  static Optional<String> firstBlocking(Info engine) {
+    return firstBlocking(System.getenv().getOrDefault("DOCKER_HOST", ""), engine);
   }
 
   /**
@@ -30,7 +30,7 @@ final class EngineLimits {
    * @param host value of {@code DOCKER_HOST}, empty where it is not set
    * @param engine what the engine says of itself
    */
-  static Optional<String> hindering(String host, Info engine) {
+  static Optional<String> firstBlocking(String host, Info engine) {
     if (host.startsWith("tcp://") || host.startsWith("ssh://") || host.startsWith("npipe://")) {
       return Optional.of("DOCKER_HOST is " + host + ON_THIS_MACHINE);
     }

@@ -19,8 +19,8 @@ import org.ordeal.cluster.runtime.LogTail;
 import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.cluster.runtime.ServerNode;
+import org.ordeal.cluster.runtime.SignalThrottle;
 import org.ordeal.cluster.runtime.Signals;
-import org.ordeal.cluster.runtime.StopAndGo;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
@@ -53,7 +53,7 @@ final class NodeProcess implements ServerNode {
   private final Path store;
   private final List<InetSocketAddress> ports;
   private final Spawner spawner;
-  private final Register register;
+  private final ProcessRegister register;
   private final @Nullable NodeClock clock;
 
   /** Serializes actions; held while a process is started or ended. */
@@ -81,7 +81,7 @@ final class NodeProcess implements ServerNode {
       Path store,
       List<InetSocketAddress> ports,
       Spawner spawner,
-      Register register,
+      ProcessRegister register,
       @Nullable NodeClock clock) {
     this.member = member;
     this.own = own;
@@ -223,8 +223,8 @@ final class NodeProcess implements ServerNode {
   public Throttle throttle(double share) throws FaultException {
     Optional<CpuQuota> made = CpuQuota.make(member.name(), share);
     if (made.isEmpty()) {
-      return new StopAndGo(
-          member.name(), share, () -> signal(Signals.STOP), this::goOnUnlessPaused);
+      return new SignalThrottle(
+          member.name(), share, () -> signal(Signals.STOP), this::resumeUnlessPaused);
     }
     CpuQuota wanted = made.get();
     action.lock();
@@ -247,7 +247,7 @@ final class NodeProcess implements ServerNode {
   }
 
   /** Resumes a throttled process without taking the lock: it must run to shut down cleanly. */
-  private void goOnUnlessPaused() {
+  private void resumeUnlessPaused() {
     synchronized (pausing) {
       if (!paused) {
         signal(Signals.CONTINUE);

@@ -119,7 +119,7 @@ public final class ProcessRuntime implements ClusterRuntime {
       PlannedNode member,
       SlotAddresses addresses,
       Spawner spawner,
-      Register register)
+      ProcessRegister register)
       throws IOException {
     Path directory = Files.createDirectories(addresses.directory(member));
     Files.writeString(directory.resolve(NodeProcess.HOSTS), hosts(launch, member, addresses));

@@ -31,10 +31,10 @@ final class Slot implements AutoCloseable {
 
   private final int number;
   private final FileChannel channel;
-  private final Register register;
+  private final ProcessRegister register;
   private final ServerSocket mark = new ServerSocket();
 
-  private Slot(int number, FileChannel channel, Register register) throws IOException {
+  private Slot(int number, FileChannel channel, ProcessRegister register) throws IOException {
     this.number = number;
     this.channel = channel;
     this.register = register;
@@ -88,7 +88,7 @@ final class Slot implements AutoCloseable {
       @Nullable FileLock lock = channel.tryLock();
       if (lock != null) {
         return Optional.of(
-            new Slot(number, channel, new Register(registerFile(directory, number))));
+            new Slot(number, channel, new ProcessRegister(registerFile(directory, number))));
       }
       channel.close();
       return Optional.empty();
@@ -131,7 +131,7 @@ final class Slot implements AutoCloseable {
     return number;
   }
 
-  Register register() {
+  ProcessRegister register() {
     return register;
   }
 

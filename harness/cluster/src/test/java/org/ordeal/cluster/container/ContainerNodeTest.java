@@ -16,21 +16,21 @@ class ContainerNodeTest {
 
   @Test
   void shouldAskAnEngineAgainThatCouldNotFreezeEveryThreadInTime() throws InterruptedException {
-    ContainerNode.insist(LONG, () -> failUntilTry(3), () -> true);
+    ContainerNode.retry(LONG, () -> failUntilTry(3), () -> true);
 
     assertThat(tries).hasValue(3);
   }
 
   @Test
   void shouldNotAskAgainWhereItWorkedAtOnce() throws InterruptedException {
-    ContainerNode.insist(LONG, () -> failUntilTry(1), () -> true);
+    ContainerNode.retry(LONG, () -> failUntilTry(1), () -> true);
 
     assertThat(tries).hasValue(1);
   }
 
   @Test
   void shouldLeaveOffWhereThereIsNothingLeftToFreeze() throws InterruptedException {
-    ContainerNode.insist(LONG, () -> failUntilTry(3), () -> false);
+    ContainerNode.retry(LONG, () -> failUntilTry(3), () -> false);
 
     assertThat(tries).hasValue(1);
   }
@@ -38,7 +38,7 @@ class ContainerNodeTest {
   @Test
   void shouldTellTheLastRefusalWhenTheTimeIsOver() {
     assertThatThrownBy(
-            () -> ContainerNode.insist(Duration.ZERO, () -> failUntilTry(1_000_000), () -> true))
+            () -> ContainerNode.retry(Duration.ZERO, () -> failUntilTry(1_000_000), () -> true))
         .isInstanceOf(InternalServerErrorException.class)
         .hasMessageContaining("unable to freeze, try " + tries);
   }
@@ -47,7 +47,7 @@ class ContainerNodeTest {
   void shouldNotInsistOnWhatTheEngineRefusesForAnotherReason() {
     assertThatThrownBy(
             () ->
-                ContainerNode.insist(
+                ContainerNode.retry(
                     LONG,
                     () -> {
                       tries.incrementAndGet();

@@ -13,14 +13,14 @@ class EngineLimitsTest {
 
   @Test
   void shouldTakeAnEngineThatRunsAsRootOnThisMachine() throws IOException {
-    assertThat(EngineLimits.hindering("", info(ORDINARY))).isEmpty();
-    assertThat(EngineLimits.hindering("unix:///run/docker.sock", info(ORDINARY))).isEmpty();
-    assertThat(EngineLimits.hindering("", info("{}"))).isEmpty();
+    assertThat(EngineLimits.firstBlocking("", info(ORDINARY))).isEmpty();
+    assertThat(EngineLimits.firstBlocking("unix:///run/docker.sock", info(ORDINARY))).isEmpty();
+    assertThat(EngineLimits.firstBlocking("", info("{}"))).isEmpty();
   }
 
   @Test
   void shouldNameAnEngineThatIsElsewhere() throws IOException {
-    assertThat(EngineLimits.hindering("tcp://builder:2376", info(ORDINARY)))
+    assertThat(EngineLimits.firstBlocking("tcp://builder:2376", info(ORDINARY)))
         .get()
         .asString()
         .contains("DOCKER_HOST is tcp://builder:2376");
@@ -29,7 +29,7 @@ class EngineLimitsTest {
   @Test
   void shouldNameARootlessEngine() throws IOException {
     assertThat(
-            EngineLimits.hindering(
+            EngineLimits.firstBlocking(
                 "", info("{\"SecurityOptions\":[\"name=seccomp\",\"name=rootless\"]}")))
         .get()
         .asString()
@@ -38,7 +38,7 @@ class EngineLimitsTest {
 
   @Test
   void shouldNameAnEngineInAVirtualMachine() throws IOException {
-    assertThat(EngineLimits.hindering("", info("{\"OperatingSystem\":\"Docker Desktop\"}")))
+    assertThat(EngineLimits.firstBlocking("", info("{\"OperatingSystem\":\"Docker Desktop\"}")))
         .get()
         .asString()
         .contains("virtual machine (Docker Desktop)");

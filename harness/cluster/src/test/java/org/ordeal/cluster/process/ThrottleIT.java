@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.ordeal.cluster.runtime.SignalThrottle;
 import org.ordeal.cluster.runtime.Signals;
-import org.ordeal.cluster.runtime.StopAndGo;
 import org.ordeal.faults.NodeState;
 
 /**
@@ -71,8 +71,8 @@ class ThrottleIT {
   void shouldStopAProcessInTurnsUnlessSomebodyElseHasStoppedIt() throws Exception {
     Process process = start("sleep", "600");
     AtomicBoolean paused = new AtomicBoolean();
-    StopAndGo throttle =
-        new StopAndGo(
+    SignalThrottle throttle =
+        new SignalThrottle(
             "test",
             0.5,
             () -> Signals.STOP.send(process.pid()),

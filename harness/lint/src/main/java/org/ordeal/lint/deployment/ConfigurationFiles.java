@@ -28,7 +28,7 @@ import org.ordeal.model.failure.UsageException;
 final class ConfigurationFiles {
 
   /** Keys that distinguish a RocketMQ file from others with the same ending. */
-  private static final int KEYS_THAT_TELL = 2;
+  private static final int IDENTIFYING_KEYS = 2;
 
   /**
    * RocketMQ must know at least one in this many keys of a file. Apache Pulsar's {@code
@@ -218,7 +218,7 @@ final class ConfigurationFiles {
     }
     int size = file.entries().size();
     long known = known(file);
-    return known >= Math.min(KEYS_THAT_TELL, Math.max(1, size)) && known * KNOWN_ONE_IN >= size;
+    return known >= Math.min(IDENTIFYING_KEYS, Math.max(1, size)) && known * KNOWN_ONE_IN >= size;
   }
 
   private long known(PropertyLines file) {

@@ -150,7 +150,7 @@ public record Deployment(
     List<PropertyLines> files =
         written.stream()
             .flatMap(file -> BrokerPods.brokers(file).stream())
-            .map(release::heeded)
+            .map(release::withoutUnknownKeys)
             .toList();
     Map<String, List<PropertyLines>> groups =
         files.stream()

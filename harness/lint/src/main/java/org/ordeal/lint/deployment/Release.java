@@ -26,7 +26,7 @@ public record Release(KnownKeys keys, String version) {
 
   /** Returns the configuration of a broker in a topology, as this release reads its file. */
   public Configuration configuration(PropertyLines file, Topology topology) {
-    Map<String, String> properties = new TreeMap<>(heeded(file).properties());
+    Map<String, String> properties = new TreeMap<>(withoutUnknownKeys(file).properties());
     if (topology == Topology.SYNC_MASTER && version.startsWith("4.")) {
       properties.put("inSyncReplicas", "2"); // 4.x has no such key, and always waits.
     }
@@ -53,7 +53,7 @@ public record Release(KnownKeys keys, String version) {
   }
 
   /** Returns a file without the keys that only other releases know. */
-  PropertyLines heeded(PropertyLines file) {
+  PropertyLines withoutUnknownKeys(PropertyLines file) {
     return with(file, file.entries().stream().filter(entry -> heeds(file, entry)).toList());
   }
 

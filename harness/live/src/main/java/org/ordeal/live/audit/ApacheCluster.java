@@ -105,23 +105,23 @@ final class ApacheCluster implements LiveCluster {
   private static Set<String> clusters(BrokerWire wire, String nameServer, RunClock clock)
       throws InterruptedException {
     while (true) {
-      String amiss;
+      String problems;
       try {
         Map<String, Set<String>> known =
             wire.cluster(nameServer, CHANGE_MILLIS).getClusterAddrTable();
         if (!known.isEmpty()) {
           return new TreeSet<>(known.keySet());
         }
-        amiss = "it knows no broker";
+        problems = "it knows no broker";
       } catch (RemotingConnectException | MQBrokerException e) {
-        amiss = text(e);
+        problems = text(e);
       } catch (RemotingException unanswered) {
-        amiss = text(unanswered) + "; if it requires TLS, add --tls";
+        problems = text(unanswered) + "; if it requires TLS, add --tls";
       }
       if (clock.nanos() > OPEN_BOUND.toNanos()) {
         throw new EnvironmentException(
             "An audit begins with a cluster that works, and the NameServer %s tells of none: %s."
-                .formatted(nameServer, amiss));
+                .formatted(nameServer, problems));
       }
       clock.sleep(Duration.ofMillis(250));
     }
@@ -133,7 +133,7 @@ final class ApacheCluster implements LiveCluster {
   }
 
   @Override
-  public synchronized ClusterLook look() throws InterruptedException {
+  public synchronized ClusterSnapshot look() throws InterruptedException {
     long now = clock.nanos();
     Map<String, String> servers = new TreeMap<>();
     Map<String, Set<String>> candidates = new TreeMap<>();
@@ -146,13 +146,13 @@ final class ApacheCluster implements LiveCluster {
                 register(reply.value(), candidates);
               }
             });
-    Map<String, Reply<ClusterLook.Answer>> answers =
+    Map<String, Reply<ClusterSnapshot.Answer>> answers =
         askAll(candidates.values().stream().flatMap(Set::stream).toList(), this::ask);
     if (members.isEmpty()) {
       List<String> hosts = answers.keySet().stream().map(ClientEnvironment::nodeAt).toList();
       sharedHosts = Set.copyOf(hosts).size() < hosts.size();
     }
-    List<ClusterLook.Broker> brokers = new ArrayList<>();
+    List<ClusterSnapshot.Broker> brokers = new ArrayList<>();
     candidates.forEach(
         (group, addresses) -> {
           Set<String> answering = new TreeSet<>(addresses);
@@ -166,12 +166,12 @@ final class ApacheCluster implements LiveCluster {
           there.forEach(
               address -> brokers.add(broker(group, address, replyIn(group, answers, address))));
         });
-    return new ClusterLook(now, servers, brokers);
+    return new ClusterSnapshot(now, servers, brokers);
   }
 
-  private static Reply<ClusterLook.Answer> replyIn(
-      String group, Map<String, Reply<ClusterLook.Answer>> answers, String address) {
-    Reply<ClusterLook.Answer> reply = replyOf(answers, address);
+  private static Reply<ClusterSnapshot.Answer> replyIn(
+      String group, Map<String, Reply<ClusterSnapshot.Answer>> answers, String address) {
+    Reply<ClusterSnapshot.Answer> reply = replyOf(answers, address);
     return reply.value() == null || reply.value().mayBeOf(group)
         ? reply
         : new Reply<>(null, "a broker of another group has its address");
@@ -190,8 +190,9 @@ final class ApacheCluster implements LiveCluster {
             });
   }
 
-  private ClusterLook.Broker broker(String group, String address, Reply<ClusterLook.Answer> reply) {
-    return new ClusterLook.Broker(
+  private ClusterSnapshot.Broker broker(
+      String group, String address, Reply<ClusterSnapshot.Answer> reply) {
+    return new ClusterSnapshot.Broker(
         sharedHosts ? address : ClientEnvironment.nodeAt(address),
         group,
         address,
@@ -199,11 +200,12 @@ final class ApacheCluster implements LiveCluster {
         reply.silence());
   }
 
-  private ClusterLook.Answer ask(String address)
+  private ClusterSnapshot.Answer ask(String address)
       throws RemotingException, MQBrokerException, InterruptedException {
     Properties settings = wire.brokerConfig(address, ASK_MILLIS);
     String boot = wire.runtimeInfo(address, ASK_MILLIS).getOrDefault("bootTimestamp", "");
-    return new ClusterLook.Answer(settings, boot.matches("\\d{1,18}") ? Long.parseLong(boot) : 0);
+    return new ClusterSnapshot.Answer(
+        settings, boot.matches("\\d{1,18}") ? Long.parseLong(boot) : 0);
   }
 
   @Override
@@ -259,23 +261,23 @@ final class ApacheCluster implements LiveCluster {
   @Override
   public List<String> unawareOf(String topic, Collection<String> groups)
       throws InterruptedException {
-    List<ClusterLook.Broker> brokers =
+    List<ClusterSnapshot.Broker> brokers =
         look().brokers().stream().filter(broker -> groups.contains(broker.group())).toList();
     Map<String, Reply<Boolean>> knows =
         askAll(
-            brokers.stream().map(ClusterLook.Broker::address).toList(),
+            brokers.stream().map(ClusterSnapshot.Broker::address).toList(),
             address -> wire.topics(address, CHANGE_MILLIS).contains(topic));
     return brokers.stream()
         .filter(broker -> !Boolean.TRUE.equals(replyOf(knows, broker.address()).value()))
-        .map(ClusterLook.Broker::name)
+        .map(ClusterSnapshot.Broker::name)
         .toList();
   }
 
   @Override
   public Properties controllers() throws InterruptedException {
     List<String> addresses = new ArrayList<>();
-    for (ClusterLook.Broker broker : look().brokers()) {
-      ClusterLook.Answer answer = broker.answer();
+    for (ClusterSnapshot.Broker broker : look().brokers()) {
+      ClusterSnapshot.Answer answer = broker.answer();
       if (answer != null && "true".equals(answer.settings().getProperty("enableControllerMode"))) {
         addresses.addAll(
             List.of(answer.settings().getProperty("controllerAddr", "").strip().split("[;,]")));
@@ -326,9 +328,9 @@ final class ApacheCluster implements LiveCluster {
 
   private void onMasters(String what, Predicate<String> groups, Change change)
       throws IOException, InterruptedException {
-    ClusterLook look = look();
+    ClusterSnapshot look = look();
     for (String group : look.groups().stream().filter(groups).toList()) {
-      ClusterLook.Broker master =
+      ClusterSnapshot.Broker master =
           look.leader(group)
               .orElseThrow(
                   () ->

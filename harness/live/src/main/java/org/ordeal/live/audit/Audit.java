@@ -85,7 +85,7 @@ public final class Audit {
    * @throws EnvironmentException where it does not work to begin with, or refuses the audit
    */
   RunOutcome execute() throws InterruptedException {
-    ClusterLook first = awaitWhole();
+    ClusterSnapshot first = awaitWhole();
     Properties controllers = cluster.controllers();
     LivePromise promise = LivePromise.of(first, controllers);
     if (controllers.isEmpty() && promise.weakest().topology() == Topology.CONTROLLER) {
@@ -113,15 +113,15 @@ public final class Audit {
     }
   }
 
-  private ClusterLook awaitWhole() throws InterruptedException {
-    ClusterLook look = context.awaitWhole(WHOLE_BOUND);
+  private ClusterSnapshot awaitWhole() throws InterruptedException {
+    ClusterSnapshot look = context.awaitWhole(WHOLE_BOUND);
     if (!look.whole()) {
       throw new EnvironmentException(
           "An audit begins with a cluster that works: %s"
               .formatted(
                   look.brokers().isEmpty()
                       ? "no broker is registered."
-                      : String.join(" ", look.amiss())));
+                      : String.join(" ", look.problems())));
     }
     return look;
   }
@@ -150,7 +150,7 @@ public final class Audit {
       context.interruption().done(Thread.currentThread());
       // Files cannot be written by a thread that is interrupted.
       Thread.interrupted();
-      LivePromise promise = atFirst.knowing(watch.names());
+      LivePromise promise = atFirst.withNames(watch.names());
       List<FaultRecord> faults = faults(run, promise, this::unusable);
       untested(faults, promise, topics.layout().groups())
           .ifPresent(why -> doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why)));
@@ -221,7 +221,7 @@ public final class Audit {
     try {
       while (true) {
         watch.take(cluster.look());
-        tellDisturbances();
+        printDisturbances();
         noteRisk(run, description);
         Reply.Progress now = client.progress();
         Duration elapsed = Duration.ofNanos(clock.nanos() - start);
@@ -257,7 +257,7 @@ public final class Audit {
 
   /** Records in the ledger what may have been lost so far, in case the audit is killed. */
   private void noteRisk(RunDirectory run, AuditDescription description) throws IOException {
-    LivePromise promise = description.promise().knowing(watch.names());
+    LivePromise promise = description.promise().withNames(watch.names());
     List<FaultRecord> faults = faults(run, promise, _ -> {});
     Promise wanted = Promises.required(request.require(), promise.under(faults));
     long before = LivePromise.atRiskBefore(wanted, faults);
@@ -279,7 +279,7 @@ public final class Audit {
   }
 
   /** Prints each new observation once. */
-  private void tellDisturbances() {
+  private void printDisturbances() {
     for (FaultRecord fault : watch.disturbances()) {
       for (FaultRecord.Evidence seen : fault.evidence()) {
         if (told.add(seen)) {
@@ -292,9 +292,9 @@ public final class Audit {
   private void drain(RunDirectory run, AuditClient client, TopicPlan topics)
       throws IOException, InterruptedException {
     progress.phase("drain");
-    ClusterLook look = cluster.look();
+    ClusterSnapshot look = cluster.look();
     watch.take(look);
-    for (String sentence : look.amiss(topics.layout().groups())) {
+    for (String sentence : look.problems(topics.layout().groups())) {
       notRead(run, sentence);
     }
     try {

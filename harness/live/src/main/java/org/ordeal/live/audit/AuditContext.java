@@ -30,7 +30,7 @@ record AuditContext(
   }
 
   /** Looks at the cluster until it is whole or the bound is over, and returns the last look. */
-  ClusterLook awaitWhole(Duration bound) throws InterruptedException {
-    return clock.poll(bound, () -> cluster.look().requireAccess(), ClusterLook::whole);
+  ClusterSnapshot awaitWhole(Duration bound) throws InterruptedException {
+    return clock.poll(bound, () -> cluster.look().requireAccess(), ClusterSnapshot::whole);
   }
 }

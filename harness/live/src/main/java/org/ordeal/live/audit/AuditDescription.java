@@ -28,7 +28,7 @@ record AuditDescription(
   private static final List<String> CHECKS = List.of("durability", "availability");
 
   /** Settings that decide what is promised; other settings may be confidential. */
-  private static final List<String> TOLD =
+  private static final List<String> REPORTED_SETTINGS =
       List.of(
           "brokerRole",
           "flushDiskType",
@@ -47,7 +47,7 @@ record AuditDescription(
   }
 
   /** Describes the cluster for the user. */
-  String words(ClusterLook look) {
+  String words(ClusterSnapshot look) {
     return "cluster %s: %s. %s with %s_FLUSH; messages go to the topic %s."
         .formatted(
             cluster,
@@ -69,7 +69,7 @@ record AuditDescription(
   /** Returns the document, with the promise under the faults that are known by now. */
   RunInfo info(Promise known, List<FaultRecord> faults) {
     Map<String, String> settings = new TreeMap<>(promise.weakest().properties());
-    settings.keySet().retainAll(TOLD);
+    settings.keySet().retainAll(REPORTED_SETTINGS);
     Map<String, AuditInfo.Group> groups = new TreeMap<>();
     promise
         .groups()

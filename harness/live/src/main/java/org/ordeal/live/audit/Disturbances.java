@@ -19,7 +19,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Operation;
-import org.ordeal.live.audit.ClusterLook.Broker;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.runner.nemesis.Roles;
 
 /**
@@ -71,7 +71,7 @@ final class Disturbances {
   private final Map<String, String> leaders = new HashMap<>();
   private final Roles roles = new Roles();
   private final List<Operation> events = new ArrayList<>();
-  private @Nullable ClusterLook last;
+  private @Nullable ClusterSnapshot last;
 
   private static final class Disturbance {
     final String group;
@@ -118,8 +118,8 @@ final class Disturbances {
   }
 
   /** Processes the next observation of the cluster. */
-  synchronized void take(ClusterLook look) {
-    ClusterLook before = last;
+  synchronized void take(ClusterSnapshot look) {
+    ClusterSnapshot before = last;
     last = look;
     long since = before == null ? look.nanos() : before.nanos();
     look.nameServers()
@@ -141,11 +141,11 @@ final class Disturbances {
   }
 
   /** Returns whether something happened to a group since the last look. */
-  private boolean happened(ClusterLook look, String group, long since) {
+  private boolean happened(ClusterSnapshot look, String group, long since) {
     boolean happened = false;
 
     for (Broker broker : look.of(group)) {
-      ClusterLook.Answer answer = broker.answer();
+      ClusterSnapshot.Answer answer = broker.answer();
       if (answer == null) {
         disturbance(group, since)
             .note(Kind.OUTAGE, broker.name(), look.nanos(), "did not answer: " + broker.silence());
@@ -190,14 +190,14 @@ final class Disturbances {
         });
   }
 
-  private void settle(String group, ClusterLook look, boolean quiet) {
+  private void settle(String group, ClusterSnapshot look, boolean quiet) {
     Disturbance present = open.get(group);
     if (present != null && quiet) {
       present.endNanos = look.nanos();
       open.remove(group);
     }
     for (Broker broker : look.of(group)) {
-      ClusterLook.Answer answer = broker.answer();
+      ClusterSnapshot.Answer answer = broker.answer();
       if (answer != null) {
         boots.put(broker.name(), answer.bootMillis());
         answered.add(group);

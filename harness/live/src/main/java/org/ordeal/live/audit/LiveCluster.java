@@ -16,7 +16,7 @@ interface LiveCluster extends AutoCloseable {
   String name();
 
   /** Asks every member once; the result also lists the members that do not answer. */
-  ClusterLook look() throws InterruptedException;
+  ClusterSnapshot look() throws InterruptedException;
 
   /**
    * Returns how many queues of a topic each group takes messages in, in every cluster of the

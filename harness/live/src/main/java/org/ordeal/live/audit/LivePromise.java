@@ -60,12 +60,12 @@ record LivePromise(
    * @param look at a cluster that is whole
    * @param controllers configuration of the controllers, empty where there are none
    */
-  static LivePromise of(ClusterLook look, Properties controllers) {
+  static LivePromise of(ClusterSnapshot look, Properties controllers) {
     List<Master> masters = new ArrayList<>();
     List<Master> slaves = new ArrayList<>();
     Map<String, List<String>> groups = new LinkedHashMap<>();
-    for (ClusterLook.Broker broker : look.brokers()) {
-      ClusterLook.Answer answer = broker.answer();
+    for (ClusterSnapshot.Broker broker : look.brokers()) {
+      ClusterSnapshot.Answer answer = broker.answer();
       if (answer == null) {
         continue;
       }
@@ -87,7 +87,7 @@ record LivePromise(
   }
 
   /** Returns the same promise for groups whose brokers have had these names too. */
-  LivePromise knowing(Map<String, List<String>> later) {
+  LivePromise withNames(Map<String, List<String>> later) {
     Map<String, List<String>> all = new TreeMap<>(names);
     later.forEach(
         (group, brokers) ->
@@ -98,10 +98,10 @@ record LivePromise(
     return new LivePromise(masters, groups, all);
   }
 
-  private static Topology topology(List<ClusterLook.Broker> group) {
+  private static Topology topology(List<ClusterSnapshot.Broker> group) {
     return Configuration.topologyOf(
         group.stream()
-            .map(ClusterLook.Broker::answer)
+            .map(ClusterSnapshot.Broker::answer)
             .filter(Objects::nonNull)
             .map(answer -> strings(answer.settings()))
             .toList(),

@@ -101,7 +101,7 @@ public final class Resume {
    * @throws EnvironmentException where no broker answers
    */
   RunOutcome execute() throws InterruptedException {
-    ClusterLook look = awaitWhole();
+    ClusterSnapshot look = awaitWhole();
     LivePromise now = LivePromise.of(look, new Properties());
     RunDirectory run = RunDirectory.create(request.store(), "audit");
     String named = request.load().topic();
@@ -157,19 +157,19 @@ public final class Resume {
   }
 
   /** Waits until the cluster is whole; after a time-out, continues with the brokers that answer. */
-  private ClusterLook awaitWhole() throws InterruptedException {
+  private ClusterSnapshot awaitWhole() throws InterruptedException {
     Duration recovery = request.load().recovery();
     Duration bound = recovery.compareTo(WHOLE_BOUND) < 0 ? recovery : WHOLE_BOUND;
-    ClusterLook look = context.awaitWhole(bound);
-    if (look.brokers().stream().noneMatch(ClusterLook.Broker::answers)) {
+    ClusterSnapshot look = context.awaitWhole(bound);
+    if (look.brokers().stream().noneMatch(ClusterSnapshot.Broker::answers)) {
       throw new EnvironmentException(
           "No broker of the cluster %s answers. %s"
-              .formatted(cluster.name(), String.join(" ", look.amiss())));
+              .formatted(cluster.name(), String.join(" ", look.problems())));
     }
     return look;
   }
 
-  private void drain(Path directory, ClusterLook look, String topic)
+  private void drain(Path directory, ClusterSnapshot look, String topic)
       throws IOException, InterruptedException {
     progress.phase("drain");
     Map<String, Integer> queues = cluster.storedQueues(topic);
@@ -220,7 +220,7 @@ public final class Resume {
    * that is not whole or lacks the topic: missing messages may be there. A cluster with none of the
    * audited groups is a different cluster, and only its own groups count.
    */
-  private List<Operation> absences(ClusterLook look, String topic) throws IOException {
+  private List<Operation> absences(ClusterSnapshot look, String topic) throws IOException {
     List<Operation> absences = new ArrayList<>();
     Map<String, AuditInfo.Group> members = copy ? Map.of() : ledger.audit().groups();
     boolean another = look.groups().stream().noneMatch(members::containsKey);
@@ -229,18 +229,18 @@ public final class Resume {
     Set<String> expected = another ? Set.of() : ledger.groupsWithSends();
     groups.forEach(
         group -> {
-          long answering = look.of(group).stream().filter(ClusterLook.Broker::answers).count();
+          long answering = look.of(group).stream().filter(ClusterSnapshot.Broker::answers).count();
           AuditInfo.Group then = members.get(group);
           int brokers = then == null ? 0 : then.brokers().size();
-          List<String> amiss = new ArrayList<>(look.amiss(List.of(group)));
+          List<String> problems = new ArrayList<>(look.problems(List.of(group)));
           if (expected.contains(group) && !routed.contains(group)) {
-            amiss.add("It has no topic %s.".formatted(topic));
+            problems.add("It has no topic %s.".formatted(topic));
           }
-          if (answering < brokers || !amiss.isEmpty()) {
+          if (answering < brokers || !problems.isEmpty()) {
             String why =
                 answering < brokers
                     ? "%d of %d brokers answer".formatted(answering, brokers)
-                    : String.join(" ", amiss);
+                    : String.join(" ", problems);
             int process = ABSENT + absences.size();
             for (OperationType type : List.of(OperationType.INVOKE, OperationType.FAIL)) {
               absences.add(

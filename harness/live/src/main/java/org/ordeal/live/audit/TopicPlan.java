@@ -46,7 +46,7 @@ record TopicPlan(Layout layout, String group) {
    * @throws EnvironmentException where the cluster refuses
    */
   static TopicPlan prepare(
-      LiveCluster cluster, ClusterLook look, AuditRequest.Load load, RunClock clock)
+      LiveCluster cluster, ClusterSnapshot look, AuditRequest.Load load, RunClock clock)
       throws InterruptedException {
     String named = load.topic();
     String topic =

@@ -82,7 +82,7 @@ class DisturbancesTest {
   /** One look a second; a broker is its name, a star where it leads, and its process or a dash. */
   private void look(String... brokers) {
     nanos += SECOND;
-    List<ClusterLook.Broker> all = new ArrayList<>();
+    List<ClusterSnapshot.Broker> all = new ArrayList<>();
     for (String broker : brokers) {
       Properties settings = new Properties();
       boolean leads = broker.contains("*");
@@ -91,13 +91,15 @@ class DisturbancesTest {
       String name = broker.substring(0, 1);
       boolean silent = broker.endsWith("-");
       all.add(
-          new ClusterLook.Broker(
+          new ClusterSnapshot.Broker(
               name,
               "g0",
               name + ":10911",
-              silent ? null : new ClusterLook.Answer(settings, broker.charAt(broker.length() - 1)),
+              silent
+                  ? null
+                  : new ClusterSnapshot.Answer(settings, broker.charAt(broker.length() - 1)),
               silent ? "refused" : ""));
     }
-    watch.take(new ClusterLook(nanos, Map.of(), all));
+    watch.take(new ClusterSnapshot(nanos, Map.of(), all));
   }
 }

@@ -93,10 +93,10 @@ final class FakeLiveCluster implements LiveCluster {
   }
 
   @Override
-  public ClusterLook look() {
+  public ClusterSnapshot look() {
     looks += loaded ? 1 : 0;
     boolean leaderless = loaded && events.contains(Event.LEADERLESS);
-    List<ClusterLook.Broker> brokers = new ArrayList<>();
+    List<ClusterSnapshot.Broker> brokers = new ArrayList<>();
     for (int i = 0; i < size; i++) {
       boolean hit = i == victim && looks >= 2;
       boolean down = hit && (events.contains(Event.STAYS_DOWN) || (restarts() && looks == 2));
@@ -104,29 +104,31 @@ final class FakeLiveCluster implements LiveCluster {
       own.putAll(settings);
       own.setProperty("brokerRole", i == 0 && !leaderless ? "SYNC_MASTER" : "SLAVE");
       own.setProperty("brokerId", Integer.toString(leaderless ? i + 1 : i));
-      ClusterLook.Answer answer = new ClusterLook.Answer(own, hit && restarts() ? 2_000 : 1_000);
+      ClusterSnapshot.Answer answer =
+          new ClusterSnapshot.Answer(own, hit && restarts() ? 2_000 : 1_000);
       brokers.add(
-          new ClusterLook.Broker(
+          new ClusterSnapshot.Broker(
               "b" + i, group, "b" + i + ":10911", down ? null : answer, down ? "refused" : ""));
     }
     if (events.contains(Event.RESTART_ELSEWHERE)) {
       Properties master = new Properties();
       master.putAll(Map.of("brokerRole", "ASYNC_MASTER", "brokerId", "0", "brokerPermission", "4"));
-      ClusterLook.Answer answer = new ClusterLook.Answer(master, looks >= 2 ? 2_000 : 1_000);
-      brokers.add(new ClusterLook.Broker("e0", "elsewhere", "e0:10911", answer, ""));
+      ClusterSnapshot.Answer answer =
+          new ClusterSnapshot.Answer(master, looks >= 2 ? 2_000 : 1_000);
+      brokers.add(new ClusterSnapshot.Broker("e0", "elsewhere", "e0:10911", answer, ""));
     }
     if (events.contains(Event.REPLACED_ELSEWHERE)) {
       Properties master = new Properties();
       master.putAll(Map.of("brokerRole", "ASYNC_MASTER", "brokerId", "0"));
       String name = looks >= 3 ? "e1" : "e0";
-      ClusterLook.Answer answer = looks == 2 ? null : new ClusterLook.Answer(master, 1_000);
-      brokers.add(new ClusterLook.Broker(name, "elsewhere", name + ":10911", answer, ""));
+      ClusterSnapshot.Answer answer = looks == 2 ? null : new ClusterSnapshot.Answer(master, 1_000);
+      brokers.add(new ClusterSnapshot.Broker(name, "elsewhere", name + ":10911", answer, ""));
     }
     if (events.contains(Event.SILENT_NEW_GROUP)) {
-      brokers.add(new ClusterLook.Broker("s0", "new", "s0:10911", null, "refused"));
+      brokers.add(new ClusterSnapshot.Broker("s0", "new", "s0:10911", null, "refused"));
     }
     String silence = looks >= 2 && events.contains(Event.SILENT_NAMESERVER) ? "refused" : "";
-    return new ClusterLook(clock.nanos(), Map.of("ns:9876", silence), brokers);
+    return new ClusterSnapshot(clock.nanos(), Map.of("ns:9876", silence), brokers);
   }
 
   private boolean restarts() {

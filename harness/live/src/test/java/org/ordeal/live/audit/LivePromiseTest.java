@@ -69,17 +69,19 @@ class LivePromiseTest {
   @Test
   void shouldPermitALossOnlyToFaultsOfAGroupThatMayLose() {
     Map<String, String> flush = Map.of("n0", "ASYNC_FLUSH", "m0", "SYNC_FLUSH");
-    List<ClusterLook.Broker> brokers = new ArrayList<>();
+    List<ClusterSnapshot.Broker> brokers = new ArrayList<>();
     flush.forEach(
         (name, mode) -> {
           Properties settings = new Properties();
           settings.setProperty("flushDiskType", mode);
           settings.setProperty("brokerRole", "ASYNC_MASTER");
           settings.setProperty("flushIntervalCommitLog", "600000");
-          ClusterLook.Answer answer = new ClusterLook.Answer(settings, 1);
-          brokers.add(new ClusterLook.Broker(name, "group-of-" + name, name + ":1", answer, ""));
+          ClusterSnapshot.Answer answer = new ClusterSnapshot.Answer(settings, 1);
+          brokers.add(
+              new ClusterSnapshot.Broker(name, "group-of-" + name, name + ":1", answer, ""));
         });
-    LivePromise promise = LivePromise.of(new ClusterLook(1, Map.of(), brokers), new Properties());
+    LivePromise promise =
+        LivePromise.of(new ClusterSnapshot(1, Map.of(), brokers), new Properties());
 
     Promise both = promise.under(List.of(fault("power-loss", "m0"), fault("power-loss", "n0")));
     assertThat(both.keeps()).isFalse();
@@ -129,7 +131,7 @@ class LivePromiseTest {
   void shouldCountBrokersThatComeBackUnderOtherNames(String hit, boolean keeps) {
     LivePromise promise =
         promise(2, "SYNC_MASTER", "flushDiskType=ASYNC_FLUSH")
-            .knowing(Map.of("g0", List.of("p0", "p1")));
+            .withNames(Map.of("g0", List.of("p0", "p1")));
     FaultRecord fault =
         new FaultRecord(
             "power-loss",
@@ -175,7 +177,7 @@ class LivePromiseTest {
 
   private static LivePromise promise(
       int brokers, String role, BiConsumer<Integer, Properties> configure) {
-    List<ClusterLook.Broker> all = new ArrayList<>();
+    List<ClusterSnapshot.Broker> all = new ArrayList<>();
     for (int i = 0; i < brokers; i++) {
       Properties settings = new Properties();
       settings.setProperty("flushDiskType", "SYNC_FLUSH");
@@ -183,9 +185,9 @@ class LivePromiseTest {
       settings.setProperty("brokerId", Integer.toString(i));
       configure.accept(i, settings);
       all.add(
-          new ClusterLook.Broker(
-              "n" + i, "g0", "n" + i + ":10911", new ClusterLook.Answer(settings, 1), ""));
+          new ClusterSnapshot.Broker(
+              "n" + i, "g0", "n" + i + ":10911", new ClusterSnapshot.Answer(settings, 1), ""));
     }
-    return LivePromise.of(new ClusterLook(1, Map.of(), all), new Properties());
+    return LivePromise.of(new ClusterSnapshot(1, Map.of(), all), new Properties());
   }
 }

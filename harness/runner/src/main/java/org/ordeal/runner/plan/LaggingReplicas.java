@@ -35,7 +35,7 @@ public final class LaggingReplicas {
   /** Least time before the first fault, for some operations to succeed and for an election. */
   private static final long LEAST_BEFORE = 6_500;
 
-  private static final long AFTER_STRIKE = 50;
+  private static final long AFTER_FAULT = 50;
   private static final long FROZEN_AFTER_RETURN = 5_000;
 
   private LaggingReplicas() {}
@@ -110,7 +110,7 @@ public final class LaggingReplicas {
     for (String node : others.subList(0, lagging)) {
       entries.add(entry(from, until, "partition", node));
     }
-    long frozen = at + AFTER_STRIKE;
+    long frozen = at + AFTER_FAULT;
     long thawed = Math.min(loadMillis, at + fault.durationMillis() + FROZEN_AFTER_RETURN);
     for (String node : others.subList(lagging, others.size())) {
       entries.add(entry(frozen, Math.max(thawed, frozen + 1), "pause", node));

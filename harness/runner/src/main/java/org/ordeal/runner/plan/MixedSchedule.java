@@ -22,7 +22,7 @@ final class MixedSchedule {
   private static final long PATTERN_MILLIS = 10_000;
 
   /** Operations that must succeed after a round before the next one. */
-  private static final long PROOF_OF_LIFE = 20;
+  private static final long OPERATIONS_BETWEEN_FAULTS = 20;
 
   private final long seed;
   private final long durationMillis;
@@ -81,7 +81,7 @@ final class MixedSchedule {
       }
     }
     long pause = random.nextLong(1_000, 2_500);
-    next = new Trigger(Event.HEALED, lastHealed, null, PROOF_OF_LIFE, pause);
+    next = new Trigger(Event.HEALED, lastHealed, null, OPERATIONS_BETWEEN_FAULTS, pause);
     nextMillis = end + pause;
   }
 }

@@ -84,7 +84,7 @@ public final class Planner {
       throw new UsageException(
           "--faults mixed chooses faults and targets itself: give it alone, or name the faults.");
     }
-    List<Chosen> chosen = mixed ? List.of() : requests.stream().map(this::choose).toList();
+    List<ValidRequest> chosen = mixed ? List.of() : requests.stream().map(this::choose).toList();
     if (requests.isEmpty()) {
       return new Schedule(seed, durationMillis, List.of());
     }
@@ -103,7 +103,7 @@ public final class Planner {
           new MixedSchedule(seed, before(durationMillis, chosen), durationMillis).draw(brokers));
     }
     SeededRandom random = new SeededRandom(seed);
-    List<Act> acts = acts(random.split("order"), chosen, durationMillis);
+    List<SlotContent> acts = acts(random.split("order"), chosen, durationMillis);
     List<Schedule.Entry> entries = lay(random, acts, durationMillis);
     entries.sort(
         Comparator.comparingLong(Schedule.Entry::atMillis).thenComparing(Schedule.Entry::fault));
@@ -144,7 +144,7 @@ public final class Planner {
    * @param target null where each act draws its own
    * @param attributes the value of every attribute
    */
-  private record Chosen(
+  private record ValidRequest(
       Fault fault,
       @Nullable FaultTarget target,
       List<FaultTarget> candidates,
@@ -170,14 +170,14 @@ public final class Planner {
       return WEAKENING.containsAll(traits().effects());
     }
 
-    Chosen at(FaultTarget wanted) {
+    ValidRequest at(FaultTarget wanted) {
       return fault.targets().contains(wanted)
-          ? new Chosen(fault, wanted, List.of(wanted), attributes)
+          ? new ValidRequest(fault, wanted, List.of(wanted), attributes)
           : this;
     }
   }
 
-  private Chosen choose(FaultRequest request) {
+  private ValidRequest choose(FaultRequest request) {
     Fault fault = catalogue.named(request.fault());
     Map<String, Object> attributes = complete(fault, request.attributes());
     for (FaultRequirement need : fault.needs()) {
@@ -205,7 +205,7 @@ public final class Planner {
         throw new ImpossibleException(
             "The fault %s cannot be: %s".formatted(request, refusal.get()));
       }
-      return new Chosen(fault, request.target(), List.of(request.target()), attributes);
+      return new ValidRequest(fault, request.target(), List.of(request.target()), attributes);
     }
     List<FaultTarget> candidates =
         fault.options().stream()
@@ -221,7 +221,7 @@ public final class Planner {
           "The fault %s cannot be: %s"
               .formatted(request, fault.refusal(members, targets.getFirst()).orElse("no target.")));
     }
-    return new Chosen(fault, null, candidates, attributes);
+    return new ValidRequest(fault, null, candidates, attributes);
   }
 
   private static String remedy(FaultRequirement need) {
@@ -237,34 +237,36 @@ public final class Planner {
   // ---- in which order -------------------------------------------------------------------------
 
   /** Content of one slot: a fault, perhaps inside another that only weakens. */
-  private record Act(Chosen inner, @Nullable Chosen outer) {}
+  private record SlotContent(ValidRequest inner, @Nullable ValidRequest outer) {}
 
-  private List<Act> acts(SeededRandom random, List<Chosen> chosen, long durationMillis) {
-    List<Chosen> openers = chosen.stream().filter(Chosen::slowsSyncs).toList();
-    boolean opens = !openers.isEmpty() && chosen.stream().anyMatch(Chosen::dropsUnsynced);
-    List<Chosen> alone =
+  private List<SlotContent> acts(
+      SeededRandom random, List<ValidRequest> chosen, long durationMillis) {
+    List<ValidRequest> openers = chosen.stream().filter(ValidRequest::slowsSyncs).toList();
+    boolean opens = !openers.isEmpty() && chosen.stream().anyMatch(ValidRequest::dropsUnsynced);
+    List<ValidRequest> alone =
         opens ? chosen.stream().filter(c -> !openers.contains(c)).toList() : chosen;
     // A target that refers to the previous fault's nodes must directly follow that fault.
-    boolean ordered = alone.stream().anyMatch(Chosen::isRelative);
+    boolean ordered = alone.stream().anyMatch(ValidRequest::isRelative);
     checkRelativeTargets(chosen, opens ? openers.getFirst() : null);
-    List<Chosen> weak = ordered ? List.of() : alone.stream().filter(Chosen::weakens).toList();
+    List<ValidRequest> weak =
+        ordered ? List.of() : alone.stream().filter(ValidRequest::weakens).toList();
 
     long slots = Math.max(1, middle(durationMillis, chosen) / SLOT);
     long most = Math.max(1, middle(durationMillis, chosen) / LEAST_SLOT);
     slots = Math.min(most, Math.max(slots, alone.size()));
-    List<Chosen> again = alone.stream().filter(c -> !c.fault().once()).toList();
+    List<ValidRequest> again = alone.stream().filter(c -> !c.fault().once()).toList();
     if (again.isEmpty()) {
       slots = Math.min(slots, alone.size());
     }
-    List<Act> acts = new ArrayList<>();
-    List<Chosen> round = new ArrayList<>();
+    List<SlotContent> acts = new ArrayList<>();
+    List<ValidRequest> round = new ArrayList<>();
     while (acts.size() < slots) {
       if (round.isEmpty()) {
-        List<Chosen> next = acts.isEmpty() ? alone : again;
+        List<ValidRequest> next = acts.isEmpty() ? alone : again;
         round.addAll(ordered ? next : random.shuffled(next));
       }
-      Chosen inner = round.removeFirst();
-      Chosen outer = null;
+      ValidRequest inner = round.removeFirst();
+      ValidRequest outer = null;
       if (opens && inner.dropsUnsynced()) {
         outer = openers.getFirst();
       } else if (!inner.weakens()
@@ -273,7 +275,7 @@ public final class Planner {
           && random.nextLong(3) == 0) {
         outer = random.pick(weak);
       }
-      acts.add(new Act(inner, outer));
+      acts.add(new SlotContent(inner, outer));
     }
     if (alone.size() > slots) {
       throw new UsageException(
@@ -291,14 +293,15 @@ public final class Planner {
    *
    * @param opener the slow syncs around each power loss; without a target they take the loss's
    */
-  private static void checkRelativeTargets(List<Chosen> chosen, @Nullable Chosen opener) {
-    Chosen first = chosen.getFirst();
+  private static void checkRelativeTargets(
+      List<ValidRequest> chosen, @Nullable ValidRequest opener) {
+    ValidRequest first = chosen.getFirst();
     if (first.isRelative()) {
       throw new UsageException(
           "The target %1$s needs another fault before it, as in kill:leader,%2$s:%1$s."
               .formatted(first.target(), first.fault().name()));
     }
-    for (Chosen cut : chosen) {
+    for (ValidRequest cut : chosen) {
       if (opener != null && opener.target() == null && cut.isRelative() && cut.dropsUnsynced()) {
         throw new UsageException(
             "The target of this %1$s means the nodes of %2$s: give %2$s a target."
@@ -309,11 +312,11 @@ public final class Planner {
 
   // ---- at which time --------------------------------------------------------------------------
 
-  private long before(long durationMillis, List<Chosen> chosen) {
+  private long before(long durationMillis, List<ValidRequest> chosen) {
     long before = Math.clamp(durationMillis / 8, 1_000, 10_000);
     before =
         durationMillis >= 2 * wantedBeforeMillis ? Math.max(before, wantedBeforeMillis) : before;
-    boolean cut = chosen.stream().anyMatch(Chosen::dropsUnsynced);
+    boolean cut = chosen.stream().anyMatch(ValidRequest::dropsUnsynced);
     return cut && durationMillis >= 3 * WRITE_BACK ? Math.max(before, WRITE_BACK) : before;
   }
 
@@ -321,12 +324,13 @@ public final class Planner {
     return Math.clamp(durationMillis / 6, 2_000, 15_000);
   }
 
-  private long middle(long durationMillis, List<Chosen> chosen) {
+  private long middle(long durationMillis, List<ValidRequest> chosen) {
     return durationMillis - before(durationMillis, chosen) - after(durationMillis);
   }
 
-  private List<Schedule.Entry> lay(SeededRandom random, List<Act> acts, long durationMillis) {
-    List<Chosen> all = new ArrayList<>();
+  private List<Schedule.Entry> lay(
+      SeededRandom random, List<SlotContent> acts, long durationMillis) {
+    List<ValidRequest> all = new ArrayList<>();
     acts.forEach(
         act -> {
           all.add(act.inner());
@@ -339,7 +343,7 @@ public final class Planner {
     Map<String, Integer> seen = new TreeMap<>();
     List<Schedule.Entry> entries = new ArrayList<>();
     for (int i = 0; i < acts.size(); i++) {
-      Act act = acts.get(i);
+      SlotContent act = acts.get(i);
       SeededRandom drawn = random.split("act " + i);
       long at = first + i * width + drawn.nextLong(width / 10 + 1);
       long length = Math.min(LONGEST_FAULT, drawn.between(width * 35 / 100, width * 60 / 100));
@@ -368,12 +372,12 @@ public final class Planner {
    * Slow syncs and a power loss belong together: on the same nodes, or a quorum of the others would
    * acknowledge what the slow one has not synced.
    */
-  private static boolean opens(Act act) {
+  private static boolean opens(SlotContent act) {
     return act.outer() != null && act.outer().slowsSyncs() && act.inner().dropsUnsynced();
   }
 
   private Schedule.Entry entry(
-      SeededRandom random, Chosen chosen, long at, long length, Map<String, Integer> seen) {
+      SeededRandom random, ValidRequest chosen, long at, long length, Map<String, Integer> seen) {
     int before = seen.merge(chosen.fault().name(), 1, Integer::sum) - 1;
     FaultTarget target = chosen.target();
     if (target == null) {

@@ -20,7 +20,7 @@ public final class SmokeSchedule {
   private static final long QUIET_MILLIS = 3_000;
 
   /** Operations that must succeed after a fault before the next one. */
-  private static final long PROOF_OF_LIFE = 20;
+  private static final long OPERATIONS_BETWEEN_FAULTS = 20;
 
   private static final long PAUSE_MILLIS = 1_000;
 
@@ -59,7 +59,7 @@ public final class SmokeSchedule {
                       Schedule.Event.HEALED,
                       entries.size() - 1,
                       null,
-                      PROOF_OF_LIFE,
+                      OPERATIONS_BETWEEN_FAULTS,
                       PAUSE_MILLIS)));
       at += step.millis + 2 * PAUSE_MILLIS;
     }

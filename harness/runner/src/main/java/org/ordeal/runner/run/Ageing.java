@@ -28,7 +28,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    * knew is not what a run tests.
    */
   void awaitTopics(Layout layout) throws InterruptedException {
-    boolean told = slavesAskSeldom(plan.traits(), plan.spec().topology());
+    boolean told = slavesPollTopics(plan.traits(), plan.spec().topology());
     // Without a fault nobody takes over, but the drain and some workloads read the slaves.
     if (plan.schedule().faults().isEmpty() && !told) {
       return;
@@ -53,7 +53,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
   }
 
   /** Returns whether slaves have to be told of topics. Other replicas must learn unaided. */
-  static boolean slavesAskSeldom(SystemTraits system, Topology topology) {
+  static boolean slavesPollTopics(SystemTraits system, Topology topology) {
     return system.has(SystemTraits.Behaviour.SLAVES_POLL_TOPICS) && topology.hasFixedMaster();
   }
 

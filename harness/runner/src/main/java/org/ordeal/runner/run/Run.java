@@ -62,7 +62,7 @@ public final class Run {
   private static final long LEAD_NANOS = 500_000_000L;
 
   /** Length of an extra load, if the planned load ended before the cluster had recovered. */
-  private static final long EPILOGUE_MILLIS = 3_000;
+  private static final long LOAD_AFTER_RECOVERY_MILLIS = 3_000;
 
   private static final long TICK_MILLIS = 500;
 
@@ -271,7 +271,7 @@ public final class Run {
     }
     List<String> brokers =
         plan.spec().members(NodeKind.BROKER).stream().map(PlannedNode::name).toList();
-    CheckResult proof = DiskProof.of(brokers, cluster.canaries());
+    CheckResult proof = DiskCanaryCheck.of(brokers, cluster.canaries());
     findings.proof(proof);
     progress.say(proof.reason());
     return proof.verdict() == Verdict.PASS;
@@ -366,7 +366,7 @@ public final class Run {
       Recovery.Outcome back = recovery.await(plan.request().faults().recovery());
       findings.recovered(back);
       if (back.unrecovered().isEmpty() && !plan.schedule().faults().isEmpty()) {
-        epilogue(cluster, fleet, order);
+        loadAfterRecovery(cluster, fleet, order);
       }
       fleet.stop(STOP_GRACE);
       findings.loadEnded(cluster.nanos());
@@ -424,10 +424,10 @@ public final class Run {
   }
 
   /** Runs a short extra load if needed, so that the cluster is also tested after the last fault. */
-  private void epilogue(RunningCluster cluster, Fleet fleet, Fleet.LoadOrder order)
+  private void loadAfterRecovery(RunningCluster cluster, Fleet fleet, Fleet.LoadOrder order)
       throws IOException, InterruptedException {
     fleet.stop(STOP_GRACE);
-    long length = Math.min(EPILOGUE_MILLIS, order.durationMillis());
+    long length = Math.min(LOAD_AFTER_RECOVERY_MILLIS, order.durationMillis());
     long start = cluster.nanos() + LEAD_NANOS;
     findings.loadBegins();
     fleet.start(

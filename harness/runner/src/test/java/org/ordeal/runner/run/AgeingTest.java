@@ -20,6 +20,6 @@ class AgeingTest {
     "exec:./broker, ASYNC_MASTER, false"
   })
   void shouldTellOnlyApachesFixedSlavesOfTopics(String system, Topology topology, boolean told) {
-    assertThat(Ageing.slavesAskSeldom(Systems.traits(system), topology)).isEqualTo(told);
+    assertThat(Ageing.slavesPollTopics(Systems.traits(system), topology)).isEqualTo(told);
   }
 }

@@ -33,7 +33,7 @@ public final class Causes {
       EnumSet.of(AnomalyKind.NEVER_DELIVERED, AnomalyKind.COMMITTED_MISSING);
 
   /** Anomalies that only a drain shows, whichever operations prove them. */
-  private static final Set<AnomalyKind> SHOWN_IN_THE_END =
+  private static final Set<AnomalyKind> SHOWN_BY_DRAIN =
       EnumSet.of(
           AnomalyKind.TRUNCATED,
           AnomalyKind.CONSUMED_THEN_LOST,
@@ -191,7 +191,7 @@ public final class Causes {
    * Returns the sentence of the fault that took a message which is missing in the end, or nothing.
    */
   private String cause(Anomaly example, List<Explanation> explanations, boolean inLog) {
-    if (!SHOWN_IN_THE_END.contains(example.kind()) || example.operations().isEmpty()) {
+    if (!SHOWN_BY_DRAIN.contains(example.kind()) || example.operations().isEmpty()) {
       return "";
     }
     return new Losses(faults, missing, explanations)
@@ -224,7 +224,7 @@ public final class Causes {
       return "";
     }
     Operation operation = shown.get();
-    if (SHOWN_IN_THE_END.contains(example.kind())
+    if (SHOWN_BY_DRAIN.contains(example.kind())
         || operation.f().equals(LogOperations.DRAIN)
         || operation.f().equals(LogOperations.DRAIN_END)) {
       return "When the queues were read in the end: ";

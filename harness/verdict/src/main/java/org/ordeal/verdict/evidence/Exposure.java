@@ -284,7 +284,7 @@ public final class Exposure {
     long there = 0;
     long missing = 0;
     for (QueueConsumption queue : queues.values()) {
-      there += queue.there();
+      there += queue.visibleEnd();
       missing += queue.missing();
     }
     if (missing > 0) {

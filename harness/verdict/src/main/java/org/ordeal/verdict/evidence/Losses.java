@@ -161,7 +161,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
     }
     String sentence =
         FaultWords.sentence(cause.get()).replaceAll("\\.$", "") + meanwhile(cause.get());
-    if (!acknowledgedInSpite(cause.get(), messages)) {
+    if (!acknowledgedDespiteDiskError(cause.get(), messages)) {
       return sentence + ". " + effect;
     }
     return "%s, and %s %s. %s"
@@ -190,7 +190,8 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
   }
 
   /** Returns whether a broker acknowledged messages while its disk refused to keep them. */
-  private static boolean acknowledgedInSpite(FaultRecord cause, List<Acknowledgement> messages) {
+  private static boolean acknowledgedDespiteDiskError(
+      FaultRecord cause, List<Acknowledgement> messages) {
     return cause.traits().has(Trait.FAILS_SYNCS)
         && messages.stream()
             .anyMatch(

@@ -80,7 +80,7 @@ final class QueueConsumption {
   }
 
   /** Returns whether consumers asked for messages until the load ended. */
-  private boolean askedToTheLast() {
+  private boolean polledUntilEnd() {
     return polled && lastAcknowledgedNanos - lastPolledNanos <= SILENCE_NANOS;
   }
 
@@ -88,8 +88,8 @@ final class QueueConsumption {
    * Returns the end that consumers could finally see; where they stopped asking, the end of the
    * queue. What a fault took from the queue afterwards is not counted.
    */
-  long there() {
-    Long seen = askedToTheLast() ? endsAtLastPolls.peekFirst() : Long.valueOf(acknowledgedEnd);
+  long visibleEnd() {
+    Long seen = polledUntilEnd() ? endsAtLastPolls.peekFirst() : Long.valueOf(acknowledgedEnd);
     long end = seen == null ? 0 : seen;
     return servedEnd < 0 ? end : Math.min(end, servedEnd);
   }
@@ -99,7 +99,7 @@ final class QueueConsumption {
    * ended may be behind by as many as it had received.
    */
   long missing() {
-    long missing = Math.max(0, there() - receivedEnd);
-    return askedToTheLast() && !lastPollEmpty && missing < receivedEnd ? 0 : missing;
+    long missing = Math.max(0, visibleEnd() - receivedEnd);
+    return polledUntilEnd() && !lastPollEmpty && missing < receivedEnd ? 0 : missing;
   }
 }

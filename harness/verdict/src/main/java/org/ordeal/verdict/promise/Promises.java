@@ -106,17 +106,17 @@ public final class Promises {
 
   /** Returns one cell of the table. */
   public static Promise of(Configuration configuration, FaultImpact fault) {
-    FaultImpact felt = felt(configuration, fault);
+    FaultImpact effective = effective(configuration, fault);
     boolean keeps =
         switch (configuration.topology()) {
-          case SINGLE -> single(configuration, felt);
-          case DLEDGER -> dledger(configuration, felt);
-          case ASYNC_MASTER -> asyncMaster(configuration, felt);
+          case SINGLE -> single(configuration, effective);
+          case DLEDGER -> dledger(configuration, effective);
+          case ASYNC_MASTER -> asyncMaster(configuration, effective);
           case SYNC_MASTER ->
               configuration.waitsForSlave()
-                  ? syncMaster(configuration, felt)
-                  : asyncMaster(configuration, felt);
-          case CONTROLLER -> controller(configuration, felt);
+                  ? syncMaster(configuration, effective)
+                  : asyncMaster(configuration, effective);
+          case CONTROLLER -> controller(configuration, effective);
         };
     return promise(
         configuration,
@@ -207,7 +207,7 @@ public final class Promises {
   }
 
   /** Treats a kill as a power loss if messages wait in the memory of the process. */
-  private static FaultImpact felt(Configuration configuration, FaultImpact fault) {
+  private static FaultImpact effective(Configuration configuration, FaultImpact fault) {
     if (!configuration.forgetsWhenKilled()) {
       return fault;
     }
@@ -268,7 +268,7 @@ public final class Promises {
 
   /** Returns whether this impact makes any replica lose data. */
   private static boolean forgets(Configuration configuration, FaultImpact fault) {
-    return FORGETTING.contains(felt(configuration, fault));
+    return FORGETTING.contains(effective(configuration, fault));
   }
 
   /** Returns the impact of a fault that hits several replicas at about the same time. */
@@ -337,8 +337,8 @@ public final class Promises {
   /** Returns how many replicas of one group can lose data through two faults. */
   private static int forgetting(
       Configuration configuration, Schedule.Entry a, Schedule.Entry b, List<List<String>> groups) {
-    Optional<List<String>> byA = forgetters(configuration, a, groups);
-    Optional<List<String>> byB = forgetters(configuration, b, groups);
+    Optional<List<String>> byA = nodesLosingData(configuration, a, groups);
+    Optional<List<String>> byB = nodesLosingData(configuration, b, groups);
     if (byA.filter(List::isEmpty).isPresent() || byB.filter(List::isEmpty).isPresent()) {
       return 1;
     }
@@ -355,7 +355,7 @@ public final class Promises {
    * sync-master} the first node of a group is always its master, and only the master loses data
    * when it is killed.
    */
-  private static Optional<List<String>> forgetters(
+  private static Optional<List<String>> nodesLosingData(
       Configuration configuration, Schedule.Entry entry, List<List<String>> groups) {
     boolean named = !entry.nodes().isEmpty();
     if (configuration.topology() == Topology.SYNC_MASTER) {

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * {@link Variable}. Times and the values of {@link #VARYING} vary even if a few passes have them in
  * common by chance.
  */
-final class Recorder {
+final class AnswerRecorder {
 
   /**
    * A value that depends on other cases.
@@ -34,7 +34,7 @@ final class Recorder {
           new Varying("fields\\.reviveQid", "0", false),
           new Varying(".*[tT]ps", "", false));
 
-  private Recorder() {}
+  private AnswerRecorder() {}
 
   /**
    * Returns the expected answers.

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.model.failure.EnvironmentException;
 
-class ClusterLookTest {
+class ClusterSnapshotTest {
 
   @ParameterizedTest
   @ValueSource(
@@ -29,10 +29,10 @@ class ClusterLookTest {
   @Test
   void shouldNotTakeABrokerForOneOfTheGroupThatHadItsAddress() {
     Properties settings = new Properties();
-    assertThat(new ClusterLook.Answer(settings, 1).mayBeOf("a")).isTrue();
+    assertThat(new ClusterSnapshot.Answer(settings, 1).mayBeOf("a")).isTrue();
     settings.setProperty("brokerName", "b");
-    assertThat(new ClusterLook.Answer(settings, 1).mayBeOf("a")).isFalse();
-    assertThat(new ClusterLook.Answer(settings, 1).mayBeOf("b")).isTrue();
+    assertThat(new ClusterSnapshot.Answer(settings, 1).mayBeOf("a")).isFalse();
+    assertThat(new ClusterSnapshot.Answer(settings, 1).mayBeOf("b")).isTrue();
   }
 
   @Test
@@ -41,12 +41,12 @@ class ClusterLookTest {
     assertThatCode(look("code 16, no", "connect failed")::requireAccess).doesNotThrowAnyException();
   }
 
-  private static ClusterLook look(String... silences) {
-    return new ClusterLook(
+  private static ClusterSnapshot look(String... silences) {
+    return new ClusterSnapshot(
         0,
         Map.of(),
         Stream.of(silences)
-            .map(why -> new ClusterLook.Broker("b", "g", "b:1", null, why))
+            .map(why -> new ClusterSnapshot.Broker("b", "g", "b:1", null, why))
             .toList());
   }
 }

@@ -24,9 +24,9 @@ import org.ordeal.faults.disk.daemon.DiskMain;
 import org.ordeal.model.failure.EnvironmentException;
 
 /** The images that users run by hand: broker, harness, fault disk and Toxiproxy. */
-public final class ImageShelf {
+public final class StandardImages {
 
-  private ImageShelf() {}
+  private StandardImages() {}
 
   /**
    * An image that the engine has now.
@@ -38,7 +38,7 @@ public final class ImageShelf {
    * @param loaded whether it was made now; false where the engine had just this one
    * @param seconds how long it took to make the layers, and to hand it over where that was needed
    */
-  public record Shelved(
+  public record LoadedImage(
       String name, String purpose, String id, long sizeBytes, boolean loaded, double seconds) {}
 
   /**
@@ -48,9 +48,9 @@ public final class ImageShelf {
    * @param progress takes a line for whoever waits
    * @throws EnvironmentException where no engine answers, or an image cannot be made
    */
-  public static List<Shelved> fill(String tag, Consumer<String> progress) {
+  public static List<LoadedImage> fill(String tag, Consumer<String> progress) {
     DockerClient engine = Engine.connect().client();
-    List<Shelved> shelved = new ArrayList<>();
+    List<LoadedImage> shelved = new ArrayList<>();
     recipes(tag)
         .forEach(
             (purpose, recipe) -> {
@@ -61,7 +61,8 @@ public final class ImageShelf {
               InspectImageResponse there = engine.inspectImageCmd(image.name()).exec();
               long size = Objects.requireNonNullElse(there.getSize(), 0L);
               double seconds = (System.nanoTime() - begun) / 1e9;
-              shelved.add(new Shelved(image.name(), purpose, there.getId(), size, loaded, seconds));
+              shelved.add(
+                  new LoadedImage(image.name(), purpose, there.getId(), size, loaded, seconds));
             });
     return List.copyOf(shelved);
   }

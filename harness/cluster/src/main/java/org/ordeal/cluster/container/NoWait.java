@@ -5,7 +5,7 @@ import org.testcontainers.containers.wait.strategy.WaitStrategy;
 import org.testcontainers.containers.wait.strategy.WaitStrategyTarget;
 
 /** A wait strategy that returns at once: the cluster waits for all its nodes together. */
-enum Waiting implements WaitStrategy {
+enum NoWait implements WaitStrategy {
   NOT_AT_ALL;
 
   @Override

@@ -16,7 +16,7 @@ import org.ordeal.model.configuration.Topology;
  * @param faults the faults as they were asked for; those of a schedule by name
  * @param processors of the machine
  */
-record LikeRuns(
+record ComparableRuns(
     String workload,
     Topology topology,
     Flush flush,
@@ -24,17 +24,17 @@ record LikeRuns(
     Set<String> faults,
     String processors) {
 
-  LikeRuns {
+  ComparableRuns {
     faults = Set.copyOf(faults);
   }
 
-  static LikeRuns of(StoredRun run) {
+  static ComparableRuns of(StoredRun run) {
     Set<String> faults = new TreeSet<>();
     run.info().spec().faults().requests().forEach(fault -> faults.add(fault.toString()));
     if (faults.isEmpty()) {
       run.results().faults().stream().map(FaultRecord::fault).forEach(faults::add);
     }
-    return new LikeRuns(
+    return new ComparableRuns(
         run.info().workload(),
         run.info().topology(),
         run.info().flush(),
@@ -44,8 +44,8 @@ record LikeRuns(
   }
 
   /** Groups runs by what they share, in the order in which they come. */
-  static Map<LikeRuns, List<StoredRun>> groups(List<StoredRun> runs) {
-    Map<LikeRuns, List<StoredRun>> groups = new LinkedHashMap<>();
+  static Map<ComparableRuns, List<StoredRun>> groups(List<StoredRun> runs) {
+    Map<ComparableRuns, List<StoredRun>> groups = new LinkedHashMap<>();
     runs.forEach(run -> groups.computeIfAbsent(of(run), key -> new ArrayList<>()).add(run));
     return groups;
   }

@@ -16,7 +16,7 @@ import org.ordeal.reports.ConformanceReport.Outcome;
  * not: a broker that is always wrong still fails, and one that is wrong now and then is {@link
  * Outcome#UNSTEADY}, not the same. Not thread-safe.
  */
-final class Tries {
+final class CaseRetries {
 
   /** Number of tries with the same result that decide a case which has differed. */
   static final int ENOUGH = 3;
@@ -65,7 +65,7 @@ final class Tries {
     }
   }
 
-  Tries(AnswerComparison judge, Pass pass) {
+  CaseRetries(AnswerComparison judge, Pass pass) {
     this.judge = judge;
     this.pass = pass;
   }

@@ -22,7 +22,7 @@ import org.ordeal.reports.MatrixReport.Cost;
  * <p>Unlike a {@link MatrixSummary}, it takes what several builds of Ordeal measured, and names
  * each: a table over hours of runs is seldom measured by one commit.
  */
-public final class ChoosingPage {
+public final class ConfigurationGuide {
 
   private static final String NOT_MEASURED = "not measured";
 
@@ -47,7 +47,7 @@ public final class ChoosingPage {
 
       """;
 
-  private ChoosingPage() {}
+  private ConfigurationGuide() {}
 
   /**
    * A line of a table.
@@ -101,7 +101,7 @@ public final class ChoosingPage {
         .sorted(Comparator.comparingInt(entries -> -ran(entries).size())) // the best known first
         .forEach(entries -> tables(page, entries.getFirst().system(), entries));
     page.append(TERMS);
-    new TreeSet<>(ran.stream().map(ChoosingPage::build).toList())
+    new TreeSet<>(ran.stream().map(ConfigurationGuide::build).toList())
         .forEach(configuration -> page.append("- ").append(configuration).append('\n'));
     return page.toString();
   }
@@ -236,9 +236,10 @@ public final class ChoosingPage {
               runs.stream().mapToLong(MatrixEntry::acknowledged).sum(),
               share(losing, runs)));
     }
-    long stranded = runs.stream().mapToLong(MatrixEntry::stranded).max().orElse(0);
-    if (stranded > 0) {
-      found.add(String.format(Locale.ROOT, "up to %,d on a slave only", stranded));
+    long knownFollowerOnly =
+        runs.stream().mapToLong(MatrixEntry::knownFollowerOnly).max().orElse(0);
+    if (knownFollowerOnly > 0) {
+      found.add(String.format(Locale.ROOT, "up to %,d on a slave only", knownFollowerOnly));
     }
     if (gone > 0) {
       found.add("**did not recover** in " + share(gone, runs));

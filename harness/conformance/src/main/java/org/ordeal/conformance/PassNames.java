@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * steps refer to, such as {@code $sent.fields.msgId}. Every pass has topics and groups of its own,
  * so that passes do not disturb each other. Not thread-safe.
  */
-final class Names {
+final class PassNames {
 
   private static final Pattern VARIABLE =
       Pattern.compile("\\$([a-z][A-Za-z0-9]*(?:\\.[A-Za-z0-9_\\[\\]]+)*)([+-]\\d+)?");
@@ -29,12 +29,12 @@ final class Names {
   private final Map<String, Map<String, String>> answers = new LinkedHashMap<>();
 
   /**
-   * Names of a pass.
+   * Creates the names of a pass.
    *
    * @param pass six letters or digits that no other pass has
    * @param number the case's number within the pass, below 10,000
    */
-  Names(Target target, String pass, int number) {
+  PassNames(Target target, String pass, int number) {
     String own = "%s_%04d".formatted(pass, number);
     secret.put("topic", "T_" + own);
     secret.put("group", "G_" + own);

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Expected answers from several passes, and what is unlike them. */
-class RecorderTest {
+class AnswerRecorderTest {
 
   private static Answers pass(String id, String time) {
     return new Answers(
@@ -18,7 +18,7 @@ class RecorderTest {
   }
 
   private static final Answers EXPECTED =
-      Recorder.merge(
+      AnswerRecorder.merge(
           List.of(
               pass("0123456789ABCDEF0123456789ABCDEF", "12"),
               pass("1123456789ABCDEF0123456789ABCDEF", "345")));
@@ -30,7 +30,7 @@ class RecorderTest {
   /** Returns what is expected of a value that is the same in two passes. */
   private static String constant(String path, String value) {
     Answers pass = new Answers(List.of(Map.of(path, value)));
-    return Recorder.merge(List.of(pass, pass)).steps().getFirst().getOrDefault(path, "");
+    return AnswerRecorder.merge(List.of(pass, pass)).steps().getFirst().getOrDefault(path, "");
   }
 
   @Test
@@ -48,7 +48,7 @@ class RecorderTest {
     String now = Long.toString(System.currentTimeMillis());
     Answers served = new Answers(List.of(Map.of("fields.reviveQid", "0", "fields.popTime", now)));
 
-    assertThat(Recorder.merge(List.of(served, served)).steps().getFirst())
+    assertThat(AnswerRecorder.merge(List.of(served, served)).steps().getFirst())
         .containsEntry("fields.reviveQid", "<number>");
     assertThat(constant("fields.reviveQid", "0")).isEqualTo("0");
   }
@@ -88,10 +88,10 @@ class RecorderTest {
   void shouldRefuseToRecordWhatIsThereOnlySometimesAndCodesThatVary() {
     Answers without = new Answers(List.of(Map.of("code", "0")));
     Answers with = new Answers(List.of(Map.of("code", "0", "x", "1")));
-    assertThatThrownBy(() -> Recorder.merge(List.of(without, with)))
+    assertThatThrownBy(() -> AnswerRecorder.merge(List.of(without, with)))
         .hasMessageContaining("x in some passes only");
     Answers refused = new Answers(List.of(Map.of("code", "1")));
-    assertThatThrownBy(() -> Recorder.merge(List.of(without, refused)))
+    assertThatThrownBy(() -> AnswerRecorder.merge(List.of(without, refused)))
         .hasMessageContaining("codes [0, 1]");
   }
 }

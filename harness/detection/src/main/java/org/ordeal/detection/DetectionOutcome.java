@@ -6,7 +6,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 
 /** Outcome of one run or of several, the best first. */
-public enum Outcome {
+public enum DetectionOutcome {
   /** An anomaly that names the bug failed the run. */
   CAUGHT("caught"),
   /** The run failed, with anomalies that name something else. */
@@ -24,7 +24,7 @@ public enum Outcome {
 
   private final String words;
 
-  Outcome(String words) {
+  DetectionOutcome(String words) {
     this.words = words;
   }
 
@@ -40,7 +40,7 @@ public enum Outcome {
    * @param found the anomalies that failed it, by name
    * @param reached how often wrong code ran
    */
-  static Outcome of(Subject subject, Results results, Set<String> found, long reached) {
+  static DetectionOutcome of(Subject subject, Results results, Set<String> found, long reached) {
     if (results.verdict() == Verdict.UNKNOWN) {
       return VOID;
     }

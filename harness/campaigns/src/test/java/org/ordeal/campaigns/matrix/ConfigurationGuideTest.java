@@ -15,7 +15,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunCost;
 
-class ChoosingPageTest {
+class ConfigurationGuideTest {
 
   @TempDir private Path directory;
 
@@ -27,7 +27,7 @@ class ChoosingPageTest {
     put("default settings, ordeal 2", Topology.DLEDGER, "power-loss", 1, Verdict.FAIL, 9, true);
     put("default settings, ordeal 2", Topology.DLEDGER, "power-loss", 2, Verdict.UNKNOWN, 9, true);
 
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains(
             "| topology | flush | settings | `kill:leader` | `power-loss` |",
             "| dledger | sync | default | not measured"
@@ -50,7 +50,7 @@ class ChoosingPageTest {
     put("default", Topology.SINGLE, "power-loss:leader", 1, Verdict.FAIL, 4, false);
     put("default", Topology.SINGLE, "power-loss:one", 1, Verdict.UNKNOWN, 0, true);
 
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains(
             "| master killed | master loses power | all lose power | `power-loss:one` | carries |",
             "| dledger | sync | default | kept | **lost 9** | **anomaly** | lost 3"
@@ -65,29 +65,29 @@ class ChoosingPageTest {
     put("default", Topology.CONTROLLER, "kill:leaders", 9, Verdict.PASS, 0, true);
     put("default", Topology.SINGLE, "kill:leader", 1, Verdict.PASS, 0, true);
 
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains(
             "| controller | sync | default | kept | 1,200/s | 15 ms | 2.5 s | 2 |",
             "| single | sync | default | kept (in part) |");
 
     put("default", Topology.SINGLE, "kill:leaders", 1, null, 0, false);
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains("| single | sync | default | kept |");
 
     put("default", Topology.SINGLE, "kill:leader", 2, Verdict.UNKNOWN, 0, true);
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains("| single | sync | default | kept (in part) |");
   }
 
   @Test
   void shouldKeepLinesWithFurtherPropertiesOutOfTheFirstTable() {
     put("default,a=b", Topology.SINGLE, "kill:leader", 1, Verdict.PASS, 0, true);
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains("| default,a=b | kept |")
         .doesNotContain("further properties");
 
     put("default", Topology.SINGLE, "kill:leader", 1, Verdict.PASS, 0, true);
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .containsSubsequence("| default | kept |", "further properties", "| default,a=b | kept |");
   }
 
@@ -95,14 +95,14 @@ class ChoosingPageTest {
   void shouldTellCellsWithoutAFailOverFromThoseThatCannotExist() {
     put("default", Topology.CONTROLLER, "partition:leader", 1, Verdict.PASS, 0, true);
     put("default", Topology.SINGLE, "partition:leader", 1, null, 0, false);
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains(
             "| kept, no fail-over |",
             "| nothing lost in 1 run; no fail-over |",
             "| single | sync | default | n/a |");
 
     put("default", Topology.CONTROLLER, "partition:leader", 2, Verdict.PASS, 0, true);
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains("| nothing lost in 2 runs |");
   }
 
@@ -110,11 +110,11 @@ class ChoosingPageTest {
   @Test
   void shouldTellABrokenPromiseBesideALossThatIsPermitted() {
     put("default settings", Topology.SINGLE, "power-loss", 1, Verdict.PASS, 7, false);
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .doesNotContain("more than is permitted");
 
     put("default settings", Topology.SINGLE, "power-loss", 2, Verdict.FAIL, 5, false);
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains("| lost 12 of 2,000 in 2 of 2 runs; **more than is permitted** in 1 of 2 runs |");
   }
 
@@ -122,7 +122,7 @@ class ChoosingPageTest {
   void shouldShowMessagesThatOnlyASlaveHas() {
     put("default", Topology.SYNC_MASTER, "disk-loss:leader", 1, Verdict.FAIL, 0, true);
     put("default", Topology.SYNC_MASTER, "disk-loss:leader", 2, Verdict.FAIL, 0, true);
-    assertThat(ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains("| 20 on a slave only, **anomaly** |", "| up to 20 on a slave only; ");
   }
 
@@ -131,7 +131,7 @@ class ChoosingPageTest {
     assertThat(Path.of("../../docs/choosing.md"))
         .as("write it again: ordeal matrix --dir benchmarks/apache-matrix --page docs/choosing.md")
         .hasContent(
-            ChoosingPage.of(new MatrixDirectory(Path.of("../../benchmarks/apache-matrix"))));
+            ConfigurationGuide.of(new MatrixDirectory(Path.of("../../benchmarks/apache-matrix"))));
   }
 
   @Test
@@ -160,7 +160,7 @@ class ChoosingPageTest {
   @Test
   void shouldRefuseADirectoryWithoutVerdicts() {
     put("default settings", Topology.SINGLE, "kill:leader", 1, Verdict.UNKNOWN, 0, true);
-    assertThatThrownBy(() -> ChoosingPage.of(new MatrixDirectory(directory)))
+    assertThatThrownBy(() -> ConfigurationGuide.of(new MatrixDirectory(directory)))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("no run with a verdict");
   }

@@ -10,7 +10,7 @@ import org.ordeal.faults.Throttle;
  * Stops and resumes a process, many times a second: the throttle that needs no rights. It is
  * coarser than a quota, since a process that has nothing to do is stopped as well.
  */
-public final class StopAndGo implements Throttle {
+public final class SignalThrottle implements Throttle {
 
   private static final long PERIOD_MICROS = 50_000;
 
@@ -27,7 +27,7 @@ public final class StopAndGo implements Throttle {
    * @param halt stops the process and returns whether there was one to stop
    * @param go resumes the process, unless a fault has paused it
    */
-  public StopAndGo(String name, double share, BooleanSupplier halt, Runnable go) {
+  public SignalThrottle(String name, double share, BooleanSupplier halt, Runnable go) {
     this.halt = halt;
     this.go = go;
     this.runs = Math.max(500, Math.round(share * PERIOD_MICROS));

@@ -12,11 +12,11 @@ import org.ordeal.history.Verdict;
  * canaries: a disk that keeps what was not forced would make any system look good, and a disk that
  * drops what was forced would make any system fail.
  */
-final class DiskProof {
+final class DiskCanaryCheck {
 
   static final String NAME = "disk-canary";
 
-  private DiskProof() {}
+  private DiskCanaryCheck() {}
 
   /** Returns the check, for a run that has fault disks under these brokers. */
   static CheckResult of(List<String> brokers, List<DiskCanary> canaries) {

@@ -19,13 +19,13 @@ import org.ordeal.cluster.runtime.Signals;
  * means that a harness was killed. Mounts name their servers themselves; see {@link
  * org.ordeal.faults.disk.daemon.StaleMounts}.
  */
-final class Register {
+final class ProcessRegister {
 
   private static final Duration END_BOUND = Duration.ofSeconds(10);
 
   private final Path file;
 
-  Register(Path file) {
+  ProcessRegister(Path file) {
     this.file = file;
   }
 

@@ -16,7 +16,7 @@ import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.reports.ConformanceReport.Outcome;
 
 /** Results of a case whose right answer is 0 and whose answers are given, one for each try. */
-class TriesTest {
+class CaseRetriesTest {
 
   private static final InetSocketAddress NOWHERE = InetSocketAddress.createUnresolved("none", 1);
   private static final Target TARGET = new Target("", NOWHERE, NOWHERE, "none:1", "b", "c");
@@ -36,7 +36,7 @@ class TriesTest {
       throws InterruptedException {
     Map<String, Integer> tries = new HashMap<>();
     List<Case> results = new ArrayList<>();
-    new Tries(
+    new CaseRetries(
             JUDGE,
             (cases, again, progress) -> {
               assertThat(again).isEqualTo(!tries.isEmpty());
@@ -60,7 +60,7 @@ class TriesTest {
     WireAnswer answer = new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0]);
     return new Transcript(
         of,
-        new Names(TARGET, "abcdef", 0),
+        new PassNames(TARGET, "abcdef", 0),
         List.of(
             new Transcript.Entry(
                 Step.read("ask"),

@@ -21,9 +21,9 @@ import org.ordeal.workloads.control.ServingNode;
  * @param nameServers by address: why it did not answer, or an empty text where it did
  * @param brokers every broker that ought to be there
  */
-record ClusterLook(long nanos, Map<String, String> nameServers, List<Broker> brokers) {
+record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker> brokers) {
 
-  ClusterLook {
+  ClusterSnapshot {
     nameServers = new TreeMap<>(nameServers);
     brokers = List.copyOf(brokers);
   }
@@ -123,7 +123,7 @@ record ClusterLook(long nanos, Map<String, String> nameServers, List<Broker> bro
    *
    * @throws EnvironmentException if they all do
    */
-  ClusterLook requireAccess() {
+  ClusterSnapshot requireAccess() {
     // ACL 2.0 answers NO_PERMISSION, ACL 1.0 a system error that names its exception.
     if (!brokers.isEmpty()
         && brokers.stream()
@@ -138,40 +138,40 @@ record ClusterLook(long nanos, Map<String, String> nameServers, List<Broker> bro
 
   /** Returns whether there are brokers, every member answers, and every group has a master. */
   boolean whole() {
-    return !brokers.isEmpty() && amiss().isEmpty();
+    return !brokers.isEmpty() && problems().isEmpty();
   }
 
   /** Returns what is missing for the cluster to be whole, a sentence each; empty for nothing. */
-  List<String> amiss() {
-    List<String> amiss = new ArrayList<>(amiss(groups()));
+  List<String> problems() {
+    List<String> problems = new ArrayList<>(problems(groups()));
     nameServers.forEach(
         (address, silence) -> {
           if (!silence.isEmpty()) {
-            amiss.add("NameServer %s does not answer: %s.".formatted(address, silence));
+            problems.add("NameServer %s does not answer: %s.".formatted(address, silence));
           }
         });
-    return amiss;
+    return problems;
   }
 
   /** Returns the problems of some groups of brokers. */
-  List<String> amiss(Collection<String> groups) {
-    List<String> amiss = new ArrayList<>();
+  List<String> problems(Collection<String> groups) {
+    List<String> problems = new ArrayList<>();
     for (String group : groups) {
       if (of(group).isEmpty()) {
-        amiss.add("No broker of %s is known.".formatted(group));
+        problems.add("No broker of %s is known.".formatted(group));
         continue;
       }
       of(group).stream()
           .filter(broker -> !broker.answers())
           .forEach(
               broker ->
-                  amiss.add(
+                  problems.add(
                       "Broker %s of %s does not answer: %s."
                           .formatted(broker.name(), group, broker.silence())));
       if (leader(group).isEmpty()) {
-        amiss.add("No broker of %s claims to be its master.".formatted(group));
+        problems.add("No broker of %s claims to be its master.".formatted(group));
       }
     }
-    return amiss;
+    return problems;
   }
 }
