@@ -22,7 +22,7 @@ class FaultNamesTest {
   private static final Set<String> SCENARIOS =
       Set.of(
           "CacheTraining",
-          "ChoosingPage",
+          "ConfigurationGuide",
           "FaultColumn",
           "FaultPattern",
           "LaggingReplicas",

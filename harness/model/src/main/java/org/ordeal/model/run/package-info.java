@@ -1,4 +1,4 @@
-/** What a run is asked to do, and what it stores of itself for its verdict. */
+/** The specification of a run, and the documents that it stores for its verdict. */
 @NullMarked
 package org.ordeal.model.run;
 
