@@ -20,10 +20,7 @@ public interface ClusterNode extends TargetNode {
   /** Returns where its data is, as the harness can read it. */
   Path store();
 
-  /**
-   * Returns where clients are to dial it, as this machine reaches it; empty where it has no such
-   * port.
-   */
+  /** Returns its address for clients, as seen from this machine; empty if it has none. */
   default Optional<InetSocketAddress> address() {
     return Optional.empty();
   }
@@ -52,9 +49,6 @@ public interface ClusterNode extends TargetNode {
     }
   }
 
-  /**
-   * Returns a limited number of the last log lines, oldest first: standard error before its log
-   * files.
-   */
+  /** Returns the last log lines, oldest first: standard error before the log files. */
   List<String> lastLogLines(int atMost);
 }

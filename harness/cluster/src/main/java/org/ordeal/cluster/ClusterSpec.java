@@ -67,9 +67,7 @@ public record ClusterSpec(
     nameServerProperties = Map.copyOf(nameServerProperties);
   }
 
-  /**
-   * Returns every node, brokers first, then NameServers, controllers and clients, each by number.
-   */
+  /** Returns all nodes by number: brokers, then NameServers, controllers and clients. */
   public List<PlannedNode> members() {
     List<PlannedNode> members = new ArrayList<>();
     for (int broker = 0; broker < groups * nodes; broker++) {

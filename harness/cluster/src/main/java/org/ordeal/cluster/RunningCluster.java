@@ -37,10 +37,7 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
   /** Returns the roles that the brokers report now, in order of {@link #nodes}. */
   List<RoleReport> roles() throws InterruptedException;
 
-  /**
-   * Returns the names of the brokers that do not know all of these topics, or do not say so in a
-   * second.
-   */
+  /** Returns the brokers that lack one of these topics, or do not answer within a second. */
   default List<String> unawareOf(Collection<String> topics) throws InterruptedException {
     return List.of();
   }

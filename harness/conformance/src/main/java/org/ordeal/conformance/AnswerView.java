@@ -149,9 +149,7 @@ final class AnswerView {
     return value;
   }
 
-  /**
-   * Returns whether a text contains another, but not within a word: a random name may contain "g0".
-   */
+  /** Returns whether a text contains another as a word: a random name may contain "g0". */
   static boolean mentions(String text, String about) {
     String edge = "(?:(?<!\\p{Alnum})|(?!\\p{Alnum}))";
     return text.contains(about)

@@ -210,9 +210,7 @@ final class CaseRun implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a value of an answer; -1 if it is missing or no number, which the comparison reports.
-   */
+  /** Returns a number of an answer, or -1 if it has none; the comparison reports that. */
   private static long number(Map<String, String> answer, String path) {
     String value = answer.getOrDefault(path, "");
     return value.matches("\\d{1,18}") ? Long.parseLong(value) : -1;

@@ -31,9 +31,7 @@ public final class ConformanceSuite {
   /** Time-out of every wait: only a broken system reaches it. */
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /**
-   * The time-out for cases that are run again, so that one silent case costs less than 3 minutes.
-   */
+  /** Time-out for cases that are run again, so that a silent case costs less than 3 minutes. */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
   private final RequestTemplates templates = new RequestTemplates();

@@ -15,13 +15,13 @@ record Observation(Outcome outcome, @Nullable WireAnswer answer) {
 
   /** Reaction of a server to a request. */
   enum Outcome {
-    /** It answered, or sent the request that was awaited. */
+    /** The server answered, or sent the request that was awaited. */
     ANSWERED,
-    /** It closed the connection. */
+    /** The server closed the connection. */
     CLOSED,
     /** Its answer is awaited by a later step. */
     BEGUN,
-    /** It answered a later request on the same connection, and not this one. */
+    /** The server answered a later request on the same connection, but not this request. */
     IGNORED,
     /** Nothing came in time. */
     SILENT

@@ -63,9 +63,7 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
     return cases.getOrDefault(conformanceCase.name(), Map.of());
   }
 
-  /**
-   * Writes the answers, one answer a line, so that a change shows in a comparison of two commits.
-   */
+  /** Writes one answer per line, so that changes are easy to see in a diff. */
   void write(Path directory, String area) throws IOException {
     StringBuilder text = new StringBuilder("{");
     String between = "\n";

@@ -47,10 +47,7 @@ record LibraryCache(Path directory, List<Path> broker) {
     return classPath;
   }
 
-  /**
-   * Makes the cache unless it is there. A failure is logged in {@code training.log}. For one thread
-   * of each process.
-   */
+  /** Makes the cache if it is missing; logs to {@code training.log}. One thread per process. */
   void train() throws IOException, InterruptedException {
     Files.createDirectories(directory);
     try (FileChannel lock =

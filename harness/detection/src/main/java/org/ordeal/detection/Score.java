@@ -16,9 +16,7 @@ public record Score(Subject subject, List<Trial> trials) {
     trials = List.copyOf(trials);
   }
 
-  /**
-   * Returns the best outcome of a mutant, and the worst of a control: all its runs must be quiet.
-   */
+  /** Returns the best outcome of a mutant, or the worst of a control. */
   public DetectionOutcome outcome() {
     List<DetectionOutcome> outcomes = trials.stream().map(Trial::outcome).toList();
     if (outcomes.contains(DetectionOutcome.FALSE_ALARM)) {

@@ -22,7 +22,7 @@ public record Comparison(List<Compared> times, double margin) {
   /** Confidence level of the two-sided intervals. */
   public static final double CONFIDENCE = 0.95;
 
-  /** Shorter outages are gaps between operations. */
+  /** Shortest outage: anything shorter is a gap between operations. */
   private static final double LEAST_OUTAGE_MILLIS = 100;
 
   private static final Ratio NOTHING = new Ratio(1, 0, Double.POSITIVE_INFINITY);

@@ -9,10 +9,7 @@ final class Confidence {
 
   private Confidence() {}
 
-  /**
-   * Returns the share of runs that may lose messages given a number of runs without a loss; 1 for
-   * no run.
-   */
+  /** Returns the upper bound on the share of lossy runs after clean runs; 1 for no run. */
   static double share(int runs) {
     return Binomial.upperBound(0, runs, LEVEL);
   }

@@ -199,9 +199,7 @@ record KnownFindings(List<KnownFinding> findings, LocalDate today) {
                                     : found(check, kind))));
   }
 
-  /**
-   * Returns a filter for faults of these names that left evidence and hit a broker or controller.
-   */
+  /** Matches faults of these names that left evidence and hit a broker or controller. */
   private static Predicate<Explanation.Candidate> named(Set<String> faults, StoredRun run) {
     return fault ->
         faults.contains(fault.fault())

@@ -86,9 +86,7 @@ record LimitReview(Policy.Demand demand, List<StoredRun> runs, List<Finding> fin
                 factor));
   }
 
-  /**
-   * Compares the rates too: a slower build gets a lighter load, and may then answer just as fast.
-   */
+  /** Compares the rates: a slower build gets a lighter load, and may then answer as fast. */
   private void compareLoads(ComparableRuns like, double rate, double factor, double before) {
     if (rate * Math.max(1, factor) < before) {
       refuse(

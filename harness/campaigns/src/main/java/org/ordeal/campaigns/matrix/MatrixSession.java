@@ -71,9 +71,7 @@ public record MatrixSession(
     }
   }
 
-  /**
-   * Describes a failure; a defect of Ordeal gets its stack trace, which is printed nowhere else.
-   */
+  /** Describes a failure; a defect of Ordeal gets its stack trace, printed nowhere else. */
   private static String sentence(Throwable failed) {
     if (failed instanceof OrdealException known) {
       return String.valueOf(known.getMessage());

@@ -50,10 +50,7 @@ final class Simplifications {
         : moved.when(when.after(when.acknowledgements(), Math.max(0, when.delayMillis() - millis)));
   }
 
-  /**
-   * Returns the other simplifications, to be applied one after the other, each as long as it has a
-   * result.
-   */
+  /** Returns the other simplifications, in order; each is repeated while it has a result. */
   static List<Function<Candidate, Optional<Candidate>>> of(Candidate candidate) {
     List<Function<Candidate, Optional<Candidate>>> ways = new ArrayList<>();
     ways.add(c -> Optional.of(c.nodes() - 2).filter(n -> n >= LEAST_REPLICATED).map(c::withNodes));

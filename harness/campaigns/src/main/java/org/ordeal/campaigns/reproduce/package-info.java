@@ -1,5 +1,5 @@
 /**
- * From a failed run to a small schedule that fails again, and how often it does.
+ * Shrinks a failed run to a small schedule that fails again, and measures how often.
  *
  * <p>{@link org.ordeal.campaigns.reproduce.Reproducer} searches; it knows runs only as {@link
  * org.ordeal.campaigns.reproduce.Reproducer.Trial}. {@link

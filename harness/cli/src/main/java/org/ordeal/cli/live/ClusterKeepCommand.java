@@ -101,9 +101,7 @@ final class ClusterKeepCommand extends Subcommand {
                 err::println));
   }
 
-  /**
-   * Opens a gateway through the client node's links, so that faults of these links reach clients.
-   */
+  /** Opens a gateway through the client node's links, so that their faults reach clients. */
   private static RouteGateway gateway(RunningCluster cluster) throws IOException {
     ClusterNode client =
         cluster.nodes().stream()

@@ -58,7 +58,7 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
   private static final Pattern CONTROLLER_KEY =
       Pattern.compile("controller.*|jRaft.*|enableElectUncleanMaster|enableControllerInNamesrv");
 
-  /** With the memory pool each broker locks so many files of that size. */
+  /** Number and size of the files that each broker locks if it uses the memory pool. */
   private static final Map<String, String> SMALL_POOL =
       Map.of("transientStorePoolSize", "3", "mappedFileSizeCommitLog", Integer.toString(16 << 20));
 

@@ -27,7 +27,7 @@ record Likeness(Map<String, String> properties, List<String> sentences, List<Str
 
   static final Likeness NONE = new Likeness(Map.of(), List.of(), List.of());
 
-  /** More groups do the same on one machine, and need more memory. */
+  /** Most groups of a run: more show nothing new on one machine, and need more memory. */
   private static final int MOST_GROUPS = 2;
 
   /**
@@ -111,9 +111,7 @@ record Likeness(Map<String, String> properties, List<String> sentences, List<Str
     return caveats;
   }
 
-  /**
-   * Returns the errors in the files that a run would hide: it replaces names, addresses and paths.
-   */
+  /** Returns the errors that a run would hide, since it replaces names, addresses and paths. */
   private static Optional<String> errors(List<Path> paths, String release) {
     return new Lint(release.matches("[45](\\.\\d+)*") ? release : "")
         .check(paths).stream()

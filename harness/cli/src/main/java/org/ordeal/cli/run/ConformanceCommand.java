@@ -194,9 +194,7 @@ public final class ConformanceCommand extends Subcommand {
     return (problems.isEmpty() ? ExitCode.PASS : ExitCode.INCONCLUSIVE).number();
   }
 
-  /**
-   * Applies an action to the broker behind {@code --namesrv}, or with one that is started for it.
-   */
+  /** Applies an action to the broker behind {@code --namesrv}, or to a newly started broker. */
   private <T> T on(String name, Path directory, Work<T> work) throws InterruptedException {
     if (nameServer != null) {
       if (!properties.isEmpty()) {

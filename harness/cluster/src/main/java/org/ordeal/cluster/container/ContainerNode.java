@@ -237,9 +237,7 @@ final class ContainerNode implements ServerNode {
         member.name(), share, () -> signal(Signals.STOP), () -> signal(Signals.CONTINUE));
   }
 
-  /**
-   * Sends a signal only if the engine is local: a remote engine's process ids mean nothing here.
-   */
+  /** Signals the process if it is in this container: a remote engine names foreign ids. */
   private boolean signal(Signals signal) {
     long pid = pid().orElse(-1);
     try {

@@ -17,9 +17,7 @@ final class EngineLimits {
 
   private EngineLimits() {}
 
-  /**
-   * Returns the first blocking limit of the engine at {@code DOCKER_HOST}; empty if there is none.
-   */
+  /** Returns the first blocking limit of the engine at {@code DOCKER_HOST}, if any. */
   static Optional<String> firstBlocking(Info engine) {
     return firstBlocking(System.getenv().getOrDefault("DOCKER_HOST", ""), engine);
   }

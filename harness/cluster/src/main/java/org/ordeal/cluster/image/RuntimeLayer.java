@@ -14,10 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.model.store.FileTree;
 
-/**
- * Makes the layer under all our images: a Java runtime by {@code jlink} and the libraries that it
- * needs.
- */
+/** Makes the base layer of all images: a {@code jlink} runtime and its libraries. */
 final class RuntimeLayer {
   /** Directory of the runtime in an image. */
   static final String HOME = "/opt/jre";

@@ -16,9 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.model.configuration.Secrets;
 
-/**
- * The last lines of a node's output: its console, and where that is short, its newest log files.
- */
+/** The last lines of a node's console and, if that is short, of its newest log files. */
 public final class LogTail {
 
   /** File in a node's directory that takes standard output and standard error. */

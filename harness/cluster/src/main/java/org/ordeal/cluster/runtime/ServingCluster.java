@@ -111,9 +111,7 @@ public final class ServingCluster implements RunningCluster {
     return links.between(from, to);
   }
 
-  /**
-   * Returns the requirements of faults that clusters of this machine can meet, whatever runs them.
-   */
+  /** Returns the requirements of faults that this machine can meet with any runtime. */
   public static Set<FaultRequirement> offered() {
     Set<FaultRequirement> needs =
         EnumSet.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK, FaultRequirement.COMMANDS);
@@ -274,10 +272,7 @@ public final class ServingCluster implements RunningCluster {
     return Optional.empty();
   }
 
-  /**
-   * Returns the leader that most NameServers name; empty where none has more votes than every
-   * other.
-   */
+  /** Returns the leader that most NameServers name; empty if there is none or a tie. */
   Optional<String> namedLeader(String group) {
     Map<String, Integer> votes = new HashMap<>();
     for (PlannedNode server : spec().members(NodeKind.NAMESERVER)) {

@@ -73,9 +73,7 @@ record ApachePorts(boolean wildcards, Protocol raftProtocol) {
     return wildcards ? Binding.WILDCARD : Binding.ADDRESS;
   }
 
-  /**
-   * Returns the number of a port. Before 5.1.1, HA uses listenPort + 1 and ignores haListenPort.
-   */
+  /** Returns a port's number. Before 5.1.1, HA uses listenPort + 1, not haListenPort. */
   private Binding number() {
     return wildcards ? Binding.NUMBER : Binding.ADDRESS;
   }

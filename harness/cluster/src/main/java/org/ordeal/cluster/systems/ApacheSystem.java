@@ -37,9 +37,7 @@ record ApacheSystem(String name, String digest, List<Path> jars, Map<String, Str
   /** HA ports are announced, so proxies must have their numbers: see {@link BindAgent}. */
   private static final ApachePorts ANNOUNCED = new ApachePorts(false, Port.Protocol.REMOTING);
 
-  /**
-   * Without these, 5.1.0 starts fresh on JDK 17 and newer, but dies at the restart after a kill.
-   */
+  /** JVM flags without which 5.1.0 on JDK 17 and newer dies at the restart after a kill. */
   private static final List<String> ACCESS =
       List.of(
           "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",

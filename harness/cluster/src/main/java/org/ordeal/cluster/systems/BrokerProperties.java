@@ -202,10 +202,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseRe
         .collect(Collectors.joining(";"));
   }
 
-  /**
-   * Returns a member list in DLedger's form, {@code n0-n0:40911;n1-n1:40911}; ids must begin with
-   * n.
-   */
+  /** Returns a DLedger member list, {@code n0-n0:40911;n1-n1:40911}; ids must begin with n. */
   private String peers(
       List<PlannedNode> members, PlannedNode self, Port port, Addresses addresses) {
     return members.stream()

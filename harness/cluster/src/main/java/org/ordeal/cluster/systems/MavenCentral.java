@@ -100,10 +100,7 @@ final class MavenCentral implements AutoCloseable {
     return jars;
   }
 
-  /**
-   * Returns the versions of an artifact that are published or in the local repository, oldest
-   * first.
-   */
+  /** Returns the published and the locally installed versions of an artifact, oldest first. */
   List<String> versions(String groupAndArtifact) throws VersionRangeResolutionException {
     return system
         .resolveVersionRange(

@@ -30,9 +30,7 @@ public record FileMount(String source, String target) {
     return (path + "/").startsWith(directory.replaceAll("/*$", "") + "/");
   }
 
-  /**
-   * Returns an absolute path of a container without {@code .}, {@code ..} and redundant slashes.
-   */
+  /** Returns an absolute path of a container without {@code .}, {@code ..} and extra slashes. */
   public static String normalize(String path) {
     Deque<String> names = new ArrayDeque<>();
     for (String name : path.split("/")) {

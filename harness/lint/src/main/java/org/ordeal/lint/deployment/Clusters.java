@@ -108,9 +108,7 @@ public final class Clusters {
         : Stream.of(file);
   }
 
-  /**
-   * Returns the clusters of a file. A file without containers joins the nearby clusters it fits.
-   */
+  /** Returns the clusters of a file; without containers, the nearby clusters that it fits. */
   private static List<String> homes(PropertyLines file, List<PropertyLines> files) {
     List<PropertyLines> brokers = files.stream().filter(f -> f.kind() == Kind.BROKER).toList();
     boolean isBroker = file.kind() == Kind.BROKER;

@@ -36,9 +36,7 @@ final class ConfigurationFiles {
    */
   private static final int KNOWN_ONE_IN = 4;
 
-  /**
-   * Number of keys from which {@link #KNOWN_ONE_IN} also applies to a file that was named alone.
-   */
+  /** Number of keys from which {@link #KNOWN_ONE_IN} also applies to a file named alone. */
   private static final int LONG_FILE = 10;
 
   private static final Path STANDARD_INPUT = Path.of("-");
@@ -199,9 +197,7 @@ final class ConfigurationFiles {
     }
   }
 
-  /**
-   * Rejects conditionals such as <code>{{ if .Values.sync }}</code>: they hide which lines count.
-   */
+  /** Rejects lines like <code>{{ if .Values.sync }}</code>: they hide which lines count. */
   private static void refuseTemplate(PropertyLines file) {
     for (Entry entry : file.entries()) {
       if (entry.key().matches("(\\{\\{|\\{%|<%).*")) {

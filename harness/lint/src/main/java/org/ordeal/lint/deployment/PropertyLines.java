@@ -184,9 +184,7 @@ public record PropertyLines(
     return Configuration.of(topology(List.of(this)), properties());
   }
 
-  /**
-   * Returns the topology of a group. A group without a slave or a SYNC_MASTER has single brokers.
-   */
+  /** Returns the topology of a group; {@code single} if it has no slave and no SYNC_MASTER. */
   static Topology topology(List<PropertyLines> group) {
     return Configuration.topologyOf(
         group.stream().map(PropertyLines::properties).toList(),

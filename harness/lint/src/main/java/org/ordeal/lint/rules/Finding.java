@@ -17,13 +17,13 @@ public record Finding(
     Severity severity, String file, int line, String key, String what, String advice) {
 
   public enum Severity {
-    /** It does not do what it says, or the process will not start. */
+    /** The setting does not do what it says, or the process will not start. */
     @JsonProperty("error")
     ERROR,
-    /** It does what it says, but probably not what was meant. */
+    /** The setting does what it says, but probably not what was meant. */
     @JsonProperty("warning")
     WARNING,
-    /** It does what it says; good to know. */
+    /** The setting does what it says; for information only. */
     @JsonProperty("note")
     NOTE
   }

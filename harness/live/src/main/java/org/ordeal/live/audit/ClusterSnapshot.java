@@ -63,9 +63,7 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
    * @param bootMillis when its process began, in milliseconds since 1970; 0 where it does not tell
    */
   record Answer(Properties settings, long bootMillis) {
-    /**
-     * Returns whether it may belong to a group: another group's broker may reuse a known address.
-     */
+    /** Returns whether it may belong to a group: brokers of other groups may reuse an address. */
     boolean mayBeOf(String group) {
       return settings.getProperty("brokerName", group).strip().equals(group.strip());
     }

@@ -26,9 +26,7 @@ public final class Suggestions {
     return all.isEmpty() ? "None is known." : "Known: " + String.join(", ", all) + ".";
   }
 
-  /**
-   * Returns up to three known names within a third of the name's length in edits, nearest first.
-   */
+  /** Returns up to three known names within a third of the name's length in edits, best first. */
   public static List<String> nearest(String name, Iterable<String> known) {
     record Scored(String name, int distance) {}
     String wanted = name.toLowerCase(Locale.ROOT);

@@ -70,9 +70,7 @@ public record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long origin
         NodeProgram.ownAotCache().orElse(null));
   }
 
-  /**
-   * Returns the JVM flags, with a private home directory: the Apache client writes its log there.
-   */
+  /** Returns the JVM flags, with a private home directory for the Apache client's log. */
   private static List<String> flags(Path directory) {
     List<String> flags = new ArrayList<>(FLAGS);
     flags.add("-Duser.home=" + directory);

@@ -16,9 +16,7 @@ public final class SteadyRate {
   /** Growth from one period to the next that still counts as steady. */
   private static final double GROWTH = 1.15;
 
-  /**
-   * Operations after which the JIT has compiled the hot code; an earlier steady rate is ignored.
-   */
+  /** Operations until the JIT has compiled the hot code; a steady rate before is ignored. */
   private static final int COMPILED_AFTER = 1_000;
 
   private record Sample(long nanos, long done) {}

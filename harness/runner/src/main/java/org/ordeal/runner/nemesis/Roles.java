@@ -16,10 +16,10 @@ import org.ordeal.history.ClusterEvent.RolesUnknown;
  */
 public final class Roles {
 
-  /** By node: its first report of the role and term that it has now. */
+  /** Each node's first report of the role and term that it has now. */
   private final Map<String, RoleReport> reports = new HashMap<>();
 
-  /** By group: the node that last began to lead it. */
+  /** The node that last began to lead each group. */
   private final Map<String, String> leaders = new HashMap<>();
 
   private int leaderChanges;

@@ -16,10 +16,7 @@ enum FaultPattern {
   KILLED_LEADER(1),
   /** All brokers lose power, and everything that was not synced. */
   POWER_LOSS(1),
-  /**
-   * The followers lose unsynced data and elect a leader while the leader, which has everything, is
-   * stopped.
-   */
+  /** The followers lose unsynced data and hold an election while the leader is stopped. */
   FORGETFUL_FOLLOWERS(2),
   /** All brokers restart while the old leader has entries that were never committed. */
   UNCOMMITTED_TAIL(2),

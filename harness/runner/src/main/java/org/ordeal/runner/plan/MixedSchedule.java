@@ -31,9 +31,7 @@ final class MixedSchedule {
   private long nextMillis;
   private @Nullable Trigger next;
 
-  /**
-   * Creates a schedule whose first fault comes at {@code firstMillis} after the start of the load.
-   */
+  /** Creates a schedule whose first fault comes {@code firstMillis} into the load. */
   MixedSchedule(long seed, long firstMillis, long durationMillis) {
     this.seed = seed;
     this.durationMillis = durationMillis;

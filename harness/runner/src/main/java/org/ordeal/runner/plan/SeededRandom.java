@@ -26,9 +26,7 @@ public final class SeededRandom implements RandomGenerator {
     this.state = seed;
   }
 
-  /**
-   * Returns an independent stream; the same for the same seed and name, whatever was drawn before.
-   */
+  /** Returns an independent stream, which depends only on the seed and the name. */
   public SeededRandom split(String name) {
     long hash = FNV_OFFSET;
     for (int i = 0; i < name.length(); i++) {

@@ -1,5 +1,5 @@
 /**
- * From a seed and options to a schedule of faults.
+ * Draws a schedule of faults from a seed and options.
  *
  * <p>The same seed and options give the same {@link org.ordeal.history.Schedule} on any machine and
  * any JVM: every draw comes from {@link org.ordeal.runner.plan.SeededRandom}, whose algorithm is

@@ -22,13 +22,13 @@ public final class WarmUp {
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
   private static final Duration STOP_GRACE = Duration.ofSeconds(5);
 
-  /** Enough to keep two processors busy; more would only wait in line. */
+  /** Processes per queue: enough to keep two processors busy; more would only wait. */
   private static final int PROCESSES_PER_QUEUE = 4;
 
   /** Share of what the cluster carries that a load uses. */
   private static final double SHARE = 0.5;
 
-  /** Fewer operations a second would prove nothing in a short run. */
+  /** Lowest rate: fewer operations a second would prove nothing in a short run. */
   private static final int LEAST_PER_SECOND = 20;
 
   /** Workloads with a lower rate of their own do not serve to measure throughput. */

@@ -30,10 +30,7 @@ public final class Promises {
    */
   static final long TOGETHER_MILLIS = 15_000;
 
-  /**
-   * Impacts that lose data. Replicas that lose data at about the same time cannot repair each
-   * other.
-   */
+  /** Impacts that lose data: replicas hit at about the same time cannot repair each other. */
   private static final Set<FaultImpact> FORGETTING =
       Set.of(FaultImpact.POWER_ONE, FaultImpact.DISK_ERROR, FaultImpact.DISK_LOST);
 
