@@ -58,7 +58,7 @@ final class AnomalyMomentTest {
     return new FaultRecord(
         "kill",
         OlderFaults.traits("kill", Map.of()),
-        FaultTarget.named(node).orElseThrow(),
+        FaultTarget.LEADER,
         List.of(node),
         Map.of(),
         from,

@@ -334,7 +334,7 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
         new FaultRecord(
             or("kill"),
             OlderFaults.traits(or("kill"), Map.of("signal", "SIGKILL")),
-            FaultTarget.named(or("leader")).orElseThrow(),
+            FaultTarget.LEADER,
             List.of(or("n0")),
             Map.of("signal", "SIGKILL"),
             15 * SECOND,

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.FaultRecord;
@@ -39,7 +40,7 @@ public final class HistorySummary {
   private HistorySummary() {}
 
   /** Span of time in which a node had a role. */
-  record RoleSpan(String node, String group, String role, String term, long from, long to) {}
+  record RoleSpan(String node, String group, BrokerRole role, String term, long from, long to) {}
 
   /** A summary of nothing, with the reason why. */
   public static HistorySummary none(String why) {
@@ -113,13 +114,13 @@ public final class HistorySummary {
         new RoleSpan(
             node,
             change.group(),
-            change.role().label(),
+            change.role(),
             change.term().isPresent() ? Long.toString(change.term().getAsLong()) : "",
             operation.time(),
             operation.time());
     RoleSpan before = open.get(node);
     if (before != null) {
-      if (before.role().equals(begun.role()) && before.term().equals(begun.term())) {
+      if (before.role() == begun.role() && before.term().equals(begun.term())) {
         return;
       }
       close(before, operation.time());

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
@@ -66,7 +67,7 @@ final class TimelineData {
     data.put("faults", faults);
     List<Object> roles = new ArrayList<>();
     for (HistorySummary.RoleSpan span : history.roles()) {
-      if (span.role().equals("leader")) {
+      if (span.role() == BrokerRole.LEADER) {
         roles.add(List.of(span.from() / 1e9, span.to() / 1e9, Figures.brief(span.node(), 80)));
       }
     }

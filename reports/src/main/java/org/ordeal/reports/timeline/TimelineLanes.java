@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Operation;
@@ -214,20 +215,14 @@ public final class TimelineLanes {
       }
       rows.open(html, lane.getKey(), "", "thin", "26", "Roles of " + lane.getKey() + " over time");
       for (HistorySummary.RoleSpan span : lane.getValue()) {
-        String role =
-            switch (span.role()) {
-              case "leader", "master" -> "leader";
-              case "follower", "slave" -> "follower";
-              case "down" -> "down";
-              default -> "other";
-            };
-        String label = span.role() + (span.term().isEmpty() ? "" : " \u00b7 term " + span.term());
+        String role = span.role().label();
+        String label = role + (span.term().isEmpty() ? "" : " \u00b7 term " + span.term());
         span(
             html,
             role,
             span.from(),
             span.to(),
-            role.equals("follower") ? "" : label,
+            span.role() == BrokerRole.FOLLOWER ? "" : label,
             span.node()
                 + ": "
                 + label
