@@ -34,8 +34,7 @@ final class AnomalySection {
   }
 
   void write(Html html) throws IOException {
-    html.open("section", "aria-labelledby", "anomalies");
-    html.element("h2", "Anomalies", "id", "anomalies");
+    html.section("anomalies", "Anomalies");
     boolean any = false;
     for (CheckResult check : new TreeMap<>(results.checks()).values()) {
       List<Anomaly> anomalies = check.anomalies();
@@ -49,33 +48,18 @@ final class AnomalySection {
         any = true;
       }
       if (anomalies.size() > shown) {
-        html.element(
-            "p",
-            Figures.count(anomalies.size() - shown) + " more are in results.json.",
-            "class",
-            "lead");
+        html.lead(Figures.count(anomalies.size() - shown) + " more are in results.json.");
       }
-      counts(html, check.counts());
+      if (!check.counts().isEmpty()) {
+html.lead("Counted in all: " + Figures.counts(check.counts(), name -> name) + ".");
+}
     }
     if (!any) {
-      html.element("p", "None were found.", "class", "lead");
+      html.lead("None were found.");
     }
     html.close("section");
   }
 
-  /** Writes how often each was found, also beyond those that are listed. */
-  private static void counts(Html html, Map<String, Long> counts) throws IOException {
-    if (counts.isEmpty()) {
-      return;
-    }
-    StringBuilder text = new StringBuilder("Counted in all: ");
-    String separator = "";
-    for (Map.Entry<String, Long> one : new TreeMap<>(counts).entrySet()) {
-      text.append(separator).append(one.getKey()).append(' ').append(Figures.count(one.getValue()));
-      separator = ", ";
-    }
-    html.element("p", text.append('.').toString(), "class", "lead");
-  }
 
   private static void write(Html html, Anomaly anomaly, boolean first) throws IOException {
     if (first) {
@@ -88,7 +72,7 @@ final class AnomalySection {
       html.element("span", anomaly.key(), "class", "mono");
     }
     html.element("span", Figures.brief(anomaly.summary(), MOST_TEXT)).close("summary");
-    CounterexamplePicture.of(anomaly).ifPresent(picture -> picture.writeUnchecked(html));
+    CounterexamplePicture.write(html, anomaly);
     operations(html, anomaly.operations());
     configurations(html, anomaly.details().get("configurations"));
     details(html, anomaly.details());
@@ -113,8 +97,8 @@ final class AnomalySection {
         "Error");
     for (Operation one : operations.subList(0, Math.min(MOST_OPERATIONS, operations.size()))) {
       html.open("tr");
-      html.element("td", String.valueOf(one.index()), "class", "number");
-      html.element("td", Figures.at(one.time()), "class", "number");
+      html.numberCell(String.valueOf(one.index()));
+      html.numberCell(Figures.at(one.time()));
       html.element("td", one.byNemesis() ? "nemesis" : String.valueOf(one.process()));
       String type = one.type().name().toLowerCase(Locale.ROOT);
       html.open("td").element("span", type, "class", "type " + type).close("td");
@@ -126,11 +110,7 @@ final class AnomalySection {
     }
     ScrollingTables.close(html);
     if (operations.size() > MOST_OPERATIONS) {
-      html.element(
-          "p",
-          "and " + (operations.size() - MOST_OPERATIONS) + " more operations in results.json",
-          "class",
-          "lead");
+      html.lead("and " + (operations.size() - MOST_OPERATIONS) + " more operations in results.json");
     }
   }
 
@@ -143,7 +123,7 @@ final class AnomalySection {
     if (!(configurations instanceof List<?> list) || list.isEmpty()) {
       return;
     }
-    html.element("p", "Just before, one of these was the case:", "class", "lead").open("ul");
+    html.lead("Just before, one of these was the case:").open("ul");
     for (Object one : list) {
       if (one instanceof Map<?, ?> configuration) {
         String took =
@@ -167,7 +147,7 @@ final class AnomalySection {
         html.open("dl", "class", "facts");
         open = true;
       }
-      RunPage.fact(html, one.getKey(), value(one.getValue()));
+      html.fact(one.getKey(), value(one.getValue()));
     }
     if (open) {
       html.close("dl");

@@ -53,8 +53,8 @@ public final class ConformancePage {
         .close("h1");
     html.element("p", report.headline() + " " + report.versions(), "class", "reason");
     html.open("dl", "class", "facts");
-    RunPage.fact(html, "Started", report.startedAt());
-    RunPage.fact(html, "Took", Figures.duration(report.seconds() * 1e9));
+    html.fact("Started", report.startedAt());
+    html.fact("Took", Figures.duration(report.seconds() * 1e9));
     html.close("dl").close("div").close("header").open("main", "id", "main");
     cases(html, "Differences", report.with(Outcome.DIFFERENT));
     cases(html, "Unsteady", report.with(Outcome.UNSTEADY));

@@ -1,5 +1,7 @@
 package org.ordeal.reports;
 
+import static org.ordeal.reports.JunitXml.seconds;
+import static org.ordeal.reports.JunitXml.attribute;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -24,10 +26,10 @@ public final class ConformanceXml {
   public static Path write(ConformanceReport report, Path file) throws IOException {
     return AtomicFile.write(
         file,
-        out -> {
-          try {
-            XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(out);
-            xml.writeStartDocument("UTF-8", "1.0");
+        out -> JunitXml.document(out, file.toString(), xml -> suite(xml, report)));
+}
+
+private static void suite(XMLStreamWriter xml, ConformanceReport report) throws XMLStreamException {
             xml.writeStartElement("testsuite");
             attribute(xml, "name", "ordeal.conformance." + report.system().replace('.', '_'));
             attribute(xml, "tests", Integer.toString(report.cases().size()));
@@ -42,12 +44,7 @@ public final class ConformanceXml {
               testCase(xml, each);
             }
             xml.writeEndElement();
-            xml.writeEndDocument();
-            xml.flush();
-          } catch (XMLStreamException e) {
-            throw new IOException("cannot write %s: %s".formatted(file, e.getMessage()), e);
-          }
-        });
+            
   }
 
   private static void testCase(XMLStreamWriter xml, Case each) throws XMLStreamException {
@@ -73,12 +70,5 @@ public final class ConformanceXml {
                 .collect(Collectors.joining("\n", each.comparison().note() + "\n", "\n"))));
   }
 
-  private static void attribute(XMLStreamWriter xml, String name, String value)
-      throws XMLStreamException {
-    xml.writeAttribute(name, JunitXml.clean(value));
-  }
 
-  private static String seconds(double seconds) {
-    return String.format(Locale.ROOT, "%.3f", seconds);
-  }
 }

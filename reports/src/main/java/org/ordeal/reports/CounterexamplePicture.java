@@ -26,11 +26,8 @@ final class CounterexamplePicture {
   private static final int MOST_BARS = 80;
   private static final int LANE_HEIGHT = 46;
 
-  private final List<Bar> bars;
+  private CounterexamplePicture() {}
 
-  private CounterexamplePicture(List<Bar> bars) {
-    this.bars = bars;
-  }
 
   private record Bar(
       long index,
@@ -41,10 +38,10 @@ final class CounterexamplePicture {
       @Nullable Long completionIndex,
       @Nullable Long to) {}
 
-  /** The picture of an anomaly; empty where its details have none. */
-  static Optional<CounterexamplePicture> of(Anomaly anomaly) {
+  /** Draws the bars of an anomaly; nothing where it has none. */
+  static void write(Html html, Anomaly anomaly) throws IOException {
     if (!(anomaly.details().get("bars") instanceof List<?> list) || list.isEmpty()) {
-      return Optional.empty();
+      return;
     }
     List<Bar> bars = new ArrayList<>();
     for (Object one : list.subList(0, Math.min(MOST_BARS, list.size()))) {
@@ -60,18 +57,13 @@ final class CounterexamplePicture {
                 map.get("completedAtNanos") instanceof Number to ? (Long) to.longValue() : null));
       }
     }
-    return bars.isEmpty() ? Optional.empty() : Optional.of(new CounterexamplePicture(bars));
+    if (!bars.isEmpty()) {
+draw(html, bars);
+}
   }
 
-  void writeUnchecked(Html html) {
-    try {
-      write(html);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
 
-  private void write(Html html) throws IOException {
+  private static void draw(Html html, List<Bar> bars) throws IOException {
     TreeSet<Long> events = new TreeSet<>();
     Map<String, Integer> lanes = new TreeMap<>(CounterexamplePicture::byNumber);
     long first = Long.MAX_VALUE;

@@ -24,17 +24,15 @@ final class FaultSection {
   }
 
   void write(Html html) throws IOException {
-    html.open("section", "aria-labelledby", "faults");
-    html.element("h2", "Faults and their evidence", "id", "faults");
+    html.section("faults", "Faults and their evidence");
     if (faults.isEmpty()) {
-      html.element("p", "No fault was injected in this run.", "class", "lead");
+      html.lead("No fault was injected in this run.");
     }
     for (FaultRecord fault : faults.subList(0, Math.min(MOST_FAULTS, faults.size()))) {
       write(html, fault, faults.size() <= MOST_OPEN || !fault.took());
     }
     if (faults.size() > MOST_FAULTS) {
-      html.element(
-          "p", "and " + (faults.size() - MOST_FAULTS) + " more in results.json", "class", "lead");
+      html.lead("and " + (faults.size() - MOST_FAULTS) + " more in results.json");
     }
     html.close("section");
   }
@@ -56,7 +54,7 @@ final class FaultSection {
     if (!fault.attributes().isEmpty()) {
       html.open("dl", "class", "facts");
       for (Map.Entry<String, Object> one : new TreeMap<>(fault.attributes()).entrySet()) {
-        RunPage.fact(html, one.getKey(), Figures.brief(String.valueOf(one.getValue()), 500));
+        html.fact(one.getKey(), Figures.brief(String.valueOf(one.getValue()), 500));
       }
       html.close("dl");
     }

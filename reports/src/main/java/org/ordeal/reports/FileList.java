@@ -12,10 +12,15 @@ import org.ordeal.reports.html.Html;
 import org.ordeal.reports.html.Page;
 
 /** The files of one directory, with links. */
-final class FileList {
+public final class FileList {
   private FileList() {}
 
-  static void write(Path directory, String title, Writer out) throws IOException {
+  /**
+   * Writes the page; its links are relative to the directory.
+   *
+   * @param title of the page, such as the path within the store
+   */
+  public static void write(Path directory, String title, Writer out) throws IOException {
     List<Path> files;
     try (Stream<Path> found = Files.list(directory)) {
       files = found.sorted().toList();

@@ -46,14 +46,23 @@ public final class JunitXml {
 
   /** Writes the same for documents that are at hand. */
   static void write(RunHeading info, Results results, Writer out) throws IOException {
+    document(out, "junit.xml", xml -> suite(xml, info, results));
+  }
+
+  /** The root element of a document. */
+  interface Root {
+    void write(XMLStreamWriter xml) throws XMLStreamException;
+  }
+
+  static void document(Writer out, String name, Root root) throws IOException {
     try {
       XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(out);
       xml.writeStartDocument("UTF-8", "1.0");
-      suite(xml, info, results);
-      xml.writeEndDocument();
+      root.write(xml);
+xml.writeEndDocument();
       xml.flush();
     } catch (XMLStreamException e) {
-      throw new IOException("cannot write junit.xml: " + e.getMessage(), e);
+      throw new IOException("cannot write " + name + ": " + e.getMessage(), e);
     }
   }
 
@@ -190,7 +199,7 @@ public final class JunitXml {
     return text.toString();
   }
 
-  private static void attribute(XMLStreamWriter xml, String name, String value)
+  static void attribute(XMLStreamWriter xml, String name, String value)
       throws XMLStreamException {
     xml.writeAttribute(name, clean(value));
   }
@@ -200,7 +209,7 @@ public final class JunitXml {
     return text.replace('.', '_');
   }
 
-  private static String seconds(double seconds) {
+  static String seconds(double seconds) {
     return String.format(Locale.ROOT, "%.3f", seconds);
   }
 
@@ -229,8 +238,4 @@ public final class JunitXml {
     return out.toString();
   }
 
-  /** Returns whether the file exists, for pages that only link to it. */
-  static boolean exists(Path runDirectory) {
-    return Files.isRegularFile(runDirectory.resolve("junit.xml"));
-  }
 }

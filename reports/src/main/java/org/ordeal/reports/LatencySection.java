@@ -38,8 +38,7 @@ final class LatencySection {
     if (latencies.kinds().isEmpty()) {
       return;
     }
-    html.open("section", "aria-labelledby", "latency");
-    html.element("h2", "Latency by percentile", "id", "latency");
+    html.section("latency", "Latency by percentile");
     html.open("p", "class", "lead")
         .text("Before the first fault, while faults came and went, and after the last was healed.")
         .text(" Measured from the intended start, so that a stall is not hidden.")
@@ -153,12 +152,11 @@ final class LatencySection {
     for (Map.Entry<String, Histogram> phase : phases.entrySet()) {
       Histogram histogram = phase.getValue();
       html.open("tr").element("th", phaseName(phase.getKey()), "scope", "row");
-      html.element("td", Figures.count(histogram.getTotalCount()), "class", "number");
+      html.numberCell(Figures.count(histogram.getTotalCount()));
       for (double percentile : TABLE) {
-        html.element(
-            "td", Figures.duration(histogram.getValueAtPercentile(percentile)), "class", "number");
+        html.numberCell(Figures.duration(histogram.getValueAtPercentile(percentile)));
       }
-      html.element("td", Figures.duration(histogram.getMaxValue()), "class", "number").close("tr");
+      html.numberCell(Figures.duration(histogram.getMaxValue())).close("tr");
     }
     ScrollingTables.close(html);
   }

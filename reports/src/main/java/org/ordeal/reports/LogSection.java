@@ -27,8 +27,7 @@ final class LogSection {
       return; // without it no line can be placed in the run
     }
     LogExcerpt excerpt = LogExcerpt.read(run.directory(), start.plusNanos(moment.nanos()));
-    html.open("section", "aria-labelledby", "logs");
-    html.element("h2", "Logs around the first anomaly", "id", "logs");
+    html.section("logs", "Logs around the first anomaly");
     html.open("p", "class", "lead");
     html.text(
         "The two seconds around %s, when %s. Times are by each node's own clock."

@@ -1,5 +1,7 @@
 package org.ordeal.reports;
 
+import java.util.Arrays;
+import org.ordeal.history.AnomalyKind;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -119,11 +121,11 @@ final class RunPage {
       failures(html, results.failures(), results.reason());
     }
     html.open("dl", "class", "facts");
-    fact(html, "Promise at stake", info.promise());
-    fact(html, "Faults", faultNames(results.faults()));
-    fact(html, "Seed", String.valueOf(info.seed()));
-    fact(html, "Started", info.startedAt());
-    fact(html, "Exit code", String.valueOf(results.exitCode()));
+    html.fact("Promise at stake", info.promise());
+    html.fact("Faults", faultNames(results.faults()));
+    html.fact("Seed", String.valueOf(info.seed()));
+    html.fact("Started", info.startedAt());
+    html.fact("Exit code", String.valueOf(results.exitCode()));
     html.close("dl");
     files(html);
     html.close("div").close("header");
@@ -135,15 +137,7 @@ final class RunPage {
     for (Failure failure : failures) {
       html.element("p", failure.sentence(), "class", "reason");
       if (!failure.anomalies().isEmpty()) {
-        StringBuilder counts = new StringBuilder();
-        new TreeMap<>(failure.anomalies())
-            .forEach(
-                (anomaly, count) ->
-                    counts
-                        .append(counts.isEmpty() ? "" : ", ")
-                        .append(anomaly.id())
-                        .append(' ')
-                        .append(Figures.count(count)));
+        String counts = Figures.counts(failure.anomalies(), AnomalyKind::id);
         html.element("p", "Anomalies with this cause: " + counts, "class", "muted");
       }
     }
@@ -208,17 +202,10 @@ final class RunPage {
     return text.toString();
   }
 
-  static void fact(Html html, String name, String value) throws IOException {
-    html.open("div").element("dt", name).element("dd", value).close("div");
-  }
 
   private void notes(Html html) throws IOException {
-    for (String problem :
-        new String[] {
-          history.problem() == null ? "" : history.problem(),
-          latencies.problem() == null ? "" : latencies.problem()
-        }) {
-      if (!problem.isEmpty()) {
+    for (String problem : Arrays.asList(history.problem(), latencies.problem())) {
+if (problem != null && !problem.isEmpty()) {
         html.element("p", problem, "class", "note", "role", "note");
       }
     }
@@ -229,13 +216,8 @@ final class RunPage {
 
   private void counts(Html html) throws IOException {
     MessageCounts counts = run.results().messages();
-    html.open("section", "aria-labelledby", "counts");
-    html.element("h2", "Messages", "id", "counts");
-    html.element(
-        "p",
-        "Each acknowledged message is in exactly one of the five classes that follow the total.",
-        "class",
-        "lead");
+    html.section("counts", "Messages");
+    html.lead("Each acknowledged message is in exactly one of the five classes that follow the total.");
     html.open("ul", "class", "tiles");
     tile(html, "Acknowledged", counts.acknowledged(), "", "answered SEND_OK");
     tile(html, "Served by all", Math.max(0, counts.served()), "", "returned by every replica");
@@ -309,8 +291,7 @@ final class RunPage {
   }
 
   private void checks(Html html) throws IOException {
-    html.open("section", "aria-labelledby", "checks");
-    html.element("h2", "Checks", "id", "checks");
+    html.section("checks", "Checks");
     ScrollingTables.open(
         html, "Checks", "Check", "Verdict", "Why", "#Operations", "#Time", "Found");
     for (CheckResult check : new TreeMap<>(run.results().checks()).values()) {
@@ -318,18 +299,10 @@ final class RunPage {
       html.open("td");
       Badges.verdict(html, check.verdict());
       html.close("td").element("td", Figures.brief(check.reason(), 600));
-      html.element("td", Figures.count(check.operations()), "class", "number");
-      html.element("td", Figures.duration(check.seconds() * 1e9), "class", "number");
-      StringBuilder found = new StringBuilder();
-      new TreeMap<>(check.counts())
-          .forEach(
-              (name, count) ->
-                  found
-                      .append(found.isEmpty() ? "" : ", ")
-                      .append(name)
-                      .append(' ')
-                      .append(Figures.count(count)));
-      html.element("td", found.isEmpty() ? "\u2013" : found.toString()).close("tr");
+      html.numberCell(Figures.count(check.operations()));
+      html.numberCell(Figures.duration(check.seconds() * 1e9));
+      String found = Figures.counts(check.counts(), name -> name);
+      html.element("td", found.isEmpty() ? "\u2013" : found).close("tr");
     }
     ScrollingTables.close(html);
     html.close("section");
@@ -340,23 +313,18 @@ final class RunPage {
     if (all.isEmpty()) {
       return;
     }
-    html.open("section", "aria-labelledby", "outages");
-    html.element("h2", "Outages", "id", "outages");
-    html.element(
-        "p",
-        "From the first send that failed to the next that was acknowledged, per queue.",
-        "class",
-        "lead");
+    html.section("outages", "Outages");
+    html.lead("From the first send that failed to the next that was acknowledged, per queue.");
     ScrollingTables.open(html, "Outages", "Queue", "#Longest", "#In all", "#Windows");
     for (Unavailability one : TimelineLanes.worstFirst(all, 64)) {
       html.open("tr").element("th", TimelineLanes.queueName(one.key()), "scope", "row");
-      html.element("td", Figures.duration(one.longestMillis() * 1e6), "class", "number");
-      html.element("td", Figures.duration(one.totalMillis() * 1e6), "class", "number");
-      html.element("td", Figures.count(one.windows().size()), "class", "number").close("tr");
+      html.numberCell(Figures.duration(one.longestMillis() * 1e6));
+      html.numberCell(Figures.duration(one.totalMillis() * 1e6));
+      html.numberCell(Figures.count(one.windows().size())).close("tr");
     }
     ScrollingTables.close(html);
     if (all.size() > 64) {
-      html.element("p", "and " + (all.size() - 64) + " more queues", "class", "lead");
+      html.lead("and " + (all.size() - 64) + " more queues");
     }
     html.close("section");
   }
@@ -368,25 +336,24 @@ final class RunPage {
           && nested.values().stream().anyMatch(Map.class::isInstance)) {
         details(html, prefix + part.getKey() + ".", nested);
       } else {
-        fact(html, prefix + part.getKey(), Figures.brief(String.valueOf(part.getValue()), 2_000));
+        html.fact(prefix + part.getKey(), Figures.brief(String.valueOf(part.getValue()), 2_000));
       }
     }
   }
 
   private void setting(Html html) throws IOException {
     RunHeading info = run.info();
-    html.open("section", "aria-labelledby", "setting");
-    html.element("h2", "Setting", "id", "setting");
+    html.section("setting", "Setting");
     html.open("dl", "class", "facts wide");
-    fact(html, "Command", String.join(" ", info.command()));
-    fact(html, "System", info.system());
-    fact(html, "SHA-256 of the system", info.systemDigest());
-    fact(html, "Topology", info.topology());
-    fact(html, "Flush", info.flush());
-    fact(html, "Runtime", info.runtime());
-    fact(html, "Java of the harness", info.javaVersion());
+    html.fact("Command", String.join(" ", info.command()));
+    html.fact("System", info.system());
+    html.fact("SHA-256 of the system", info.systemDigest());
+    html.fact("Topology", info.topology());
+    html.fact("Flush", info.flush());
+    html.fact("Runtime", info.runtime());
+    html.fact("Java of the harness", info.javaVersion());
     for (Map.Entry<String, String> one : new TreeMap<>(info.machine()).entrySet()) {
-      fact(html, one.getKey(), Figures.brief(one.getValue(), 2_000));
+      html.fact(one.getKey(), Figures.brief(one.getValue(), 2_000));
     }
     details(html, "", info.details());
     html.close("dl");

@@ -1,5 +1,9 @@
 package org.ordeal.reports.html;
 
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.Map;
 import java.util.Locale;
 
 /** Numbers, times and verdicts as people read them. */
@@ -9,6 +13,13 @@ public final class Figures {
   /** A count with thin spaces between thousands. */
   public static String count(long value) {
     return String.format(Locale.ROOT, "%,d", value).replace(',', '\u202f');
+  }
+
+  /** Lists counts in the order of their keys, such as {@code duplicated 2, lost 7}. */
+  public static <K> String counts(Map<K, Long> counts, Function<K, String> name) {
+    return new TreeMap<>(counts).entrySet().stream()
+        .map(one -> name.apply(one.getKey()) + " " + count(one.getValue()))
+        .collect(Collectors.joining(", "));
   }
 
   /** A rate or another number in three digits: 12.3, 950, 4.2k. */

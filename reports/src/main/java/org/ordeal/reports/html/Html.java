@@ -60,6 +60,26 @@ public final class Html {
     return open(tag, attributes).text(text).close(tag);
   }
 
+  /** Opens a section and writes its heading, which gets the id. */
+  public Html section(String id, String heading) throws IOException {
+    return open("section", "aria-labelledby", id).element("h2", heading, "id", id);
+  }
+
+  /** Writes a paragraph that introduces or qualifies what stands beside it. */
+  public Html lead(String text) throws IOException {
+    return element("p", text, "class", "lead");
+  }
+
+  /** Writes one entry of a description list. */
+  public Html fact(String name, String value) throws IOException {
+    return open("div").element("dt", name).element("dd", value).close("div");
+  }
+
+  /** Writes a table cell that is aligned as a number. */
+  public Html numberCell(String number) throws IOException {
+    return element("td", number, "class", "number");
+  }
+
   /** A text, escaped, and cut where it is so long that nobody could read it. */
   public Html text(String text) throws IOException {
     escape(Figures.brief(text, MOST_TEXT));

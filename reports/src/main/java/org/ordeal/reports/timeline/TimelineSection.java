@@ -41,8 +41,7 @@ public final class TimelineSection {
     if (data.kinds().isEmpty() && latencies.kinds().isEmpty() && results.faults().isEmpty()) {
       return; // nothing happened that could be drawn
     }
-    html.open("section", "aria-labelledby", "timeline");
-    html.element("h2", "Timeline", "id", "timeline");
+    html.section("timeline", "Timeline");
     html.open("p", "class", "lead")
         .text(
             results.faults().isEmpty()

@@ -88,8 +88,7 @@ public final class WritesAfterFaults {
     if (entries.isEmpty()) {
       return;
     }
-    html.open("section", "aria-labelledby", "after");
-    html.element("h2", "Writes after each fault", "id", "after");
+    html.section("after", "Writes after each fault");
     ScrollingTables.open(
         html,
         "Writes after each fault",

@@ -1,5 +1,6 @@
 package org.ordeal.live.pages;
 
+import org.ordeal.reports.FileList;
 import static org.ordeal.live.pages.LoopbackServer.HTML;
 import static org.ordeal.live.pages.LoopbackServer.TEXT;
 import static org.ordeal.live.pages.LoopbackServer.send;
@@ -93,7 +94,7 @@ public final class StoreServer implements AutoCloseable {
           .set("Location", exchange.getRequestURI().getRawPath().replaceFirst("^/+", "/") + "/");
       exchange.sendResponseHeaders(302, -1);
     } else if (Files.isDirectory(file)) {
-      StoreIndex.writeFiles(file, "/" + path, page);
+      FileList.write(file, "/" + path, page);
       send(exchange, 200, HTML, page.toString());
     } else {
       exchange.getResponseHeaders().set("Content-Type", type(file));
