@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Unavailability;
 import org.ordeal.history.Verdict;
@@ -16,16 +16,10 @@ import org.ordeal.history.format.HistorySource;
  * {@code availability}: measures how long queues could not be written. It promises nothing, so it
  * fails nothing; a history in which nothing was ever written is {@code unknown}.
  */
-public final class AvailabilityCheck implements HistoryCheck {
+public final class AvailabilityCheck extends DescribedCheck {
 
-  @Override
-  public String name() {
-    return "availability";
-  }
-
-  @Override
-  public String description() {
-    return "Measures the time from a failed send to the next success, for each queue and in total.";
+  public AvailabilityCheck() {
+    super("availability", "Measures the time from a failed send to the next success, for each queue and in total.");
   }
 
   @Override

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
@@ -29,7 +29,7 @@ import org.ordeal.history.format.HistorySource;
  * <p>Nobody promises that a batch without an acknowledgement is stored whole or not at all: those
  * of which a part is there are counted, as {@code partly-stored}.
  */
-public final class BatchCheck implements HistoryCheck {
+public final class BatchCheck extends DescribedCheck {
 
   private static final Pattern VALUE = Pattern.compile("(.+)-(\\d+)of(\\d+)");
 
@@ -44,14 +44,8 @@ public final class BatchCheck implements HistoryCheck {
     return "%s-%dof%d".formatted(batch, number, messages);
   }
 
-  @Override
-  public String name() {
-    return "batches";
-  }
-
-  @Override
-  public String description() {
-    return "An acknowledged batch is stored completely, in order, at consecutive offsets.";
+  public BatchCheck() {
+    super("batches", "An acknowledged batch is stored completely, in order, at consecutive offsets.");
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
@@ -40,7 +40,7 @@ import org.ordeal.history.format.HistorySource;
  * <p>Brokers count a delay by their wall clock. Where that was wrong between the send of a message
  * and its delivery, nothing is concluded from the time at which it came.
  */
-public final class DelayCheck implements HistoryCheck {
+public final class DelayCheck extends DescribedCheck {
 
   /** By how much a message may seem to come early. */
   public static final Duration EARLY_TOLERANCE = Duration.ofMillis(50);
@@ -48,14 +48,8 @@ public final class DelayCheck implements HistoryCheck {
   /** Bound on the delay beyond the due time in quiet times. */
   public static final Duration LATE_BOUND = Duration.ofSeconds(15);
 
-  @Override
-  public String name() {
-    return "delay";
-  }
-
-  @Override
-  public String description() {
-    return "A delayed message is delivered after its delay, at most 15 s late.";
+  public DelayCheck() {
+    super("delay", "A delayed message is delivered after its delay, at most 15 s late.");
   }
 
   /** The delay in a value, or -1 where it has none. */

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.ReplicaDrains;
@@ -24,19 +24,13 @@ import org.ordeal.history.format.HistorySource;
  * <p>Belongs to objects that live in a queue, such as {@code cas-register}: a read or cas of that
  * sort has no outcome, which a check for linearizability must take for one that nobody knows.
  */
-public final class DisplacementCheck implements HistoryCheck {
+public final class DisplacementCheck extends DescribedCheck {
 
   /** Prefix of the error of such an operation. */
   public static final String DISPLACED = "displaced: ";
 
-  @Override
-  public String name() {
-    return "displacement";
-  }
-
-  @Override
-  public String description() {
-    return "An acknowledged operation is in the queue at its acknowledged offset.";
+  public DisplacementCheck() {
+    super("displacement", "An acknowledged operation is in the queue at its acknowledged offset.");
   }
 
   @Override

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
@@ -30,7 +30,7 @@ import org.ordeal.history.format.HistorySource;
  * it is undecided. The event {@link MessagesAtRisk} names the time before which a fault was
  * permitted to take messages: those that are missing are left undecided.
  */
-public final class LedgerCheck implements HistoryCheck {
+public final class LedgerCheck extends DescribedCheck {
 
   /** Name of the check. */
   public static final String NAME = "ledger";
@@ -41,14 +41,8 @@ public final class LedgerCheck implements HistoryCheck {
   /** Memory of one message that was not read back yet, about. */
   private static final long MESSAGE_BYTES = 400;
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String description() {
-    return "Each acknowledged message is returned when it is read back later, at whatever offset.";
+  public LedgerCheck() {
+    super(NAME, "Each acknowledged message is returned when it is read back later, at whatever offset.");
   }
 
   @Override

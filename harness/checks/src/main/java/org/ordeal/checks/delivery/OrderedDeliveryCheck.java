@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
@@ -39,17 +39,11 @@ import org.ordeal.history.format.HistorySource;
  * <p>Messages beyond what was consumed last, of a group that did not settle, are left open: {@code
  * unknown}. Memory: some hundred bytes a message.
  */
-public final class OrderedDeliveryCheck implements HistoryCheck {
+public final class OrderedDeliveryCheck extends DescribedCheck {
 
-  @Override
-  public String name() {
-    return "ordered-delivery";
-  }
-
-  @Override
-  public String description() {
-    return "Each queue has one consumer at a time, and all acknowledged messages of a sharding key"
-        + " are delivered in order.";
+  public OrderedDeliveryCheck() {
+    super("ordered-delivery", "Each queue has one consumer at a time, and all acknowledged messages of a sharding key"
+        + " are delivered in order.");
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -41,7 +41,7 @@ import org.ordeal.history.format.HistorySource;
  * pop of another queue can take only a message that has come again before. Nor do they if the clock
  * of a node was wrong between them.
  */
-public final class PopCheck implements HistoryCheck {
+public final class PopCheck extends DescribedCheck {
 
   /** By how much a message may seem to come early: brokers count in milliseconds. */
   private static final Duration EARLY_TOLERANCE = Duration.ofMillis(50);
@@ -49,15 +49,9 @@ public final class PopCheck implements HistoryCheck {
   /** Time for which a broker may still work on a pop after its client gave up. */
   public static final Duration AFTERMATH = Duration.ofSeconds(5);
 
-  @Override
-  public String name() {
-    return "pops";
-  }
-
-  @Override
-  public String description() {
-    return "A popped message is hidden until its time is over, and comes again unless it was"
-        + " acknowledged.";
+  public PopCheck() {
+    super("pops", "A popped message is hidden until its time is over, and comes again unless it was"
+        + " acknowledged.");
   }
 
   @Override

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
@@ -34,7 +34,7 @@ import org.ordeal.history.format.HistorySource;
  * it: see {@link ReadObstacles}. A history with faults is {@code unknown} unless a follower served
  * a message while there was no master.
  */
-public final class ReadAvailabilityCheck implements HistoryCheck {
+public final class ReadAvailabilityCheck extends DescribedCheck {
 
   /** Time for consumers to turn to another replica. */
   public static final Duration BOUND = Duration.ofSeconds(10);
@@ -42,14 +42,8 @@ public final class ReadAvailabilityCheck implements HistoryCheck {
   /** Time for which the harness may not know of a new master; reads in it prove nothing. */
   private static final Duration ROLE_LAG = Duration.ofSeconds(2);
 
-  @Override
-  public String name() {
-    return "read-availability";
-  }
-
-  @Override
-  public String description() {
-    return "Consumers can read from another replica while the master is down.";
+  public ReadAvailabilityCheck() {
+    super("read-availability", "Consumers can read from another replica while the master is down.");
   }
 
   @Override

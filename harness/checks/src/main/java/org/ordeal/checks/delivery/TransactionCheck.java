@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
@@ -37,16 +37,10 @@ import org.ordeal.history.format.HistorySource;
  * <p>A decision is told one way and may be lost; then the broker asks. So what is missing counts
  * only after the group has settled. A message that is seen twice is at-least-once, no anomaly.
  */
-public final class TransactionCheck implements HistoryCheck {
+public final class TransactionCheck extends DescribedCheck {
 
-  @Override
-  public String name() {
-    return "transactions";
-  }
-
-  @Override
-  public String description() {
-    return "A transactional message is delivered if and only if its transaction was committed.";
+  public TransactionCheck() {
+    super("transactions", "A transactional message is delivered if and only if its transaction was committed.");
   }
 
   @Override

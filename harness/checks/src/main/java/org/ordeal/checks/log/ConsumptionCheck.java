@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
@@ -36,17 +36,11 @@ import org.ordeal.history.format.HistorySource;
  * <p>A poll asks for offsets of its own choice, so a consumer that starts afresh where the group
  * had committed is no skip.
  */
-public final class ConsumptionCheck implements HistoryCheck {
+public final class ConsumptionCheck extends DescribedCheck {
 
-  @Override
-  public String name() {
-    return "consumption";
-  }
-
-  @Override
-  public String description() {
-    return "Consumers receive every offset in order, and the offset of a group is one that it"
-        + " committed.";
+  public ConsumptionCheck() {
+    super("consumption", "Consumers receive every offset in order, and the offset of a group is one that it"
+        + " committed.");
   }
 
   private record Open(String key, @Nullable Object asked, int position) {}

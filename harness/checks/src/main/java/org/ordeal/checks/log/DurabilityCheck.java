@@ -2,7 +2,7 @@ package org.ordeal.checks.log;
 
 import java.io.IOException;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.format.HistorySource;
 
@@ -10,17 +10,11 @@ import org.ordeal.history.format.HistorySource;
  * {@code durability}: each queue is a log of which nothing is missing at the end. A history whose
  * queues were not all read to their end is {@code unknown}, never a pass.
  */
-public final class DurabilityCheck implements HistoryCheck {
+public final class DurabilityCheck extends DescribedCheck {
 
-  @Override
-  public String name() {
-    return "durability";
-  }
-
-  @Override
-  public String description() {
-    return "After the run, every node returns each acknowledged message once, at its acknowledged"
-        + " offset.";
+  public DurabilityCheck() {
+    super("durability", "After the run, every node returns each acknowledged message once, at its acknowledged"
+        + " offset.");
   }
 
   @Override

@@ -35,7 +35,7 @@ final class LogAnalysis {
       return run(history, budget, pass, start);
     } catch (OutOfMemoryError e) {
       String reason = "The heap of this process is too small for this history.";
-      return result(new LogPass(new LogAnomalies()), start, Verdict.UNKNOWN, reason, List.of());
+      return undecided(new LogPass(new LogAnomalies()), start, reason);
     }
   }
 
@@ -55,7 +55,7 @@ final class LogAnalysis {
       truncated = spent == null ? operations.truncated() : Optional.empty();
     }
     if (spent != null) {
-      return result(pass, start, Verdict.UNKNOWN, spent, List.of());
+      return undecided(pass, start, spent);
     }
     DrainCoverage coverage = new DrainCoverage(pass.queueList);
     LogVerdict judge = new LogVerdict(pass, coverage, start + nanos(budget));
@@ -63,15 +63,13 @@ final class LogAnalysis {
     List<QueueLog> undrained = undrained(pass, coverage);
     Verdict verdict = verdict(pass, undrained);
     if (!whole && verdict == Verdict.PASS) {
-      return result(pass, start, Verdict.UNKNOWN, timeIsUp(pass, budget), List.of());
+      return undecided(pass, start, timeIsUp(pass, budget));
     }
     if (verdict == Verdict.PASS && truncated.isPresent()) {
-      return result(
+      return undecided(
           pass,
           start,
-          Verdict.UNKNOWN,
-          "Nothing is wrong as far as the history goes, but it was cut short: " + truncated.get(),
-          List.of());
+          "Nothing is wrong as far as the history goes, but it was cut short: " + truncated.get());
     }
     String reason =
         reason(pass, verdict, coverage, undrained) + truncated.map(text -> " " + text).orElse("");
@@ -131,20 +129,10 @@ final class LogAnalysis {
     return "After %d events the time of %s was used up.".formatted(pass.positions(), budget.time());
   }
 
-  private CheckResult result(
-      LogPass pass,
-      long start,
-      Verdict verdict,
-      String reason,
-      List<org.ordeal.history.Anomaly> anomalies) {
+  private CheckResult undecided(LogPass pass, long start,
+      String reason) {
     return new CheckResult(
-        check,
-        verdict,
-        reason,
-        pass.judged(),
-        seconds(start),
-        pass.findings.counts(),
-        anomalies,
+        check, Verdict.UNKNOWN, reason, pass.judged(), seconds(start), pass.findings.counts(), List.of(),
         Map.of());
   }
 

@@ -2,7 +2,7 @@ package org.ordeal.checks.log;
 
 import java.io.IOException;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.format.HistorySource;
 
@@ -10,16 +10,10 @@ import org.ordeal.history.format.HistorySource;
  * {@code log}: every anomaly of queues seen as logs. Losses are looked for where the history has a
  * drain; one without a drain is judged by its sends and reads.
  */
-public final class LogCheck implements HistoryCheck {
+public final class LogCheck extends DescribedCheck {
 
-  @Override
-  public String name() {
-    return "log";
-  }
-
-  @Override
-  public String description() {
-    return "Queues are logs without anomalies: offsets, order, stale reads, losses, divergence.";
+  public LogCheck() {
+    super("log", "Queues are logs without anomalies: offsets, order, stale reads, losses, divergence.");
   }
 
   @Override

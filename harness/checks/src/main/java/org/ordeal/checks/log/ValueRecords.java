@@ -111,12 +111,6 @@ final class ValueRecords {
     return size;
   }
 
-  /** Notes that an event shows a value gone, unless it was read later. */
-  void missed(int number, int position) {
-    if (lastSeenAt[number] < position) {
-      missedAt[number] = Math.min(missedAt[number], position);
-    }
-  }
 
   /** The number of a value, given to it now if it is new. */
   int number(Object value) {

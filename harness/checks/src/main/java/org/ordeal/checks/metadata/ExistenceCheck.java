@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.delivery.DeliveryAnomalies;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -36,16 +36,10 @@ import org.ordeal.history.format.HistorySource;
  * <p>Nothing is concluded from a creation or a deletion whose outcome nobody knows. Each name is
  * reported once. Cost: one pass, and for each listing the number of names that exist.
  */
-public final class ExistenceCheck implements HistoryCheck {
+public final class ExistenceCheck extends DescribedCheck {
 
-  @Override
-  public String name() {
-    return "existence";
-  }
-
-  @Override
-  public String description() {
-    return "Topics and consumer groups exist from their creation to their deletion.";
+  public ExistenceCheck() {
+    super("existence", "Topics and consumer groups exist from their creation to their deletion.");
   }
 
   @Override
