@@ -20,8 +20,7 @@ final class ExactNumbers {
   private static final Pattern DECIMAL =
       Pattern.compile("([-+]?[0-9]+(?:\\.[0-9]*)?(?:[eE][-+]?[0-9]+)?)M?");
   private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0[0-9].*");
-  private static final BigInteger SMALLEST = BigInteger.valueOf(Long.MIN_VALUE);
-  private static final BigInteger LARGEST = BigInteger.valueOf(Long.MAX_VALUE);
+  
 
   private ExactNumbers() {}
 
@@ -75,7 +74,7 @@ final class ExactNumbers {
   }
 
   private static long whole(BigInteger number, String text) throws NotKept {
-    if (number.compareTo(SMALLEST) < 0 || number.compareTo(LARGEST) > 0) {
+    if (number.bitLength() >= Long.SIZE) {
       throw new NotKept("not a number of 64 bits: " + shown(text));
     }
     return number.longValue();

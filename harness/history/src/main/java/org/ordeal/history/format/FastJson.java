@@ -32,13 +32,10 @@ final class FastJson {
   private static final int ERROR = 256;
   private static final int REQUIRED = PROCESS | TYPE | F;
 
-  private static final byte[][] NAMES = {
-    "index".getBytes(StandardCharsets.US_ASCII), "time".getBytes(StandardCharsets.US_ASCII),
-    "process".getBytes(StandardCharsets.US_ASCII), "type".getBytes(StandardCharsets.US_ASCII),
-    "f".getBytes(StandardCharsets.US_ASCII), "value".getBytes(StandardCharsets.US_ASCII),
-    "key".getBytes(StandardCharsets.US_ASCII), "node".getBytes(StandardCharsets.US_ASCII),
-    "error".getBytes(StandardCharsets.US_ASCII)
-  };
+  private static final byte[][] NAMES = ascii("index", "time", "process", "type", "f", "value", "key", "node", "error");
+
+private static final byte[][] TYPE_NAMES = ascii("invoke", "ok", "fail", "info");
+private static final OperationType[] TYPES = {OperationType.INVOKE, OperationType.OK, OperationType.FAIL, OperationType.INFO};
 
   /** Thrown, without a stack, when a line is not of the plain kind. */
   private static final class Declined extends RuntimeException {
@@ -84,7 +81,7 @@ final class FastJson {
     int seen = 0;
     expect('{');
     while (true) {
-      int field = field();
+      int field = 1 << oneOf(NAMES);
       if ((seen & field) != 0) {
         throw declined;
       }
@@ -95,7 +92,7 @@ final class FastJson {
         case INDEX -> index = integer();
         case TIME -> time = integer();
         case PROCESS -> process = process();
-        case TYPE -> type = type();
+        case TYPE -> type = TYPES[oneOf(TYPE_NAMES)];
         case F -> f = internedText();
         case VALUE -> value = value(0);
         case KEY -> key = internedOrNull();
@@ -120,45 +117,23 @@ final class FastJson {
     return new Operation(index, time, process, type, f, value, key, node, error);
   }
 
-  private int field() {
+  private static byte[][] ascii(String... words) {
+return Arrays.stream(words).map(word -> word.getBytes(StandardCharsets.US_ASCII)).toArray(byte[][]::new);
+}
+
+/** Reads a string, and returns its index among some names. */
+private int oneOf(byte[][] names) {
     text();
     int length = textEnd - textStart;
-    for (int i = 0; i < NAMES.length; i++) {
-      byte[] name = NAMES[i];
+    for (int i = 0; i < names.length; i++) {
+      byte[] name = names[i];
       if (name.length == length && Arrays.equals(bytes, textStart, textEnd, name, 0, length)) {
-        return 1 << i;
+        return i;
       }
     }
     throw declined;
   }
 
-  private OperationType type() {
-    text();
-    int length = textEnd - textStart;
-    OperationType type =
-        switch (bytes[textStart]) {
-          case 'i' -> length == 6 ? OperationType.INVOKE : OperationType.INFO;
-          case 'o' -> OperationType.OK;
-          case 'f' -> OperationType.FAIL;
-          default -> throw declined;
-        };
-    String name =
-        switch (type) {
-          case INVOKE -> "invoke";
-          case OK -> "ok";
-          case FAIL -> "fail";
-          case INFO -> "info";
-        };
-    if (name.length() != length) {
-      throw declined;
-    }
-    for (int i = 1; i < length; i++) {
-      if (bytes[textStart + i] != name.charAt(i)) {
-        throw declined;
-      }
-    }
-    return type;
-  }
 
   private int process() {
     if (peek() == '"') {

@@ -106,24 +106,12 @@ public final class WellFormedness {
     if (current != null && current.type() == OperationType.INFO) {
       throw broken(
           line,
-          "process "
-              + operation.process()
-              + " invokes "
-              + operation.f()
-              + " though an earlier operation of it ended with info; use a fresh process number");
+          "process %s invokes %s though an earlier operation of it ended with info; use a fresh process number".formatted(operation.process(), operation.f()));
     }
     if (current != null) {
       throw broken(
           line,
-          "process "
-              + operation.process()
-              + " invokes "
-              + operation.f()
-              + " while its "
-              + current.f()
-              + " (index "
-              + current.index()
-              + ") is still open");
+          "process %s invokes %s while its %s (index %s) is still open".formatted(operation.process(), operation.f(), current.f(), current.index()));
     }
     put(operation.process(), operation);
   }
@@ -133,23 +121,12 @@ public final class WellFormedness {
     if (current == null || current.type() == OperationType.INFO) {
       throw broken(
           line,
-          what
-              + " of "
-              + operation.f()
-              + " by process "
-              + operation.process()
-              + ", which has no operation open");
+          "%s of %s by process %s, which has no operation open".formatted(what, operation.f(), operation.process()));
     }
     if (!current.f().equals(operation.f())) {
       throw broken(
           line,
-          what
-              + " of "
-              + operation.f()
-              + " by process "
-              + operation.process()
-              + ", whose open operation is "
-              + current.f());
+          "%s of %s by process %s, whose open operation is %s".formatted(what, operation.f(), operation.process(), current.f()));
     }
     if (operation.key() != null
         && current.key() != null
