@@ -357,12 +357,7 @@ public final class Operations {
       process.ok(node, offset);
       return true;
     } catch (MQBrokerException | RemotingException e) {
-      Outcome outcome = Outcomes.of(e);
-      if (outcome.kind() == Outcome.Kind.FAILED) {
-        process.fail(node, offset, outcome.reason());
-      } else {
-        process.info(node, offset, outcome.reason());
-      }
+      Outcomes.complete(process, node, offset, e);
       return false;
     }
   }

@@ -1,5 +1,6 @@
 package org.ordeal.workloads.client;
 
+import org.ordeal.workloads.recorder.RecordedProcess;
 import java.util.Map;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -98,6 +99,16 @@ public final class Outcomes {
     };
   }
 
+  /** Ends an operation that threw: with {@code fail} if it had no effect, else {@code info}. */
+  public static void complete(RecordedProcess process, @Nullable String node, Object value, Exception failure) {
+    Outcome outcome = of(failure);
+    if (outcome.kind() == Kind.FAILED) {
+      process.fail(node, value, outcome.reason());
+    } else {
+      process.info(node, value, outcome.reason());
+    }
+  }
+
   private static Outcome ofClient(MQClientException failure) {
     Throwable cause = failure.getCause();
     if (cause == null) {
@@ -137,4 +148,6 @@ public final class Outcomes {
     String line = text.lines().findFirst().orElse("");
     return line.length() <= REASON_LENGTH ? line : line.substring(0, REASON_LENGTH) + "...";
   }
+
+
 }

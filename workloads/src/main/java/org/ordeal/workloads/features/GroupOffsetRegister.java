@@ -72,12 +72,7 @@ public final class GroupOffsetRegister {
           .updateConsumerOffset(address, register, queue, value, target.timeoutMillis);
       process.ok(node, value);
     } catch (MQBrokerException | RemotingException e) {
-      Outcome outcome = Outcomes.of(e);
-      if (outcome.kind() == Outcome.Kind.FAILED) {
-        process.fail(node, value, outcome.reason());
-      } else {
-        process.info(node, value, outcome.reason());
-      }
+      Outcomes.complete(process, node, value, e);
     }
   }
 

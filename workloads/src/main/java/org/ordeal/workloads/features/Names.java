@@ -96,12 +96,7 @@ public final class Names {
       process.ok(node, name);
       return true;
     } catch (MQBrokerException | RemotingException e) {
-      Outcome outcome = Outcomes.of(e);
-      if (outcome.kind() == Outcome.Kind.FAILED) {
-        process.fail(node, name, outcome.reason());
-      } else {
-        process.info(node, name, outcome.reason());
-      }
+      Outcomes.complete(process, node, name, e);
       return false;
     }
   }

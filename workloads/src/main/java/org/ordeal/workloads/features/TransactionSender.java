@@ -118,12 +118,7 @@ public final class TransactionSender implements AutoCloseable {
               new Message(topic, MessageBody.of(value, bodyBytes)), attempt);
     } catch (MQClientException e) {
       if (process.isOpen()) {
-        Outcome outcome = Outcomes.of(e);
-        if (outcome.kind() == Outcome.Kind.FAILED) {
-          process.fail(null, value, outcome.reason());
-        } else {
-          process.info(null, value, outcome.reason());
-        }
+        Outcomes.complete(process, null, value, e);
       }
       return;
     }
