@@ -88,75 +88,14 @@ public record DiskOptions(
         null);
   }
 
-  /** The same with another metadata mode; {@code strict} has no flush on replace. */
-  public DiskOptions withMetadata(MetadataMode mode) {
-    return new DiskOptions(
-        name,
-        backing,
-        mountPoint,
-        mode,
-        dataAgeMillis,
-        metadataAgeMillis,
-        dirtyBytes,
-        mode.journaled() && flushOnReplace,
-        hostSync,
-        capacityBytes,
-        link);
-  }
 
-  /** The same with other write-back ages, in milliseconds; -1 for never. */
-  public DiskOptions withAges(long dataMillis, long metadataMillis) {
-    return new DiskOptions(
-        name,
-        backing,
-        mountPoint,
-        metadata,
-        dataMillis,
-        metadataMillis,
-        dirtyBytes,
-        flushOnReplace,
-        hostSync,
-        capacityBytes,
-        link);
-  }
 
   /** The same with this metadata mode and these ages; {@code strict} has no flush on replace. */
   public DiskOptions withWriteBack(WriteBackPolicy policy) {
-    return withMetadata(policy.metadata())
-        .withAges(policy.dataAgeMillis(), policy.metadataAgeMillis());
+    return new DiskOptions(name, backing, mountPoint, policy.metadata(), policy.dataAgeMillis(), policy.metadataAgeMillis(), dirtyBytes, policy.metadata().journaled() && flushOnReplace, hostSync, capacityBytes, link);
   }
 
-  /** The same with another bound on unsynced data. */
-  public DiskOptions withDirtyBytes(long bytes) {
-    return new DiskOptions(
-        name,
-        backing,
-        mountPoint,
-        metadata,
-        dataAgeMillis,
-        metadataAgeMillis,
-        bytes,
-        flushOnReplace,
-        hostSync,
-        capacityBytes,
-        link);
-  }
 
-  /** The same, with or without a host's sync behind each of the disk's. */
-  public DiskOptions withHostSync(boolean sync) {
-    return new DiskOptions(
-        name,
-        backing,
-        mountPoint,
-        metadata,
-        dataAgeMillis,
-        metadataAgeMillis,
-        dirtyBytes,
-        flushOnReplace,
-        sync,
-        capacityBytes,
-        link);
-  }
 
   /** The same with its data path through a TCP listener at {@code host:port}. */
   public DiskOptions withLink(String hostAndPort) {

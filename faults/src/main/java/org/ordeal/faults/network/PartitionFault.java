@@ -192,8 +192,7 @@ public final class PartitionFault extends DescribedFault {
         Selection.of(members, NodeKind.BROKER).stream().map(PlannedNode::name).toList();
     Set<DirectedLink> ways = new LinkedHashSet<>();
     switch (target) {
-      case NAMESERVERS -> ways.addAll(DirectedLink.between(nodes, brokers));
-      case CLIENTS -> ways.addAll(DirectedLink.between(nodes, brokers));
+      case NAMESERVERS, CLIENTS -> ways.addAll(DirectedLink.between(nodes, brokers));
       case TO_CONTROLLERS, FROM_CONTROLLERS -> {
         for (PlannedNode controller : Selection.controllers(members)) {
           for (String broker : nodes) {

@@ -1,5 +1,6 @@
 package org.ordeal.faults.storage;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
@@ -32,13 +33,7 @@ public final class DiskStallFault extends ToxicFault {
 
   @Override
   DiskToxic toxic(String name, Map<String, Object> attributes) {
-    return aimed(
-        new DiskToxic(
-            name,
-            DiskToxic.DISK_STALL,
-            "both",
-            1,
-            Map.of("latency", Attribute.longValue(attributes, "latency_ms"))),
-        attributes);
+    Duration latency = Duration.ofMillis(Attribute.longValue(attributes, "latency_ms"));
+return aimed(DiskToxic.stall(name, latency), attributes);
   }
 }

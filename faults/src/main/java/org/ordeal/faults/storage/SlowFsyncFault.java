@@ -37,11 +37,6 @@ public final class SlowFsyncFault extends ToxicFault {
 
   @Override
   DiskToxic toxic(String name, Map<String, Object> attributes) {
-    return new DiskToxic(
-        name,
-        DiskToxic.SLOW_FSYNC,
-        "upstream",
-        1,
-        Map.of("latency", Attribute.longValue(attributes, "latency_ms")));
+    return DiskToxic.slowFsync(name, Duration.ofMillis(Attribute.longValue(attributes, "latency_ms")));
   }
 }

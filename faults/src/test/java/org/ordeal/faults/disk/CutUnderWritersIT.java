@@ -206,9 +206,9 @@ class CutUnderWritersIT {
     for (int round = 0; round < ROUNDS; round++) {
       String disk = way + "-" + (keep > 0) + "-" + round;
       DiskOptions options =
-          DiskOptions.of(disk, directory.resolve(disk + ".durable"), directory.resolve(disk))
+          DiskVariant.of(DiskOptions.of(disk, directory.resolve(disk + ".durable"), directory.resolve(disk)))
               .withAges(-1, -1)
-              .withHostSync(false);
+              .withHostSync(false).options();
       control.create(options);
       try {
         round(

@@ -34,9 +34,9 @@ class DescriptorLimitIT {
     assertThat(new ProcessBuilder("prlimit", "--pid", pid, "--nofile=1024:1024").start().waitFor())
         .isZero();
     options =
-        DiskOptions.of("d", directory.resolve("durable"), directory.resolve("disk"))
+        DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), directory.resolve("disk")))
             .withAges(-1, -1)
-            .withHostSync(false);
+            .withHostSync(false).options();
     daemon.control().create(options);
   }
 

@@ -40,9 +40,9 @@ class DiskLinkIT {
     listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     daemon = DaemonOrSkip.start(directory);
     disk =
-        DiskOptions.of("d", directory.resolve("durable"), directory.resolve("mount"))
+        DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), directory.resolve("mount")))
             .withAges(-1, -1)
-            .withHostSync(false)
+            .withHostSync(false).options()
             .withLink("127.0.0.1:" + listener.getLocalPort());
     target = Objects.requireNonNull(daemon.control().create(disk).linkTarget());
   }

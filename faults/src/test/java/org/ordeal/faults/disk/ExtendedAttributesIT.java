@@ -54,10 +54,10 @@ class ExtendedAttributesIT {
   private void mount(MetadataMode mode) throws IOException {
     Path durable = Files.createTempDirectory(directory, "durable");
     control.create(
-        DiskOptions.of(DISK, durable, mountPoint)
+        DiskVariant.of(DiskOptions.of(DISK, durable, mountPoint))
             .withAges(-1, -1)
             .withHostSync(false)
-            .withMetadata(mode));
+            .withMetadata(mode).options());
     Files.writeString(file, "content");
     Files.writeString(other, "content");
     control.sync(DISK);

@@ -71,9 +71,9 @@ class FaultDiskIT {
 
   private DiskOptions options() {
     String name = "d" + NUMBERS.incrementAndGet();
-    return DiskOptions.of(name, directory.resolve(name + ".durable"), directory.resolve(name))
+    return DiskVariant.of(DiskOptions.of(name, directory.resolve(name + ".durable"), directory.resolve(name)))
         .withAges(-1, -1)
-        .withHostSync(false);
+        .withHostSync(false).options();
   }
 
   private Path mount(DiskOptions options) throws DiskException {
@@ -131,7 +131,7 @@ class FaultDiskIT {
   @Test
   void shouldLoseAnUnsyncedDirectoryUnderStrictMetadataOnly() throws IOException {
     for (MetadataMode mode : MetadataMode.values()) {
-      DiskOptions options = options().withMetadata(mode);
+      DiskOptions options = DiskVariant.of(options()).withMetadata(mode).options();
       Path mount = mount(options);
       Files.createDirectory(mount.resolve("store"));
       write(mount.resolve("store/log"), "synced", true);
@@ -516,12 +516,12 @@ class FaultDiskIT {
 
   @Test
   void shouldWriteBackByAgeAndUnderPressure() throws IOException {
-    DiskOptions aged = options().withAges(200, 100);
+    DiskOptions aged = DiskVariant.of(options()).withAges(200, 100).options();
     Path file = mount(aged).resolve("f");
     write(file, "aged", false);
     await().untilAsserted(() -> assertThat(control.statistics(aged.name()).dirtyPages()).isZero());
     await().untilAsserted(() -> assertThat(aged.backing().resolve("f")).hasContent("aged"));
-    DiskOptions small = options().withDirtyBytes(4 << 20);
+    DiskOptions small = DiskVariant.of(options()).withDirtyBytes(4 << 20).options();
     Path big = mount(small).resolve("big");
     byte[] data = new byte[12 << 20];
     Arrays.fill(data, (byte) 3);
@@ -535,8 +535,8 @@ class FaultDiskIT {
   void shouldWriteNothingBackByAgeWhileSyncsFailOrHang() throws IOException {
     for (DiskToxic toxic :
         List.of(DiskToxic.persistentSyncError("t"), DiskToxic.hang("t").onOperations("fsync"))) {
-      DiskOptions stuck = options().withAges(200, 100);
-      DiskOptions sound = options().withAges(200, 100);
+      DiskOptions stuck = DiskVariant.of(options()).withAges(200, 100).options();
+      DiskOptions sound = DiskVariant.of(options()).withAges(200, 100).options();
       Path file = mount(stuck).resolve("f");
       control.addToxic(stuck.name(), toxic);
       write(file, "late", false);

@@ -41,9 +41,9 @@ class OrdinaryToolsIT {
     daemon
         .control()
         .create(
-            DiskOptions.of("tools", directory.resolve("durable"), mount)
+            DiskVariant.of(DiskOptions.of("tools", directory.resolve("durable"), mount))
                 .withDirtyBytes(8 << 20)
-                .withHostSync(false));
+                .withHostSync(false).options());
   }
 
   @AfterAll

@@ -38,7 +38,7 @@ class RecordLocksIT {
     Path mount = directory.resolve("mount");
     daemon
         .control()
-        .create(DiskOptions.of("d", directory.resolve("durable"), mount).withHostSync(false));
+        .create(DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), mount)).withHostSync(false).options());
     file = mount.resolve("locked");
     Files.writeString(file, "x".repeat(300));
   }

@@ -1,5 +1,6 @@
 package org.ordeal.faults.storage;
 
+import org.ordeal.faults.disk.DiskVariant;
 import eu.rekawek.toxiproxy.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,10 +42,10 @@ final class DiskWorld implements FaultEnvironment, AutoCloseable {
     this.directory = directory;
     for (Broker broker : brokers) {
       DiskOptions options =
-          DiskOptions.of(
-                  broker.name(), directory.resolve(broker.name() + ".durable"), of(broker.name()))
+          DiskVariant.of(DiskOptions.of(
+                  broker.name(), directory.resolve(broker.name() + ".durable"), of(broker.name())))
               .withAges(-1, -1)
-              .withHostSync(false);
+              .withHostSync(false).options();
       if (links == null) {
         control.create(options);
       } else {

@@ -1,5 +1,6 @@
 package org.ordeal.faults.disk.comparison;
 
+import org.ordeal.faults.disk.DiskVariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,10 +22,10 @@ final class FaultDisk implements ComparedDisk {
     daemon
         .control()
         .create(
-            DiskOptions.of(NAME, directory.resolve("durable"), mountPoint)
+            DiskVariant.of(DiskOptions.of(NAME, directory.resolve("durable"), mountPoint))
                 .withMetadata(mode)
                 .withAges(-1, -1)
-                .withHostSync(false));
+                .withHostSync(false).options());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.ordeal.faults.disk.daemon;
 
+import org.ordeal.faults.disk.DiskVariant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -65,9 +66,9 @@ class DiskCanaryIT {
   private DiskOptions mount(WriteBackPolicy policy) throws DiskException {
     String name = "c" + NUMBERS.incrementAndGet();
     DiskOptions options =
-        DiskOptions.of(name, directory.resolve(name + ".durable"), directory.resolve(name))
-            .withWriteBack(policy)
-            .withHostSync(false);
+        DiskVariant.of(DiskOptions.of(name, directory.resolve(name + ".durable"), directory.resolve(name))
+            .withWriteBack(policy))
+            .withHostSync(false).options();
     control.create(options);
     created.add(name);
     return options;
@@ -150,7 +151,7 @@ class DiskCanaryIT {
               if (method.equals("powerLoss")) {
                 await().until(() -> Files.exists(name));
               }
-              return method.equals("disk") ? told(options.name(), options.withAges(-1, -1)) : null;
+              return method.equals("disk") ? told(options.name(), DiskVariant.of(options).withAges(-1, -1).options()) : null;
             });
     List<DiskCanary> canaries = DiskCanary.prove(boasting, List.of(options.name()));
     assertThat(canaries).noneMatch(DiskCanary::trusted);

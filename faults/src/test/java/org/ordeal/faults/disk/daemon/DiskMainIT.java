@@ -1,5 +1,6 @@
 package org.ordeal.faults.disk.daemon;
 
+import org.ordeal.faults.disk.DiskVariant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -70,7 +71,7 @@ class DiskMainIT {
     control = connected;
     Path mountPoint = directory.resolve("mount");
     connected.create(
-        DiskOptions.of("d", directory.resolve("durable"), mountPoint).withAges(-1, -1));
+        DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), mountPoint)).withAges(-1, -1).options());
     Files.writeString(mountPoint.resolve("f"), "unsynced");
     return mountPoint;
   }
