@@ -23,23 +23,10 @@ final class KvAppendModel extends ObjectModel {
   static final byte APPEND = 2;
 
   KvAppendModel() {
-    super("kv-append");
+    super("kv-append", List.of("get", "put", "append"));
   }
 
-  @Override
-  public List<String> operations() {
-    return List.of("get", "put", "append");
-  }
 
-  @Override
-  public int code(String f) {
-    return switch (f) {
-      case "get" -> GET;
-      case "put" -> PUT;
-      case "append" -> APPEND;
-      default -> -1;
-    };
-  }
 
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {

@@ -37,23 +37,14 @@ final class LogModel extends ObjectModel {
   private final long base;
 
   LogModel(long base) {
-    super("log");
+    super("log", List.of("append", "read", "max-offset"));
     this.base = base;
   }
 
-  @Override
-  public List<String> operations() {
-    return List.of("append", "read", "max-offset");
-  }
 
   @Override
   public int code(String f) {
-    return switch (f) {
-      case "append", "send" -> APPEND;
-      case "read" -> READ;
-      case "max-offset" -> MAX_OFFSET;
-      default -> -1;
-    };
+    return f.equals("send") ? APPEND : super.code(f);
   }
 
   /** Ignores reads by followers and consumers: the log checks judge them. */

@@ -1,5 +1,6 @@
 package org.ordeal.checks.linearizability;
 
+import org.ordeal.checks.log.LongList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,27 +40,12 @@ final class LossesOfObjects {
   private final FaultTimeline faults = new FaultTimeline();
 
   /** By key of an object: the positions of its events in the history. */
-  private final Map<@Nullable String, Positions> events = new HashMap<>();
+  private final Map<@Nullable String, LongList> events = new HashMap<>();
 
-  private static final class Positions {
-    private long[] items = new long[64];
-    private int size;
-
-    void add(long position) {
-      items = size < items.length ? items : Arrays.copyOf(items, size * 2);
-      items[size++] = position;
-    }
-
-    /** Returns how many events come before a position of the history. */
-    int before(long position) {
-      int at = Arrays.binarySearch(items, 0, size, position);
-      return at < 0 ? -at - 1 : at;
-    }
-  }
 
   /** Reads the faults of a history, and the events of the objects that failed. */
   LossesOfObjects(HistorySource history, List<Partition> failed) throws IOException {
-    failed.forEach(partition -> events.put(partition.key, new Positions()));
+    failed.forEach(partition -> events.put(partition.key, new LongList()));
     Map<Integer, @Nullable String> openKeys = new HashMap<>();
     try (OperationStream stream = history.open()) {
       for (long position = 0; stream.hasNext(); position++) {
@@ -72,7 +58,7 @@ final class LossesOfObjects {
           } else {
             key = openKeys.remove(operation.process());
           }
-          Positions positions = events.get(key);
+          LongList positions = events.get(key);
           if (positions != null) {
             positions.add(position);
           }
@@ -97,12 +83,12 @@ final class LossesOfObjects {
   /** Returns sets of faults: one fault of each explains the failure; empty where nothing does. */
   private List<BitSet> explaining(
       Partition partition, List<LossWindow> windows, RemainingBudget limits) {
-    Positions positions = events.getOrDefault(partition.key, new Positions());
+    LongList positions = events.getOrDefault(partition.key, new LongList());
     if (!(partition.model instanceof RegisterModel || partition.model instanceof LogModel)) {
       // What began after the object had gone wrong explains nothing.
       BitSet any = new BitSet();
       windows.stream()
-          .filter(window -> sound(partition, 0, positions.before(window.beganAt()), limits))
+          .filter(window -> sound(partition, 0, positions.countBelow(window.beganAt()), limits))
           .forEach(window -> any.or(window.faults()));
       return List.of(any);
     }
@@ -151,17 +137,17 @@ final class LossesOfObjects {
   }
 
   private static boolean explained(
-      Partition partition, Positions positions, List<LossWindow> windows, RemainingBudget limits) {
+      Partition partition, LongList positions, List<LossWindow> windows, RemainingBudget limits) {
     List<Window> own = new ArrayList<>();
     for (LossWindow window : windows) {
       int settled =
           window.settledAt() == Long.MAX_VALUE
-              ? positions.size
-              : positions.before(window.settledAt() + 1);
+              ? positions.size()
+              : positions.countBelow(window.settledAt() + 1);
       own.add(
           new Window(
-              positions.before(window.reachesBackTo()),
-              positions.before(window.beganAt()),
+              positions.countBelow(window.reachesBackTo()),
+              positions.countBelow(window.beganAt()),
               settled));
     }
     if (!(partition.model instanceof RegisterModel register)) {
@@ -238,9 +224,6 @@ final class LossesOfObjects {
       return partition.f[row] == RegisterModel.WRITE || partition.f[row] == RegisterModel.CAS;
     }
 
-    private int written(int row) {
-      return partition.f[row] == RegisterModel.CAS ? partition.b[row] : partition.a[row];
-    }
 
     /** Returns whether a fault can have taken what an operation wrote. */
     private boolean undone(int row) {
@@ -268,7 +251,7 @@ final class LossesOfObjects {
         if (effect(row)
             && partition.call[row] < window.settled
             && partition.ret[row] >= overwritten) {
-          held.set(written(row));
+          held.set(RegisterModel.wrote(partition, row));
         }
         if (partition.f[row] != RegisterModel.WRITE
             && partition.a[row] >= 0

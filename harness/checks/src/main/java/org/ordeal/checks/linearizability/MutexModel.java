@@ -22,22 +22,10 @@ final class MutexModel extends ObjectModel {
   private static final int HELD = 1;
 
   MutexModel() {
-    super("mutex");
+    super("mutex", List.of("acquire", "release"));
   }
 
-  @Override
-  public List<String> operations() {
-    return List.of("acquire", "release");
-  }
 
-  @Override
-  public int code(String f) {
-    return switch (f) {
-      case "acquire" -> ACQUIRE;
-      case "release" -> RELEASE;
-      default -> -1;
-    };
-  }
 
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {

@@ -29,23 +29,11 @@ final class QueueModel extends ObjectModel {
   final boolean fifo;
 
   QueueModel(String name, boolean fifo) {
-    super(name);
+    super(name, List.of("enqueue", "dequeue"));
     this.fifo = fifo;
   }
 
-  @Override
-  public List<String> operations() {
-    return List.of("enqueue", "dequeue");
-  }
 
-  @Override
-  public int code(String f) {
-    return switch (f) {
-      case "enqueue" -> ENQUEUE;
-      case "dequeue" -> DEQUEUE;
-      default -> -1;
-    };
-  }
 
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {

@@ -34,31 +34,17 @@ final class RegisterModel extends ObjectModel {
   /** A cas that failed since the cell did not hold {@code a}. */
   static final byte CAS_FAILED = 3;
 
-  private final boolean withCas;
+  
   private final boolean strict;
   private final @Nullable Object initial;
 
   RegisterModel(String name, boolean withCas, boolean strict, @Nullable Object initial) {
-    super(name);
-    this.withCas = withCas;
+    super(name, withCas ? List.of("read", "write", "cas") : List.of("read", "write"));
     this.strict = strict;
     this.initial = initial;
   }
 
-  @Override
-  public List<String> operations() {
-    return withCas ? List.of("read", "write", "cas") : List.of("read", "write");
-  }
 
-  @Override
-  public int code(String f) {
-    return switch (f) {
-      case "read" -> READ;
-      case "write" -> WRITE;
-      case "cas" -> withCas ? CAS : -1;
-      default -> -1;
-    };
-  }
 
   /** A run's register may live on a queue, which the harness drains. */
   @Override
@@ -202,7 +188,7 @@ final class RegisterModel extends ObjectModel {
     return wrote(partition, row) == partition.a[other];
   }
 
-  private static int wrote(Partition partition, int row) {
+  static int wrote(Partition partition, int row) {
     return partition.f[row] == CAS ? partition.b[row] : partition.a[row];
   }
 }

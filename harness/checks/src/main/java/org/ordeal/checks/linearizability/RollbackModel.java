@@ -22,20 +22,12 @@ final class RollbackModel extends ObjectModel {
   private final int[][] restored;
 
   RollbackModel(RegisterModel register, int[][] restored) {
-    super(register.name());
+    super(register.name(), register.operations());
     this.register = register;
     this.restored = Arrays.stream(restored).map(int[]::clone).toArray(int[][]::new);
   }
 
-  @Override
-  public List<String> operations() {
-    return register.operations();
-  }
 
-  @Override
-  public int code(String f) {
-    return register.code(f);
-  }
 
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {

@@ -19,26 +19,17 @@ final class UserModel extends ObjectModel {
   private static final int BYTES_PER_STATE = 400;
 
   private final SequentialModel model;
-  private final List<String> operations;
+  
 
   UserModel(SequentialModel model) {
-    super(model.name());
+    super(model.name(), model.operations());
     this.model = model;
-    this.operations = List.copyOf(model.operations());
-    if (operations.size() > Byte.MAX_VALUE) {
+    if (operations().size() > Byte.MAX_VALUE) {
       throw new IllegalArgumentException("model " + model.name() + " has too many operations");
     }
   }
 
-  @Override
-  public List<String> operations() {
-    return operations;
-  }
 
-  @Override
-  public int code(String f) {
-    return operations.indexOf(f);
-  }
 
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
@@ -59,7 +50,7 @@ final class UserModel extends ObjectModel {
 
   @Override
   public boolean observer(Cells cells) {
-    return model.observer(operations.get(cells.f));
+    return model.observer(operations().get(cells.f));
   }
 
   @Override
@@ -117,7 +108,7 @@ final class UserModel extends ObjectModel {
       boolean completed = kind.b() != Partition.UNKNOWN;
       SequentialModel.Call call =
           new SequentialModel.Call(
-              operations.get(kind.f()),
+              operations().get(kind.f()),
               partition.values.value(kind.a()),
               completed,
               completed ? partition.values.value(kind.b()) : null);

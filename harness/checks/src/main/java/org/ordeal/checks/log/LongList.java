@@ -22,4 +22,10 @@ public final class LongList {
   public int size() {
     return size;
   }
+
+  /** Returns how many items are less than a value; the items must be strictly ascending. */
+  public int countBelow(long value) {
+    int at = Arrays.binarySearch(items, 0, size, value);
+    return at < 0 ? -at - 1 : at;
+  }
 }

@@ -10,9 +10,16 @@ import org.jspecify.annotations.Nullable;
 public abstract class ObjectModel {
 
   private final String name;
+private final List<String> operations;
 
-  public ObjectModel(String name) {
-    this.name = name;
+  /**
+   * Makes a model.
+   *
+   * @param operations names of its operations, each at the index that is its code
+   */
+  public ObjectModel(String name, List<String> operations) {
+this.name = name;
+this.operations = List.copyOf(operations);
   }
 
   /** Name on the command line. */
@@ -21,10 +28,14 @@ public abstract class ObjectModel {
   }
 
   /** The names of the operations. */
-  public abstract List<String> operations();
+  public final List<String> operations() {
+return operations;
+}
 
   /** The code of an operation, or -1 if the object has no such operation. */
-  public abstract int code(String f);
+  public int code(String f) {
+return operations.indexOf(f);
+}
 
   /**
    * Returns whether operations of this name are no business of the model's, though of the same
