@@ -139,10 +139,6 @@ public final class HistorySummary {
     return writes;
   }
 
-  /** Operations that clients invoked. */
-  long operations() {
-    return operations;
-  }
 
   /** Returns when the load began, in nanoseconds since the start of the run; 0 without load. */
   long startNanos() {

@@ -49,9 +49,6 @@ final class TimeBins {
     return widthNanos;
   }
 
-  long endNanos() {
-    return endNanos;
-  }
 
   /** Rates per second of a series, for the bins up to the end; zeros where there is no series. */
   double[] rates(String name) {

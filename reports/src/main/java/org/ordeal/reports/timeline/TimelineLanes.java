@@ -166,22 +166,9 @@ public final class TimelineLanes {
   private void span(Html html, String kind, long from, long to, String label, String title)
       throws IOException {
     double start = rows.share(from);
-    double width = Math.max(0.002, rows.share(to) - start);
+    double width = rows.width(from, to);
     html.open("g").element("title", title);
-    html.empty(
-        "rect",
-        "class",
-        "span " + kind,
-        "x",
-        Figures.percent(start),
-        "y",
-        "3",
-        "height",
-        "20",
-        "width",
-        Figures.percent(width),
-        "rx",
-        "3");
+    bar(html, "span " + kind, from, to, "20", "3");
     // A text of n letters needs about n per cent of a wide page; narrow pages hide it by style.
     if (!label.isEmpty() && width * 100 > label.length() * 0.9 + 1) {
       html.element(
@@ -195,6 +182,12 @@ public final class TimelineLanes {
           "17");
     }
     html.close("g");
+  }
+
+  private void bar(Html html, String style, long from, long to, String height, String radius) throws IOException {
+    String x = Figures.percent(rows.share(from));
+    String width = Figures.percent(rows.width(from, to));
+    html.empty("rect", "class", style, "x", x, "y", "3", "height", height, "width", width, "rx", radius);
   }
 
   private void roleRows(Html html) throws IOException {
@@ -251,7 +244,7 @@ public final class TimelineLanes {
           "rect", "class", "up", "x", "0", "y", "7", "width", "100%", "height", "4", "rx", "2");
       List<Unavailability.Window> windows = one.windows();
       for (Unavailability.Window window : windows.subList(0, Math.min(500, windows.size()))) {
-        double from = rows.share(window.fromNanos());
+        
         html.open("g")
             .element(
                 "title",
@@ -260,20 +253,7 @@ public final class TimelineLanes {
                     + Figures.duration(window.toNanos() - window.fromNanos())
                     + " from "
                     + Figures.at(window.fromNanos()));
-        html.empty(
-            "rect",
-            "class",
-            "outage",
-            "x",
-            Figures.percent(from),
-            "y",
-            "3",
-            "height",
-            "12",
-            "width",
-            Figures.percent(Math.max(0.002, rows.share(window.toNanos()) - from)),
-            "rx",
-            "2");
+        bar(html, "outage", window.fromNanos(), window.toNanos(), "12", "2");
         html.close("g");
       }
       TimelineRows.close(html);

@@ -52,6 +52,11 @@ final class TimelineRows {
     return Math.clamp((double) (nanos - startNanos) / (endNanos - startNanos), 0, 1);
   }
 
+  /** Returns the share of the width that a span of time takes; a short one stays visible. */
+  double width(long fromNanos, long toNanos) {
+    return Math.max(0.002, share(toNanos) - share(fromNanos));
+  }
+
   /** Opens a row and its drawing, bands included. */
   void open(Html html, String name, String note, String kind, String height, String alt)
       throws IOException {
@@ -74,19 +79,9 @@ final class TimelineRows {
         "aria-label",
         alt);
     for (FaultRecord fault : results.faults()) {
-      double from = share(fault.startNanos());
-      html.empty(
-          "rect",
-          "class",
-          "band",
-          "x",
-          Figures.percent(from),
-          "y",
-          "0",
-          "height",
-          "100%",
-          "width",
-          Figures.percent(Math.max(0.002, share(end(fault)) - from)));
+      String x = Figures.percent(share(fault.startNanos()));
+String width = Figures.percent(width(fault.startNanos(), end(fault)));
+html.empty("rect", "class", "band", "x", x, "y", "0", "height", "100%", "width", width);
     }
   }
 

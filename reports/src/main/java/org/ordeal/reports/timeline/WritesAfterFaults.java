@@ -106,15 +106,11 @@ public final class WritesAfterFaults {
       html.open("tr")
           .element("th", fault.fault() + " " + fault.target(), "scope", "row")
           .element("td", String.join(", ", fault.nodes()), "class", "mono")
-          .element("td", Figures.at(fault.startNanos()), "class", "number")
-          .element("td", lasted(fault.endNanos(), fault.startNanos()), "class", "number")
-          .element(
-              "td",
-              first.isPresent() ? Figures.duration(first.getAsLong()) : "none",
-              "class",
-              "number")
-          .element("td", Figures.count(entry.failed), "class", "number")
-          .element("td", Figures.count(entry.indeterminate), "class", "number")
+          .numberCell(Figures.at(fault.startNanos()))
+          .numberCell(lasted(fault.endNanos(), fault.startNanos()))
+          .numberCell(first.isPresent() ? Figures.duration(first.getAsLong()) : "none")
+          .numberCell(Figures.count(entry.failed))
+          .numberCell(Figures.count(entry.indeterminate))
           .close("tr");
     }
     ScrollingTables.close(html);
