@@ -51,15 +51,14 @@ final class AnomalySection {
         html.lead(Figures.count(anomalies.size() - shown) + " more are in results.json.");
       }
       if (!check.counts().isEmpty()) {
-html.lead("Counted in all: " + Figures.counts(check.counts(), name -> name) + ".");
-}
+        html.lead("Counted in all: " + Figures.counts(check.counts(), name -> name) + ".");
+      }
     }
     if (!any) {
       html.lead("None were found.");
     }
     html.close("section");
   }
-
 
   private static void write(Html html, Anomaly anomaly, boolean first) throws IOException {
     if (first) {
@@ -110,7 +109,8 @@ html.lead("Counted in all: " + Figures.counts(check.counts(), name -> name) + ".
     }
     ScrollingTables.close(html);
     if (operations.size() > MOST_OPERATIONS) {
-      html.lead("and " + (operations.size() - MOST_OPERATIONS) + " more operations in results.json");
+      html.lead(
+          "and " + (operations.size() - MOST_OPERATIONS) + " more operations in results.json");
     }
   }
 

@@ -1,12 +1,11 @@
 package org.ordeal.reports;
 
-import static org.ordeal.reports.JunitXml.seconds;
 import static org.ordeal.reports.JunitXml.attribute;
+import static org.ordeal.reports.JunitXml.seconds;
+
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.stream.Collectors;
-import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 import org.ordeal.reports.ConformanceReport.Case;
@@ -25,26 +24,25 @@ public final class ConformanceXml {
    */
   public static Path write(ConformanceReport report, Path file) throws IOException {
     return AtomicFile.write(
-        file,
-        out -> JunitXml.document(out, file.toString(), xml -> suite(xml, report)));
-}
+        file, out -> JunitXml.document(out, file.toString(), xml -> suite(xml, report)));
+  }
 
-private static void suite(XMLStreamWriter xml, ConformanceReport report) throws XMLStreamException {
-            xml.writeStartElement("testsuite");
-            attribute(xml, "name", "ordeal.conformance." + report.system().replace('.', '_'));
-            attribute(xml, "tests", Integer.toString(report.cases().size()));
-            attribute(xml, "failures", Integer.toString(report.with(Outcome.DIFFERENT).size()));
-            attribute(
-                xml,
-                "errors",
-                Integer.toString(
-                    report.with(Outcome.UNRECORDED).size() + report.with(Outcome.UNSTEADY).size()));
-            attribute(xml, "time", seconds(report.seconds()));
-            for (Case each : report.cases()) {
-              testCase(xml, each);
-            }
-            xml.writeEndElement();
-            
+  private static void suite(XMLStreamWriter xml, ConformanceReport report)
+      throws XMLStreamException {
+    xml.writeStartElement("testsuite");
+    attribute(xml, "name", "ordeal.conformance." + report.system().replace('.', '_'));
+    attribute(xml, "tests", Integer.toString(report.cases().size()));
+    attribute(xml, "failures", Integer.toString(report.with(Outcome.DIFFERENT).size()));
+    attribute(
+        xml,
+        "errors",
+        Integer.toString(
+            report.with(Outcome.UNRECORDED).size() + report.with(Outcome.UNSTEADY).size()));
+    attribute(xml, "time", seconds(report.seconds()));
+    for (Case each : report.cases()) {
+      testCase(xml, each);
+    }
+    xml.writeEndElement();
   }
 
   private static void testCase(XMLStreamWriter xml, Case each) throws XMLStreamException {
@@ -69,6 +67,4 @@ private static void suite(XMLStreamWriter xml, ConformanceReport report) throws 
                 .map(Difference::text)
                 .collect(Collectors.joining("\n", each.comparison().note() + "\n", "\n"))));
   }
-
-
 }

@@ -1,11 +1,9 @@
 package org.ordeal.reports;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +25,6 @@ final class CounterexamplePicture {
   private static final int LANE_HEIGHT = 46;
 
   private CounterexamplePicture() {}
-
 
   private record Bar(
       long index,
@@ -58,10 +55,9 @@ final class CounterexamplePicture {
       }
     }
     if (!bars.isEmpty()) {
-draw(html, bars);
-}
+      draw(html, bars);
+    }
   }
-
 
   private static void draw(Html html, List<Bar> bars) throws IOException {
     TreeSet<Long> events = new TreeSet<>();

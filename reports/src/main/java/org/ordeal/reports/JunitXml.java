@@ -2,7 +2,6 @@ package org.ordeal.reports;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +58,7 @@ public final class JunitXml {
       XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(out);
       xml.writeStartDocument("UTF-8", "1.0");
       root.write(xml);
-xml.writeEndDocument();
+      xml.writeEndDocument();
       xml.flush();
     } catch (XMLStreamException e) {
       throw new IOException("cannot write " + name + ": " + e.getMessage(), e);
@@ -199,8 +198,7 @@ xml.writeEndDocument();
     return text.toString();
   }
 
-  static void attribute(XMLStreamWriter xml, String name, String value)
-      throws XMLStreamException {
+  static void attribute(XMLStreamWriter xml, String name, String value) throws XMLStreamException {
     xml.writeAttribute(name, clean(value));
   }
 
@@ -237,5 +235,4 @@ xml.writeEndDocument();
         .forEach(out::appendCodePoint);
     return out.toString();
   }
-
 }

@@ -39,8 +39,9 @@ final class LatencySection {
       return;
     }
     html.section("latency", "Latency by percentile");
-    html.lead("Before the first fault, while faults came and went, and after the last was healed."
- + " Measured from the intended start, so that a stall is not hidden.");
+    html.lead(
+        "Before the first fault, while faults came and went, and after the last was healed."
+            + " Measured from the intended start, so that a stall is not hidden.");
     html.open("div", "class", "figures");
     for (String kind : latencies.kinds(order)) {
       figure(html, kind, latencies.phases(kind));

@@ -1,11 +1,10 @@
 package org.ordeal.reports;
 
-import java.nio.file.Path;
-import org.ordeal.reports.html.AtomicFile;
 import java.io.IOException;
-import java.io.Writer;
+import java.nio.file.Path;
 import java.util.Map;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.AtomicFile;
 import org.ordeal.reports.html.Badges;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.html.FileLinks;
@@ -20,7 +19,8 @@ public final class MatrixPage {
   /** Writes the page, and returns the file. */
   public static Path write(MatrixReport matrix, Path file) throws IOException {
     String title = "Matrix: " + matrix.system();
-    return AtomicFile.write(file, out -> Page.write(out, title, Map.of(), html -> body(html, matrix)));
+    return AtomicFile.write(
+        file, out -> Page.write(out, title, Map.of(), html -> body(html, matrix)));
   }
 
   private static void body(Html html, MatrixReport matrix) throws IOException {
@@ -169,17 +169,20 @@ public final class MatrixPage {
     html.section("legend", "How to read it");
     html.open("dl", "class", "facts wide");
     html.fact(MatrixReport.Outcome.HELD.words(), "every message is promised to survive, and did");
-    html.fact(MatrixReport.Outcome.BROKEN.words(),
+    html.fact(
+        MatrixReport.Outcome.BROKEN.words(),
         "a run lost what is promised, never came back, or showed what no loss explains");
-    html.fact(MatrixReport.Outcome.LOSS_SHOWN.words(),
+    html.fact(
+        MatrixReport.Outcome.LOSS_SHOWN.words(),
         "this configuration loses acknowledged messages under this fault; its documentation permits"
             + " that");
-    html.fact(MatrixReport.Outcome.NOT_SHOWN.words(),
+    html.fact(
+        MatrixReport.Outcome.NOT_SHOWN.words(),
         "messages may be lost, but no run lost one: the fault did not hit hard enough to tell");
-    html.fact(MatrixReport.Outcome.INCONCLUSIVE.words(),
+    html.fact(
+        MatrixReport.Outcome.INCONCLUSIVE.words(),
         "runs without evidence of their fault, or with too little load, or planned and not carried"
             + " out");
     html.close("dl").close("section");
   }
-
 }

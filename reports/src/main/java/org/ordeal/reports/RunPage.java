@@ -1,14 +1,14 @@
 package org.ordeal.reports;
 
-import java.util.Arrays;
-import org.ordeal.history.AnomalyKind;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
@@ -202,10 +202,9 @@ final class RunPage {
     return text.toString();
   }
 
-
   private void notes(Html html) throws IOException {
     for (String problem : Arrays.asList(history.problem(), latencies.problem())) {
-if (problem != null && !problem.isEmpty()) {
+      if (problem != null && !problem.isEmpty()) {
         html.element("p", problem, "class", "note", "role", "note");
       }
     }
@@ -217,7 +216,8 @@ if (problem != null && !problem.isEmpty()) {
   private void counts(Html html) throws IOException {
     MessageCounts counts = run.results().messages();
     html.section("counts", "Messages");
-    html.lead("Each acknowledged message is in exactly one of the five classes that follow the total.");
+    html.lead(
+        "Each acknowledged message is in exactly one of the five classes that follow the total.");
     html.open("ul", "class", "tiles");
     tile(html, "Acknowledged", counts.acknowledged(), "", "answered SEND_OK");
     tile(html, "Served by all", Math.max(0, counts.served()), "", "returned by every replica");

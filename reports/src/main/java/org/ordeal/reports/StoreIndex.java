@@ -1,7 +1,5 @@
 package org.ordeal.reports;
 
-import org.ordeal.history.FaultRecord;
-import org.ordeal.reports.html.AtomicFile;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.DirectoryStream;
@@ -16,8 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.AtomicFile;
 import org.ordeal.reports.html.Badges;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.html.FileLinks;
@@ -205,8 +205,9 @@ public final class StoreIndex {
         FileLinks.relative(entry.path() + (report ? "/report.html" : "/")));
     html.close("th").element("td", info.system());
     html.element("td", info.topology() + ", " + info.flush());
-    List<String> faults = results.faults().stream().map(FaultRecord::fault).distinct().limit(6).toList();
-html.element("td", faults.isEmpty() ? "none" : String.join(", ", faults));
+    List<String> faults =
+        results.faults().stream().map(FaultRecord::fault).distinct().limit(6).toList();
+    html.element("td", faults.isEmpty() ? "none" : String.join(", ", faults));
     html.numberCell(Figures.count(results.messages().acknowledged()));
     html.numberCell(Figures.count(results.messages().lost()));
     html.numberCell(Figures.count(results.messages().undecided()));

@@ -42,11 +42,6 @@ public sealed interface Corruption {
    */
   record Truncate(String path, long bytes, boolean data) implements Corruption {
 
-    /** From the end of each file. */
-    public Truncate(String path, long bytes) {
-      this(path, bytes, false);
-    }
-
     public Truncate {
       if (bytes < 1) {
         throw new IllegalArgumentException("bytes must be positive, but " + bytes + " was given.");

@@ -47,9 +47,8 @@ public record DiskOptions(
   public DiskOptions {
     if (!name.matches("[A-Za-z0-9._-]{1,64}")) {
       throw new IllegalArgumentException(
-          "A disk's name has 1 to 64 letters, digits, '.', '_' or '-', but \""
-              + name
-              + "\" was given.");
+          "A disk's name has 1 to 64 letters, digits, '.', '_' or '-', but \"%s\" was given."
+              .formatted(name));
     }
     if (!backing.isAbsolute() || !mountPoint.isAbsolute()) {
       throw new IllegalArgumentException(
@@ -57,11 +56,8 @@ public record DiskOptions(
     }
     if (backing.startsWith(mountPoint) || mountPoint.startsWith(backing)) {
       throw new IllegalArgumentException(
-          "Backing directory "
-              + backing
-              + " and mount point "
-              + mountPoint
-              + " must not lie in one another.");
+          "Backing directory %s and mount point %s must not lie in one another."
+              .formatted(backing, mountPoint));
     }
     if (dirtyBytes < 4L << 20 || dirtyBytes > 1L << 40) {
       throw new IllegalArgumentException(
@@ -88,14 +84,21 @@ public record DiskOptions(
         null);
   }
 
-
-
   /** The same with this metadata mode and these ages; {@code strict} has no flush on replace. */
   public DiskOptions withWriteBack(WriteBackPolicy policy) {
-    return new DiskOptions(name, backing, mountPoint, policy.metadata(), policy.dataAgeMillis(), policy.metadataAgeMillis(), dirtyBytes, policy.metadata().journaled() && flushOnReplace, hostSync, capacityBytes, link);
+    return new DiskOptions(
+        name,
+        backing,
+        mountPoint,
+        policy.metadata(),
+        policy.dataAgeMillis(),
+        policy.metadataAgeMillis(),
+        dirtyBytes,
+        policy.metadata().journaled() && flushOnReplace,
+        hostSync,
+        capacityBytes,
+        link);
   }
-
-
 
   /** The same with its data path through a TCP listener at {@code host:port}. */
   public DiskOptions withLink(String hostAndPort) {

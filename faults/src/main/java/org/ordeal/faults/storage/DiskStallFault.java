@@ -34,6 +34,6 @@ public final class DiskStallFault extends ToxicFault {
   @Override
   DiskToxic toxic(String name, Map<String, Object> attributes) {
     Duration latency = Duration.ofMillis(Attribute.longValue(attributes, "latency_ms"));
-return aimed(DiskToxic.stall(name, latency), attributes);
+    return aimed(DiskToxic.stall(name, latency), attributes);
   }
 }

@@ -37,6 +37,7 @@ public final class SlowFsyncFault extends ToxicFault {
 
   @Override
   DiskToxic toxic(String name, Map<String, Object> attributes) {
-    return DiskToxic.slowFsync(name, Duration.ofMillis(Attribute.longValue(attributes, "latency_ms")));
+    return DiskToxic.slowFsync(
+        name, Duration.ofMillis(Attribute.longValue(attributes, "latency_ms")));
   }
 }

@@ -206,9 +206,12 @@ class CutUnderWritersIT {
     for (int round = 0; round < ROUNDS; round++) {
       String disk = way + "-" + (keep > 0) + "-" + round;
       DiskOptions options =
-          DiskVariant.of(DiskOptions.of(disk, directory.resolve(disk + ".durable"), directory.resolve(disk)))
+          DiskVariant.of(
+                  DiskOptions.of(
+                      disk, directory.resolve(disk + ".durable"), directory.resolve(disk)))
               .withAges(-1, -1)
-              .withHostSync(false).options();
+              .withHostSync(false)
+              .options();
       control.create(options);
       try {
         round(

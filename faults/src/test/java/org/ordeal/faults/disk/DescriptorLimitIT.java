@@ -36,7 +36,8 @@ class DescriptorLimitIT {
     options =
         DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), directory.resolve("disk")))
             .withAges(-1, -1)
-            .withHostSync(false).options();
+            .withHostSync(false)
+            .options();
     daemon.control().create(options);
   }
 

@@ -40,9 +40,11 @@ class DiskLinkIT {
     listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     daemon = DaemonOrSkip.start(directory);
     disk =
-        DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), directory.resolve("mount")))
+        DiskVariant.of(
+                DiskOptions.of("d", directory.resolve("durable"), directory.resolve("mount")))
             .withAges(-1, -1)
-            .withHostSync(false).options()
+            .withHostSync(false)
+            .options()
             .withLink("127.0.0.1:" + listener.getLocalPort());
     target = Objects.requireNonNull(daemon.control().create(disk).linkTarget());
   }

@@ -46,7 +46,18 @@ public final class DiskVariant {
   }
 
   public DiskOptions options() {
-    return new DiskOptions(base.name(), base.backing(), base.mountPoint(), base.metadata(), base.dataAgeMillis(), base.metadataAgeMillis(), dirtyBytes, base.flushOnReplace(), hostSync, base.capacityBytes(), base.link())
+    return new DiskOptions(
+            base.name(),
+            base.backing(),
+            base.mountPoint(),
+            base.metadata(),
+            base.dataAgeMillis(),
+            base.metadataAgeMillis(),
+            dirtyBytes,
+            base.flushOnReplace(),
+            hostSync,
+            base.capacityBytes(),
+            base.link())
         .withWriteBack(new WriteBackPolicy(metadata, dataAgeMillis, metadataAgeMillis));
   }
 }

@@ -57,7 +57,8 @@ class ExtendedAttributesIT {
         DiskVariant.of(DiskOptions.of(DISK, durable, mountPoint))
             .withAges(-1, -1)
             .withHostSync(false)
-            .withMetadata(mode).options());
+            .withMetadata(mode)
+            .options());
     Files.writeString(file, "content");
     Files.writeString(other, "content");
     control.sync(DISK);

@@ -71,9 +71,11 @@ class FaultDiskIT {
 
   private DiskOptions options() {
     String name = "d" + NUMBERS.incrementAndGet();
-    return DiskVariant.of(DiskOptions.of(name, directory.resolve(name + ".durable"), directory.resolve(name)))
+    return DiskVariant.of(
+            DiskOptions.of(name, directory.resolve(name + ".durable"), directory.resolve(name)))
         .withAges(-1, -1)
-        .withHostSync(false).options();
+        .withHostSync(false)
+        .options();
   }
 
   private Path mount(DiskOptions options) throws DiskException {
@@ -506,11 +508,12 @@ class FaultDiskIT {
     assertThat(flips.damages()).hasSize(1);
     int at = (int) flips.damages().getFirst().offset();
     assertThat(Files.readAllBytes(file)[at]).isNotEqualTo((byte) 'a');
-    control.corrupt(options.name(), new Corruption.Truncate("f", 4_000));
+    control.corrupt(options.name(), new Corruption.Truncate("f", 4_000, false));
     assertThat(Files.size(file)).isEqualTo(6_000);
     control.corrupt(options.name(), new Corruption.StaleRestore(snapshot));
     assertThat(Files.readString(file)).isEqualTo("a".repeat(10_000));
-    assertThat(control.corrupt(options.name(), new Corruption.Truncate("absent", 1)).damages())
+    assertThat(
+            control.corrupt(options.name(), new Corruption.Truncate("absent", 1, false)).damages())
         .isEmpty();
   }
 

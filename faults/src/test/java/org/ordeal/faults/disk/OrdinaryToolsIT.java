@@ -43,7 +43,8 @@ class OrdinaryToolsIT {
         .create(
             DiskVariant.of(DiskOptions.of("tools", directory.resolve("durable"), mount))
                 .withDirtyBytes(8 << 20)
-                .withHostSync(false).options());
+                .withHostSync(false)
+                .options());
   }
 
   @AfterAll

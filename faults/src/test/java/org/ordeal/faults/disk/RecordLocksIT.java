@@ -38,7 +38,10 @@ class RecordLocksIT {
     Path mount = directory.resolve("mount");
     daemon
         .control()
-        .create(DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), mount)).withHostSync(false).options());
+        .create(
+            DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), mount))
+                .withHostSync(false)
+                .options());
     file = mount.resolve("locked");
     Files.writeString(file, "x".repeat(300));
   }

@@ -1,6 +1,5 @@
 package org.ordeal.faults.storage;
 
-import org.ordeal.faults.disk.DiskVariant;
 import eu.rekawek.toxiproxy.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskOptions;
+import org.ordeal.faults.disk.DiskVariant;
 
 /**
  * Real fault disks, called {@code n0} and {@code n1}, under brokers that are pretended: the test
@@ -42,10 +42,14 @@ final class DiskWorld implements FaultEnvironment, AutoCloseable {
     this.directory = directory;
     for (Broker broker : brokers) {
       DiskOptions options =
-          DiskVariant.of(DiskOptions.of(
-                  broker.name(), directory.resolve(broker.name() + ".durable"), of(broker.name())))
+          DiskVariant.of(
+                  DiskOptions.of(
+                      broker.name(),
+                      directory.resolve(broker.name() + ".durable"),
+                      of(broker.name())))
               .withAges(-1, -1)
-              .withHostSync(false).options();
+              .withHostSync(false)
+              .options();
       if (links == null) {
         control.create(options);
       } else {

@@ -20,7 +20,8 @@ public final class HistoryChecks {
       HistoryCheck other = checks.putIfAbsent(check.name(), check);
       if (other != null) {
         throw new IllegalStateException(
-            "two checks are called %s: %s and %s".formatted(check.name(), other.getClass().getName(), check.getClass().getName()));
+            "two checks are called %s: %s and %s"
+                .formatted(check.name(), other.getClass().getName(), check.getClass().getName()));
       }
     }
     return checks;

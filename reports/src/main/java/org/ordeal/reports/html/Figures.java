@@ -1,10 +1,10 @@
 package org.ordeal.reports.html;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.TreeMap;
-import java.util.Map;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Numbers, times and verdicts as people read them. */
 public final class Figures {
@@ -17,9 +17,10 @@ public final class Figures {
 
   /** Lists counts in the order of their keys, such as {@code duplicated 2, lost 7}. */
   public static <K> String counts(Map<K, Long> counts, Function<K, String> name) {
-    return new TreeMap<>(counts).entrySet().stream()
-        .map(one -> name.apply(one.getKey()) + " " + count(one.getValue()))
-        .collect(Collectors.joining(", "));
+    return new TreeMap<>(counts)
+        .entrySet().stream()
+            .map(one -> name.apply(one.getKey()) + " " + count(one.getValue()))
+            .collect(Collectors.joining(", "));
   }
 
   /** A rate or another number in three digits: 12.3, 950, 4.2k. */

@@ -139,7 +139,6 @@ public final class HistorySummary {
     return writes;
   }
 
-
   /** Returns when the load began, in nanoseconds since the start of the run; 0 without load. */
   long startNanos() {
     return startNanos;

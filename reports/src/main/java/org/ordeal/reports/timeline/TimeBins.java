@@ -49,7 +49,6 @@ final class TimeBins {
     return widthNanos;
   }
 
-
   /** Rates per second of a series, for the bins up to the end; zeros where there is no series. */
   double[] rates(String name) {
     int used = (int) (endNanos / widthNanos) + 1;

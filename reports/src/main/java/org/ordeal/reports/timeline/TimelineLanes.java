@@ -184,10 +184,12 @@ public final class TimelineLanes {
     html.close("g");
   }
 
-  private void bar(Html html, String style, long from, long to, String height, String radius) throws IOException {
+  private void bar(Html html, String style, long from, long to, String height, String radius)
+      throws IOException {
     String x = Figures.percent(rows.share(from));
     String width = Figures.percent(rows.width(from, to));
-    html.empty("rect", "class", style, "x", x, "y", "3", "height", height, "width", width, "rx", radius);
+    html.empty(
+        "rect", "class", style, "x", x, "y", "3", "height", height, "width", width, "rx", radius);
   }
 
   private void roleRows(Html html) throws IOException {
@@ -244,7 +246,7 @@ public final class TimelineLanes {
           "rect", "class", "up", "x", "0", "y", "7", "width", "100%", "height", "4", "rx", "2");
       List<Unavailability.Window> windows = one.windows();
       for (Unavailability.Window window : windows.subList(0, Math.min(500, windows.size()))) {
-        
+
         html.open("g")
             .element(
                 "title",

@@ -80,8 +80,8 @@ final class TimelineRows {
         alt);
     for (FaultRecord fault : results.faults()) {
       String x = Figures.percent(share(fault.startNanos()));
-String width = Figures.percent(width(fault.startNanos(), end(fault)));
-html.empty("rect", "class", "band", "x", x, "y", "0", "height", "100%", "width", width);
+      String width = Figures.percent(width(fault.startNanos(), end(fault)));
+      html.empty("rect", "class", "band", "x", x, "y", "0", "height", "100%", "width", width);
     }
   }
 

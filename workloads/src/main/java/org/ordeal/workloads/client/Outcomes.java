@@ -1,6 +1,5 @@
 package org.ordeal.workloads.client;
 
-import org.ordeal.workloads.recorder.RecordedProcess;
 import java.util.Map;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -9,6 +8,7 @@ import org.apache.rocketmq.remoting.exception.RemotingConnectException;
 import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.workloads.client.Outcome.Kind;
+import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**
  * The one table that says what each answer and each exception of the Apache client proves about a
@@ -100,7 +100,8 @@ public final class Outcomes {
   }
 
   /** Ends an operation that threw: with {@code fail} if it had no effect, else {@code info}. */
-  public static void complete(RecordedProcess process, @Nullable String node, Object value, Exception failure) {
+  public static void complete(
+      RecordedProcess process, @Nullable String node, Object value, Exception failure) {
     Outcome outcome = of(failure);
     if (outcome.kind() == Kind.FAILED) {
       process.fail(node, value, outcome.reason());
@@ -148,6 +149,4 @@ public final class Outcomes {
     String line = text.lines().findFirst().orElse("");
     return line.length() <= REASON_LENGTH ? line : line.substring(0, REASON_LENGTH) + "...";
   }
-
-
 }

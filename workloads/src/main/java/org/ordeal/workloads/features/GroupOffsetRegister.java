@@ -4,7 +4,6 @@ import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.Outcome;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.metadata.MetadataOperations;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.Outcome;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.recorder.RecordedProcess;
 

@@ -17,7 +17,6 @@ import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.LogOperations;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.MessageBody;
-import org.ordeal.workloads.client.Outcome;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.recorder.RecordedProcess;
 

@@ -1,7 +1,6 @@
 package org.ordeal.faults.disk.control;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -71,7 +70,7 @@ public final class HttpDiskControl implements DiskControl {
 
   @Override
   public List<DiskInfo> list() throws DiskException {
-    return read(call("GET", "/disks", null), new TypeReference<List<DiskInfo>>() {});
+    return List.of(read(call("GET", "/disks", null), DiskInfo[].class));
   }
 
   @Override
@@ -96,14 +95,12 @@ public final class HttpDiskControl implements DiskControl {
 
   @Override
   public List<ToxicEvidence> evidence(String disk) throws DiskException {
-    return read(
-        call("GET", at(disk) + "/evidence", null), new TypeReference<List<ToxicEvidence>>() {});
+    return List.of(read(call("GET", at(disk) + "/evidence", null), ToxicEvidence[].class));
   }
 
   @Override
   public List<ToxicEvidence> heal(String disk) throws DiskException {
-    return read(
-        call("POST", at(disk) + "/heal", null), new TypeReference<List<ToxicEvidence>>() {});
+    return List.of(read(call("POST", at(disk) + "/heal", null), ToxicEvidence[].class));
   }
 
   @Override
@@ -200,33 +197,15 @@ public final class HttpDiskControl implements DiskControl {
     } catch (JsonProcessingException e) {
       // Not one of ours; the body is told as it is.
     }
-    return "The disk daemon answered "
-        + method
-        + " "
-        + path
-        + " with "
-        + response.statusCode()
-        + ": "
-        + response.body();
+    return "The disk daemon answered %s %s with %s: %s"
+        .formatted(method, path, response.statusCode(), response.body());
   }
 
   private <T> T read(String body, Class<T> type) throws DiskException {
     try {
       return json.readValue(body, type);
     } catch (JsonProcessingException e) {
-      throw unreadable(body, e);
+      throw new DiskException("The disk daemon's answer could not be read: " + body, e);
     }
-  }
-
-  private <T> T read(String body, TypeReference<T> type) throws DiskException {
-    try {
-      return json.readValue(body, type);
-    } catch (JsonProcessingException e) {
-      throw unreadable(body, e);
-    }
-  }
-
-  private static DiskException unreadable(String body, JsonProcessingException cause) {
-    return new DiskException("The disk daemon's answer could not be read: " + body, cause);
   }
 }

@@ -23,10 +23,10 @@ final class Native {
 
   private Native() {}
 
-  static MethodHandle function(String name, FunctionDescriptor descriptor) {
+  static MethodHandle function(String name, MemoryLayout result, MemoryLayout... arguments) {
     return LINKER.downcallHandle(
         LINKER.defaultLookup().findOrThrow(name),
-        descriptor,
+        FunctionDescriptor.of(result, arguments),
         Linker.Option.captureCallState("errno"));
   }
 

@@ -5,7 +5,6 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
@@ -24,46 +23,35 @@ public final class PathCalls {
   private static final int AT_SYMLINK_NOFOLLOW = 0x100;
   private static final int AT_STATX_FORCE_SYNC = 0x2000;
 
-  private static final MethodHandle MKDIR =
-      Native.function("mkdir", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+  private static final MethodHandle MKDIR = Native.function("mkdir", JAVA_INT, ADDRESS, JAVA_INT);
   private static final MethodHandle MKNOD =
-      Native.function("mknod", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT, JAVA_LONG));
-  private static final MethodHandle UNLINK =
-      Native.function("unlink", FunctionDescriptor.of(JAVA_INT, ADDRESS));
-  private static final MethodHandle RMDIR =
-      Native.function("rmdir", FunctionDescriptor.of(JAVA_INT, ADDRESS));
-  private static final MethodHandle LINK =
-      Native.function("link", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
+      Native.function("mknod", JAVA_INT, ADDRESS, JAVA_INT, JAVA_LONG);
+  private static final MethodHandle UNLINK = Native.function("unlink", JAVA_INT, ADDRESS);
+  private static final MethodHandle RMDIR = Native.function("rmdir", JAVA_INT, ADDRESS);
+  private static final MethodHandle LINK = Native.function("link", JAVA_INT, ADDRESS, ADDRESS);
   private static final MethodHandle SYMLINK =
-      Native.function("symlink", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
-  private static final MethodHandle CHMOD =
-      Native.function("chmod", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+      Native.function("symlink", JAVA_INT, ADDRESS, ADDRESS);
+  private static final MethodHandle CHMOD = Native.function("chmod", JAVA_INT, ADDRESS, JAVA_INT);
   private static final MethodHandle LCHOWN =
-      Native.function("lchown", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT));
+      Native.function("lchown", JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
   private static final MethodHandle LSETXATTR =
-      Native.function(
-          "lsetxattr",
-          FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT));
+      Native.function("lsetxattr", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT);
   private static final MethodHandle LREMOVEXATTR =
-      Native.function("lremovexattr", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
+      Native.function("lremovexattr", JAVA_INT, ADDRESS, ADDRESS);
   private static final MethodHandle RENAMEAT2 =
-      Native.function(
-          "renameat2",
-          FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_INT));
+      Native.function("renameat2", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_INT);
   private static final MethodHandle UTIMENSAT =
-      Native.function(
-          "utimensat", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS, JAVA_INT));
+      Native.function("utimensat", JAVA_INT, JAVA_INT, ADDRESS, ADDRESS, JAVA_INT);
   private static final MethodHandle FUTIMENS =
-      Native.function("futimens", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS));
+      Native.function("futimens", JAVA_INT, JAVA_INT, ADDRESS);
   private static final MethodHandle READLINK =
-      Native.function("readlink", FunctionDescriptor.of(JAVA_LONG, ADDRESS, ADDRESS, JAVA_LONG));
+      Native.function("readlink", JAVA_LONG, ADDRESS, ADDRESS, JAVA_LONG);
   private static final MethodHandle LGETXATTR =
-      Native.function(
-          "lgetxattr", FunctionDescriptor.of(JAVA_LONG, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG));
+      Native.function("lgetxattr", JAVA_LONG, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG);
   private static final MethodHandle LLISTXATTR =
-      Native.function("llistxattr", FunctionDescriptor.of(JAVA_LONG, ADDRESS, ADDRESS, JAVA_LONG));
+      Native.function("llistxattr", JAVA_LONG, ADDRESS, ADDRESS, JAVA_LONG);
   private static final MethodHandle GETDENTS64 =
-      Native.function("getdents64", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
+      Native.function("getdents64", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
 
   private PathCalls() {}
 

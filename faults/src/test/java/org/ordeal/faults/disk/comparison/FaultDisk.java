@@ -1,10 +1,10 @@
 package org.ordeal.faults.disk.comparison;
 
-import org.ordeal.faults.disk.DiskVariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.faults.disk.DiskOptions;
+import org.ordeal.faults.disk.DiskVariant;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
@@ -25,7 +25,8 @@ final class FaultDisk implements ComparedDisk {
             DiskVariant.of(DiskOptions.of(NAME, directory.resolve("durable"), mountPoint))
                 .withMetadata(mode)
                 .withAges(-1, -1)
-                .withHostSync(false).options());
+                .withHostSync(false)
+                .options());
   }
 
   @Override

@@ -1,6 +1,5 @@
 package org.ordeal.faults.disk.daemon;
 
-import org.ordeal.faults.disk.DiskVariant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,6 +26,7 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskInfo;
 import org.ordeal.faults.disk.DiskOptions;
+import org.ordeal.faults.disk.DiskVariant;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport;
@@ -66,9 +66,11 @@ class DiskCanaryIT {
   private DiskOptions mount(WriteBackPolicy policy) throws DiskException {
     String name = "c" + NUMBERS.incrementAndGet();
     DiskOptions options =
-        DiskVariant.of(DiskOptions.of(name, directory.resolve(name + ".durable"), directory.resolve(name))
-            .withWriteBack(policy))
-            .withHostSync(false).options();
+        DiskVariant.of(
+                DiskOptions.of(name, directory.resolve(name + ".durable"), directory.resolve(name))
+                    .withWriteBack(policy))
+            .withHostSync(false)
+            .options();
     control.create(options);
     created.add(name);
     return options;
@@ -151,7 +153,9 @@ class DiskCanaryIT {
               if (method.equals("powerLoss")) {
                 await().until(() -> Files.exists(name));
               }
-              return method.equals("disk") ? told(options.name(), DiskVariant.of(options).withAges(-1, -1).options()) : null;
+              return method.equals("disk")
+                  ? told(options.name(), DiskVariant.of(options).withAges(-1, -1).options())
+                  : null;
             });
     List<DiskCanary> canaries = DiskCanary.prove(boasting, List.of(options.name()));
     assertThat(canaries).noneMatch(DiskCanary::trusted);

@@ -1,6 +1,5 @@
 package org.ordeal.faults.disk.daemon;
 
-import org.ordeal.faults.disk.DiskVariant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.faults.disk.DiskVariant;
 import org.ordeal.faults.disk.FuseSupport;
 
 /** The daemon's process: when it ends, and that it leaves nothing behind. */
@@ -71,7 +71,9 @@ class DiskMainIT {
     control = connected;
     Path mountPoint = directory.resolve("mount");
     connected.create(
-        DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), mountPoint)).withAges(-1, -1).options());
+        DiskVariant.of(DiskOptions.of("d", directory.resolve("durable"), mountPoint))
+            .withAges(-1, -1)
+            .options());
     Files.writeString(mountPoint.resolve("f"), "unsynced");
     return mountPoint;
   }

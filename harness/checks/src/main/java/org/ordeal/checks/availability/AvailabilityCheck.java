@@ -19,7 +19,9 @@ import org.ordeal.history.format.HistorySource;
 public final class AvailabilityCheck extends DescribedCheck {
 
   public AvailabilityCheck() {
-    super("availability", "Measures the time from a failed send to the next success, for each queue and in total.");
+    super(
+        "availability",
+        "Measures the time from a failed send to the next success, for each queue and in total.");
   }
 
   @Override

@@ -45,7 +45,8 @@ public final class BatchCheck extends DescribedCheck {
   }
 
   public BatchCheck() {
-    super("batches", "An acknowledged batch is stored completely, in order, at consecutive offsets.");
+    super(
+        "batches", "An acknowledged batch is stored completely, in order, at consecutive offsets.");
   }
 
   @Override

@@ -42,7 +42,9 @@ public final class LedgerCheck extends DescribedCheck {
   private static final long MESSAGE_BYTES = 400;
 
   public LedgerCheck() {
-    super(NAME, "Each acknowledged message is returned when it is read back later, at whatever offset.");
+    super(
+        NAME,
+        "Each acknowledged message is returned when it is read back later, at whatever offset.");
   }
 
   @Override

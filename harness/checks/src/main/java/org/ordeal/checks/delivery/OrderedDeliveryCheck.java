@@ -42,8 +42,10 @@ import org.ordeal.history.format.HistorySource;
 public final class OrderedDeliveryCheck extends DescribedCheck {
 
   public OrderedDeliveryCheck() {
-    super("ordered-delivery", "Each queue has one consumer at a time, and all acknowledged messages of a sharding key"
-        + " are delivered in order.");
+    super(
+        "ordered-delivery",
+        "Each queue has one consumer at a time, and all acknowledged messages of a sharding key"
+            + " are delivered in order.");
   }
 
   @Override

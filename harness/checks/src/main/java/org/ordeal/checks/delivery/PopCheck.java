@@ -50,8 +50,10 @@ public final class PopCheck extends DescribedCheck {
   public static final Duration AFTERMATH = Duration.ofSeconds(5);
 
   public PopCheck() {
-    super("pops", "A popped message is hidden until its time is over, and comes again unless it was"
-        + " acknowledged.");
+    super(
+        "pops",
+        "A popped message is hidden until its time is over, and comes again unless it was"
+            + " acknowledged.");
   }
 
   @Override

@@ -40,7 +40,9 @@ import org.ordeal.history.format.HistorySource;
 public final class TransactionCheck extends DescribedCheck {
 
   public TransactionCheck() {
-    super("transactions", "A transactional message is delivered if and only if its transaction was committed.");
+    super(
+        "transactions",
+        "A transactional message is delivered if and only if its transaction was committed.");
   }
 
   @Override

@@ -8,11 +8,12 @@ public final class EngineDisagreement extends IllegalStateException {
 
   private EngineDisagreement(String history, CheckResult one, CheckResult other) {
     super(
-        "The engines disagree on %s: %s, %s. One of them has an error: keep the history and report it.".formatted(history, says(one), says(other)));
-}
+        "The engines disagree on %s: %s, %s. One of them has an error: keep the history and report it."
+            .formatted(history, says(one), says(other)));
+  }
 
-private static String says(CheckResult result) {
-return "%s says %s (%s)".formatted(result.check(), result.verdict(), result.reason());
+  private static String says(CheckResult result) {
+    return "%s says %s (%s)".formatted(result.check(), result.verdict(), result.reason());
   }
 
   /** Throws if one result is a pass and the other a failure. */

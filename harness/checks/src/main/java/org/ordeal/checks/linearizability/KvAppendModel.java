@@ -26,8 +26,6 @@ final class KvAppendModel extends ObjectModel {
     super("kv-append", List.of("get", "put", "append"));
   }
 
-
-
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     if (cells.f == GET) {

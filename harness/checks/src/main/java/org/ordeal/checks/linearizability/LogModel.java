@@ -41,7 +41,6 @@ final class LogModel extends ObjectModel {
     this.base = base;
   }
 
-
   @Override
   public int code(String f) {
     return f.equals("send") ? APPEND : super.code(f);

@@ -1,9 +1,7 @@
 package org.ordeal.checks.linearizability;
 
-import org.ordeal.checks.log.LongList;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +13,7 @@ import org.ordeal.checks.explanation.FaultTimeline.LossWindow;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.log.LongList;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Operation;
@@ -41,7 +40,6 @@ final class LossesOfObjects {
 
   /** By key of an object: the positions of its events in the history. */
   private final Map<@Nullable String, LongList> events = new HashMap<>();
-
 
   /** Reads the faults of a history, and the events of the objects that failed. */
   LossesOfObjects(HistorySource history, List<Partition> failed) throws IOException {
@@ -223,7 +221,6 @@ final class LossesOfObjects {
     private boolean effect(int row) {
       return partition.f[row] == RegisterModel.WRITE || partition.f[row] == RegisterModel.CAS;
     }
-
 
     /** Returns whether a fault can have taken what an operation wrote. */
     private boolean undone(int row) {

@@ -25,8 +25,6 @@ final class MutexModel extends ObjectModel {
     super("mutex", List.of("acquire", "release"));
   }
 
-
-
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     takesNoTuple(operations().get(cells.f), value);

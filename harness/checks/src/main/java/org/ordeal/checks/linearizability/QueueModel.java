@@ -33,8 +33,6 @@ final class QueueModel extends ObjectModel {
     this.fifo = fifo;
   }
 
-
-
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {
     if (cells.f == DEQUEUE) {

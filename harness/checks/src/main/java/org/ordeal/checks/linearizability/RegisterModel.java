@@ -34,7 +34,6 @@ final class RegisterModel extends ObjectModel {
   /** A cas that failed since the cell did not hold {@code a}. */
   static final byte CAS_FAILED = 3;
 
-  
   private final boolean strict;
   private final @Nullable Object initial;
 
@@ -43,8 +42,6 @@ final class RegisterModel extends ObjectModel {
     this.strict = strict;
     this.initial = initial;
   }
-
-
 
   /** A run's register may live on a queue, which the harness drains. */
   @Override

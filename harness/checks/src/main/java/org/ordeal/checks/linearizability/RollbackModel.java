@@ -1,7 +1,6 @@
 package org.ordeal.checks.linearizability;
 
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton;
 import org.ordeal.checks.linearizability.search.Cells;
@@ -26,8 +25,6 @@ final class RollbackModel extends ObjectModel {
     this.register = register;
     this.restored = Arrays.stream(restored).map(int[]::clone).toArray(int[][]::new);
   }
-
-
 
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {

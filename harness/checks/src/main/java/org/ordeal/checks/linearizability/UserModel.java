@@ -19,7 +19,6 @@ final class UserModel extends ObjectModel {
   private static final int BYTES_PER_STATE = 400;
 
   private final SequentialModel model;
-  
 
   UserModel(SequentialModel model) {
     super(model.name(), model.operations());
@@ -28,8 +27,6 @@ final class UserModel extends ObjectModel {
       throw new IllegalArgumentException("model " + model.name() + " has too many operations");
     }
   }
-
-
 
   @Override
   public void invoked(Cells cells, @Nullable Object value, ValueTable values) {

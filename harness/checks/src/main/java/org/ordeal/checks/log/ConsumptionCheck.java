@@ -39,8 +39,10 @@ import org.ordeal.history.format.HistorySource;
 public final class ConsumptionCheck extends DescribedCheck {
 
   public ConsumptionCheck() {
-    super("consumption", "Consumers receive every offset in order, and the offset of a group is one that it"
-        + " committed.");
+    super(
+        "consumption",
+        "Consumers receive every offset in order, and the offset of a group is one that it"
+            + " committed.");
   }
 
   private record Open(String key, @Nullable Object asked, int position) {}

@@ -13,8 +13,10 @@ import org.ordeal.history.format.HistorySource;
 public final class DurabilityCheck extends DescribedCheck {
 
   public DurabilityCheck() {
-    super("durability", "After the run, every node returns each acknowledged message once, at its acknowledged"
-        + " offset.");
+    super(
+        "durability",
+        "After the run, every node returns each acknowledged message once, at its acknowledged"
+            + " offset.");
   }
 
   @Override

@@ -129,10 +129,15 @@ final class LogAnalysis {
     return "After %d events the time of %s was used up.".formatted(pass.positions(), budget.time());
   }
 
-  private CheckResult undecided(LogPass pass, long start,
-      String reason) {
+  private CheckResult undecided(LogPass pass, long start, String reason) {
     return new CheckResult(
-        check, Verdict.UNKNOWN, reason, pass.judged(), seconds(start), pass.findings.counts(), List.of(),
+        check,
+        Verdict.UNKNOWN,
+        reason,
+        pass.judged(),
+        seconds(start),
+        pass.findings.counts(),
+        List.of(),
         Map.of());
   }
 

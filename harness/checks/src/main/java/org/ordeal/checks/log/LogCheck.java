@@ -13,7 +13,9 @@ import org.ordeal.history.format.HistorySource;
 public final class LogCheck extends DescribedCheck {
 
   public LogCheck() {
-    super("log", "Queues are logs without anomalies: offsets, order, stale reads, losses, divergence.");
+    super(
+        "log",
+        "Queues are logs without anomalies: offsets, order, stale reads, losses, divergence.");
   }
 
   @Override

@@ -111,7 +111,6 @@ final class ValueRecords {
     return size;
   }
 
-
   /** The number of a value, given to it now if it is new. */
   int number(Object value) {
     byte itsKind = OTHER;

@@ -20,7 +20,6 @@ final class ExactNumbers {
   private static final Pattern DECIMAL =
       Pattern.compile("([-+]?[0-9]+(?:\\.[0-9]*)?(?:[eE][-+]?[0-9]+)?)M?");
   private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0[0-9].*");
-  
 
   private ExactNumbers() {}
 

@@ -32,10 +32,13 @@ final class FastJson {
   private static final int ERROR = 256;
   private static final int REQUIRED = PROCESS | TYPE | F;
 
-  private static final byte[][] NAMES = ascii("index", "time", "process", "type", "f", "value", "key", "node", "error");
+  private static final byte[][] NAMES =
+      ascii("index", "time", "process", "type", "f", "value", "key", "node", "error");
 
-private static final byte[][] TYPE_NAMES = ascii("invoke", "ok", "fail", "info");
-private static final OperationType[] TYPES = {OperationType.INVOKE, OperationType.OK, OperationType.FAIL, OperationType.INFO};
+  private static final byte[][] TYPE_NAMES = ascii("invoke", "ok", "fail", "info");
+  private static final OperationType[] TYPES = {
+    OperationType.INVOKE, OperationType.OK, OperationType.FAIL, OperationType.INFO
+  };
 
   /** Thrown, without a stack, when a line is not of the plain kind. */
   private static final class Declined extends RuntimeException {
@@ -118,11 +121,13 @@ private static final OperationType[] TYPES = {OperationType.INVOKE, OperationTyp
   }
 
   private static byte[][] ascii(String... words) {
-return Arrays.stream(words).map(word -> word.getBytes(StandardCharsets.US_ASCII)).toArray(byte[][]::new);
-}
+    return Arrays.stream(words)
+        .map(word -> word.getBytes(StandardCharsets.US_ASCII))
+        .toArray(byte[][]::new);
+  }
 
-/** Reads a string, and returns its index among some names. */
-private int oneOf(byte[][] names) {
+  /** Reads a string, and returns its index among some names. */
+  private int oneOf(byte[][] names) {
     text();
     int length = textEnd - textStart;
     for (int i = 0; i < names.length; i++) {
@@ -133,7 +138,6 @@ private int oneOf(byte[][] names) {
     }
     throw declined;
   }
-
 
   private int process() {
     if (peek() == '"') {

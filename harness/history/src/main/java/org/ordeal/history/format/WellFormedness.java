@@ -106,12 +106,14 @@ public final class WellFormedness {
     if (current != null && current.type() == OperationType.INFO) {
       throw broken(
           line,
-          "process %s invokes %s though an earlier operation of it ended with info; use a fresh process number".formatted(operation.process(), operation.f()));
+          "process %s invokes %s though an earlier operation of it ended with info; use a fresh process number"
+              .formatted(operation.process(), operation.f()));
     }
     if (current != null) {
       throw broken(
           line,
-          "process %s invokes %s while its %s (index %s) is still open".formatted(operation.process(), operation.f(), current.f(), current.index()));
+          "process %s invokes %s while its %s (index %s) is still open"
+              .formatted(operation.process(), operation.f(), current.f(), current.index()));
     }
     put(operation.process(), operation);
   }
@@ -121,12 +123,14 @@ public final class WellFormedness {
     if (current == null || current.type() == OperationType.INFO) {
       throw broken(
           line,
-          "%s of %s by process %s, which has no operation open".formatted(what, operation.f(), operation.process()));
+          "%s of %s by process %s, which has no operation open"
+              .formatted(what, operation.f(), operation.process()));
     }
     if (!current.f().equals(operation.f())) {
       throw broken(
           line,
-          "%s of %s by process %s, whose open operation is %s".formatted(what, operation.f(), operation.process(), current.f()));
+          "%s of %s by process %s, whose open operation is %s"
+              .formatted(what, operation.f(), operation.process(), current.f()));
     }
     if (operation.key() != null
         && current.key() != null

@@ -1,6 +1,5 @@
 package org.ordeal.live.pages;
 
-import org.ordeal.reports.FileList;
 import static org.ordeal.live.pages.LoopbackServer.HTML;
 import static org.ordeal.live.pages.LoopbackServer.TEXT;
 import static org.ordeal.live.pages.LoopbackServer.send;
@@ -17,6 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.reports.FileList;
 import org.ordeal.reports.StoreIndex;
 
 /**

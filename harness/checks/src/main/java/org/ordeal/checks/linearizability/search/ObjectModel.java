@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class ObjectModel {
 
   private final String name;
-private final List<String> operations;
+  private final List<String> operations;
 
   /**
    * Makes a model.
@@ -18,8 +18,8 @@ private final List<String> operations;
    * @param operations names of its operations, each at the index that is its code
    */
   public ObjectModel(String name, List<String> operations) {
-this.name = name;
-this.operations = List.copyOf(operations);
+    this.name = name;
+    this.operations = List.copyOf(operations);
   }
 
   /** Name on the command line. */
@@ -29,13 +29,13 @@ this.operations = List.copyOf(operations);
 
   /** The names of the operations. */
   public final List<String> operations() {
-return operations;
-}
+    return operations;
+  }
 
   /** The code of an operation, or -1 if the object has no such operation. */
   public int code(String f) {
-return operations.indexOf(f);
-}
+    return operations.indexOf(f);
+  }
 
   /**
    * Returns whether operations of this name are no business of the model's, though of the same
