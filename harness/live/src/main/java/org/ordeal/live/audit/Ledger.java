@@ -14,6 +14,7 @@ import java.util.Spliterators;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.ordeal.history.Doubt;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
@@ -96,7 +97,7 @@ record Ledger(
 
   /**
    * Returns the sends of the audit, in order of time, without those that are known to be gone. An
-   * audit that was killed has no history yet: then they come from its client's operation log.
+   * audit that was killed or whose disk was full has no complete history: then they come from its client's operation log.
    *
    * @return a stream that the caller must close
    */
@@ -106,8 +107,12 @@ record Ledger(
         .filter(send -> !lost.contains(valueOf(send)));
   }
 
+  /** Returns whether the audit has written all of its history. */
   private boolean finished() {
-    return Files.isRegularFile(run.results()) && Files.isRegularFile(run.history());
+    return Files.isRegularFile(run.results())
+        && Files.isRegularFile(run.history())
+        && run.readResults().doubts().stream()
+            .noneMatch(doubt -> doubt.kind() == Doubt.Kind.INCOMPLETE_HISTORY);
   }
 
   private Stream<Operation> operations() throws IOException {

@@ -11,11 +11,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.Doubt;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.verdict.Judge;
 
 /** Tests every verdict of the resumption of an audit. */
 class ResumeTest extends AuditFixture {
@@ -146,6 +150,24 @@ class ResumeTest extends AuditFixture {
 
     cluster.log.values().forEach(List::clear);
     assertThat(resume(ledger).verdict()).isEqualTo(Verdict.FAIL);
+  }
+
+  /** The results of such an audit count no more messages than its partial history has. */
+  @ParameterizedTest
+  @CsvSource({"false, PASS", "true, FAIL"})
+  void shouldLookForAllMessagesOfAnAuditThatCouldNotWriteItsHistory(boolean loses, Verdict verdict)
+      throws Exception {
+    RunDirectory ledger = audit(() -> {}).directory();
+    List<String> lines = Files.readAllLines(ledger.history());
+    Files.write(ledger.history(), lines.subList(0, lines.size() / 2));
+    Doubt full = new Doubt(Doubt.Kind.INCOMPLETE_HISTORY, "The history could not be written.");
+    ledger.write(ledger.evidence().orElseThrow().with(full));
+    Documents.write(ledger.results(), Judge.of(ledger).judge(CheckBudget.standard()));
+    if (loses) {
+      cluster.log.values().forEach(List::removeLast);
+    }
+    Results results = resume(ledger);
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
   }
 
   @Test
