@@ -97,7 +97,8 @@ record Ledger(
 
   /**
    * Returns the sends of the audit, in order of time, without those that are known to be gone. An
-   * audit that was killed or whose disk was full has no complete history: then they come from its client's operation log.
+   * audit that was killed or whose disk was full has no complete history: then they come from its
+   * client's operation log.
    *
    * @return a stream that the caller must close
    */

@@ -139,9 +139,20 @@ public final class Run {
     if (upgrade != null) {
       plan.checkUpgrade(context.system(), upgrade);
     }
+    RunInfo.Origin origin =
+        RunInfo.Origin.here(invocation.command(), Instant.ofEpochMilli(clock.startMillis()));
+    RunInfo info = plan.describe(origin, context.system(), upgrade);
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
+    try {
+      run.write(info); // without it, not even a run that broke off can be judged
+    } catch (IOException unwritable) {
+      throw new EnvironmentException(
+          "The run could not be described in %s: %s. Free some room, or give another --store."
+              .formatted(run.path(), unwritable),
+          unwritable);
+    }
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
-      return execute(run, invocation.command(), pool);
+      return execute(run, pool);
     }
   }
 
@@ -160,13 +171,10 @@ public final class Run {
     }
   }
 
-  private RunOutcome execute(RunDirectory run, List<String> command, ClusterPool pool) {
+  private RunOutcome execute(RunDirectory run, ClusterPool pool) {
     RunResults results = new RunResults(run, context.checks(), context.reports(), progress);
     @Nullable ClusterLease lease = null;
     try {
-      RunInfo.Origin origin =
-          RunInfo.Origin.here(command, Instant.ofEpochMilli(clock.startMillis()));
-      run.write(plan.describe(origin, context.system(), context.upgrade()));
       Documents.write(run.schedule(), plan.schedule());
       progress.phase("start");
       try {

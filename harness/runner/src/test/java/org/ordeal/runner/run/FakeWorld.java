@@ -39,6 +39,7 @@ public final class FakeWorld {
     NEVER_COMES_BACK_WITH_DEAD_DISKS,
     ACKNOWLEDGES_NOTHING,
     DIES_AT_START,
+    UNREADABLE_BUILD,
     CANNOT_BE_MADE_HERE,
     DRAIN_BREAKS_OFF,
     A_BROKER_ENDS_BY_ITSELF,
@@ -162,7 +163,7 @@ public final class FakeWorld {
     }
   }
 
-  private static final class FakeSystem implements SystemUnderTest {
+  private final class FakeSystem implements SystemUnderTest {
     @Override
     public String name() {
       return "fake";
@@ -170,6 +171,9 @@ public final class FakeWorld {
 
     @Override
     public String digest() {
+      if (flaw == Flaw.UNREADABLE_BUILD) {
+        throw new EnvironmentException("The build cannot be read.");
+      }
       return "00";
     }
 

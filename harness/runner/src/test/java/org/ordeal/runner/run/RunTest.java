@@ -474,6 +474,15 @@ class RunTest {
   }
 
   @Test
+  void shouldSayWhyARunCannotBeDescribed() {
+    FakeWorld world = new FakeWorld(Flaw.UNREADABLE_BUILD);
+    assertThatThrownBy(() -> run(world, Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC))
+        .isInstanceOf(EnvironmentException.class)
+        .hasMessage("The build cannot be read.");
+    assertThat(store).isEmptyDirectory();
+  }
+
+  @Test
   void shouldNameTheSystemAndBeJudgedAlikeLater() {
     for (Flaw flaw : List.of(Flaw.NONE, Flaw.LOSES_MESSAGES, Flaw.DIES_AT_START)) {
       RunOutcome outcome =
