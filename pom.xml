@@ -343,6 +343,7 @@
             <!-- These JVMs end before the optimizing compiler pays. -->
             <argLine>@{argLine} ${jvm.flags} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <ordeal.home>${maven.multiModuleProjectDirectory}</ordeal.home>
               <rmq.logback.configurationFile>${maven.multiModuleProjectDirectory}/harness/cli/src/main/resources/org/ordeal/cli/no-client-log.xml</rmq.logback.configurationFile>

@@ -47,7 +47,7 @@ class KnossosTest {
     return knossos != null
         ? knossos
         : abort(
-            "Knossos is missing: build with -Pknossos, or name its class path in"
+            "Knossos is missing: build with -Pknossos -Dclojars.url=URL, or name its class path in"
                 + " ORDEAL_KNOSSOS_CLASSPATH");
   }
 

@@ -140,12 +140,20 @@ class ConsumptionCheckTest {
     assertThat(check(new LogHistory().sent("1.0", 0)).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"latency", "role"})
-  void shouldFindAnOffsetThatIsGoneAfterAHarmlessEvent(String event) {
+  @Test
+  void shouldFindAnOffsetThatIsGoneAfterAHarmlessFault() {
     LogHistory history =
         commit(new LogHistory().poll(0, "1.0", "1.1"), 2)
-            .nemesis(OperationType.INVOKE, event, "inject");
+            .nemesis(OperationType.INVOKE, "latency", "inject");
+    assertThat(check(asked(history, null)).counts()).containsOnlyKeys("group-offset-regression");
+  }
+
+  @Test
+  void shouldFindAnOffsetThatIsGoneAfterAReportOfARole() {
+    LogHistory history =
+        commit(new LogHistory().poll(0, "1.0", "1.1"), 2)
+            .nemesis(
+                OperationType.INFO, "role", Map.of("node", "n0", "group", "g0", "role", "leader"));
     assertThat(check(asked(history, null)).counts()).containsOnlyKeys("group-offset-regression");
   }
 }

@@ -90,10 +90,9 @@ final class SharedMachineRules implements Rule {
             .sorted(Comparator.comparing(port -> port != listen))
             .toList();
     if (!clashes.isEmpty()) {
-      Integer port =
-          clashes
-              .getFirst(); // One clash explains the others. Clients cannot tell two brokers of one
-                           // address and port apart, not in containers either.
+      // One clash explains the others.
+      Integer port = clashes.getFirst();
+      // Clients cannot tell two brokers of one address and port apart, not in containers either.
       Severity severity =
           port == listen && listen == other.listenPort()
               ? Severity.ERROR
