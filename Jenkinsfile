@@ -26,7 +26,7 @@ pipeline {
     stage('Build and test') {
       agent { label 'ordeal' }
       steps {
-        sh 'mvn -B -ntp verify'
+        sh 'mvn -B -ntp verify -Pintegration,chaos'
       }
       post {
         always {

@@ -78,6 +78,7 @@ class HistoriesDocumentTest {
         import org.ordeal.checks.CheckBudget;
         import org.ordeal.checks.linearizability.LinearizabilityCheck;
         import org.ordeal.history.*;
+        import org.ordeal.history.format.HistorySource;
 
         class Example {
           void run() throws IOException {
