@@ -121,42 +121,30 @@
             <artifactId>japicmp-maven-plugin</artifactId>
             <version>0.27.0</version>
             <configuration>
-              <oldVersion>
-                <file>
+              <oldVersions>
+                <configurationFile>
                   <path>${project.basedir}/../api/baseline.jar</path>
-                </file>
-              </oldVersion>
+                </configurationFile>
+              </oldVersions>
               <newVersions>
-                <newVersion>
-                  <file>
-                    <path>${project.build.directory}/lib/ordeal-history-${project.version}.jar</path>
-                  </file>
-                </newVersion>
-                <newVersion>
-                  <file>
-                    <path>${project.build.directory}/lib/ordeal-checks-${project.version}.jar</path>
-                  </file>
-                </newVersion>
-                <newVersion>
-                  <file>
-                    <path>${project.build.directory}/lib/ordeal-faults-${project.version}.jar</path>
-                  </file>
-                </newVersion>
-                <newVersion>
-                  <file>
-                    <path>${project.build.directory}/lib/ordeal-workloads-${project.version}.jar</path>
-                  </file>
-                </newVersion>
-                <newVersion>
-                  <file>
-                    <path>${project.build.directory}/lib/ordeal-model-${project.version}.jar</path>
-                  </file>
-                </newVersion>
-                <newVersion>
-                  <file>
-                    <path>${project.build.directory}/lib/ordeal-cluster-${project.version}.jar</path>
-                  </file>
-                </newVersion>
+                <configurationFile>
+                  <path>${project.build.directory}/lib/ordeal-history-${project.version}.jar</path>
+                </configurationFile>
+                <configurationFile>
+                  <path>${project.build.directory}/lib/ordeal-checks-${project.version}.jar</path>
+                </configurationFile>
+                <configurationFile>
+                  <path>${project.build.directory}/lib/ordeal-faults-${project.version}.jar</path>
+                </configurationFile>
+                <configurationFile>
+                  <path>${project.build.directory}/lib/ordeal-workloads-${project.version}.jar</path>
+                </configurationFile>
+                <configurationFile>
+                  <path>${project.build.directory}/lib/ordeal-model-${project.version}.jar</path>
+                </configurationFile>
+                <configurationFile>
+                  <path>${project.build.directory}/lib/ordeal-cluster-${project.version}.jar</path>
+                </configurationFile>
               </newVersions>
               <parameter>
                 <accessModifier>protected</accessModifier>
