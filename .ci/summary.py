@@ -21,11 +21,11 @@ def tier(report, name):
     return "chaos" if "ChaosIT" in name else "integration"
 
 
-def closes_gate(outcome, name):
+def closes_gate(outcome, name, why):
     if outcome == "skipped":
-        # Knossos is no dependency of the default build.
+        # Knossos is no dependency of the default build, and the full set of scenarios runs at night.
         allowed = ["KnossosTest", *os.environ.get("ORDEAL_CI_MAY_SKIP", "").split()]
-        return name.rpartition(".")[2] not in allowed
+        return name.rpartition(".")[2] not in allowed and "-Dordeal.scenarios=full" not in why
     # A scenario that broke a promise once has found a bug, whatever its second run showed.
     return outcome in ("failure", "error") or (outcome == "flakyFailure" and "Scenarios" in name)
 
@@ -45,7 +45,7 @@ for report in sorted(glob.glob("**/target/*-reports/TEST-*.xml", recursive=True)
         for outcome, words in OUTCOMES.items():
             for found in case.findall(outcome)[:1]:
                 line = f"[ci] {words} {name}.{case.get('name')}: {reason(found)}"
-                lines.append((closes_gate(outcome, name), line))
+                lines.append((closes_gate(outcome, name, reason(found)), line))
 
 print("[ci] tests: " + ", ".join(f"{name} {count}" for name, count in tests.items()))
 for _, line in sorted(lines):
