@@ -53,7 +53,8 @@
                 <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
                 <ORDEAL_BUILD>never</ORDEAL_BUILD>
               </environmentVariables>
-              <systemPropertyVariables>
+              <!-- Without ordeal.home: the example takes the release from its class path. -->
+              <systemPropertyVariables combine.self="override">
                 <ordeal.store>${project.build.directory}/store</ordeal.store>
                 <rocketmq.log.root>${project.build.directory}/client-logs</rocketmq.log.root>
               </systemPropertyVariables>
