@@ -11,6 +11,8 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ImpossibleException;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;

@@ -24,6 +24,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Unpromised;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;

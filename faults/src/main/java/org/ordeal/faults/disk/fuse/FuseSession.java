@@ -44,7 +44,7 @@ public final class FuseSession implements AutoCloseable {
   private static final int HANDLE_KILLPRIV_V2 = 1 << 28;
 
   /**
-   * Features requested from the kernel; not ASYNC_DIO (1 << 15): a direct write through libaio or
+   * Features requested from the kernel; not ASYNC_DIO (bit 15): a direct write through libaio or
    * io_uring would then be answered without the sync that O_DSYNC asks for.
    */
   private static final int WANTED =
