@@ -64,7 +64,7 @@ public final class OlderRuns {
     // Runs that do not say which faults may cost messages: all may.
     Promise promise =
         new Promise(
-            options.path("promiseKeeps").asBoolean(true),
+            options.required("promiseKeeps").asBoolean(),
             spec.requirement() == Requirement.NONE,
             options
                 .path("mayLoseTo")

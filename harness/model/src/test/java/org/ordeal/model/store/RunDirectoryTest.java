@@ -115,7 +115,8 @@ class RunDirectoryTest {
             "durability",
             """
         {"nameservers": ["a:9876"], "cluster": "c", "topic": "copy", "sentTopic": "t", "ledger": "/a",
-         "brokers": {"g0": ["b0", "b1"]}, "fileReservedTime": 48, "checks": ["ledger"]}
+         "brokers": {"g0": ["b0", "b1"]}, "fileReservedTime": 48, "checks": ["ledger"],
+         "promiseKeeps": true}
         """);
 
     assertThat(info.audit())
@@ -133,7 +134,14 @@ class RunDirectoryTest {
 
   @Test
   void shouldGuessNoChecksOfAnUnknownWorkload() throws IOException {
-    assertThat(older("of-a-plug-in", "{}").criteria().checks()).isEmpty();
+    assertThat(older("of-a-plug-in", "{\"promiseKeeps\": true}").criteria().checks()).isEmpty();
+  }
+
+  @Test
+  void shouldGuessNoPromiseOfAnOlderRun() {
+    assertThatThrownBy(() -> older("durability", "{}"))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("promiseKeeps");
   }
 
   @Test
