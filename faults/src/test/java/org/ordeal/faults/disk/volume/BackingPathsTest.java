@@ -68,6 +68,8 @@ class BackingPathsTest {
   void shouldCommitWhatIsInADirectoryThatWasMadeReadOnly() throws Exception {
     assumeThat(System.getProperty("user.name")).as("may become another user").isEqualTo("root");
     Files.setAttribute(directory, "unix:uid", NOBODY);
+    loadClassesBeside(Volume.class);
+    loadClassesBeside(SmallDisk.class);
     FutureTask<Void> work =
         new FutureTask<>(
             () -> {
@@ -87,6 +89,17 @@ class BackingPathsTest {
             });
     Thread.ofPlatform().start(work);
     work.get();
+  }
+
+  /** Loads them now, since the other user may have no right to read the checkout. */
+  private static void loadClassesBeside(Class<?> sample) throws Exception {
+    Path root = Path.of(sample.getProtectionDomain().getCodeSource().getLocation().toURI());
+    try (var files = Files.walk(root.resolve("org/ordeal/faults/disk"))) {
+      for (Path file : files.filter(one -> one.toString().endsWith(".class")).toList()) {
+        String name = root.relativize(file).toString().replace(".class", "").replace('/', '.');
+        Class.forName(name, false, sample.getClassLoader());
+      }
+    }
   }
 
   private void closeADirectory() throws IOException {
