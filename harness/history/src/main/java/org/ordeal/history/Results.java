@@ -13,6 +13,8 @@ import java.util.Set;
  * @param exitCode the exit code of the command that made it
  * @param reason cause and effect, in a sentence or a few
  * @param messages what became of the messages; their fields stand beside the others in the document
+ * @param obligations how everything that was acknowledged ended
+ * @param proven what each fault proved, in the order of {@code faults}
  * @param unrecovered nodes or groups that never came back after all faults were healed
  * @param unavailability per queue and, with key {@code "*"}, in all
  * @param checks by name
@@ -26,6 +28,8 @@ public record Results(
     int exitCode,
     String reason,
     @JsonUnwrapped MessageCounts messages,
+    Obligations obligations,
+    List<FaultProof> proven,
     List<String> unrecovered,
     List<Unavailability> unavailability,
     Map<String, CheckResult> checks,
@@ -43,6 +47,37 @@ public record Results(
     failures = failures == null ? List.of() : List.copyOf(failures);
     doubts = doubts == null ? List.of() : List.copyOf(doubts);
     notes = notes == null ? List.of() : List.copyOf(notes);
+    obligations = obligations == null ? Obligations.NONE : obligations;
+    proven = proven == null ? List.of() : List.copyOf(proven);
+  }
+
+  /** Makes results without obligations, which prove nothing. */
+  public Results(
+      Verdict verdict,
+      int exitCode,
+      String reason,
+      MessageCounts messages,
+      List<String> unrecovered,
+      List<Unavailability> unavailability,
+      Map<String, CheckResult> checks,
+      List<FaultRecord> faults,
+      List<Failure> failures,
+      List<Doubt> doubts,
+      List<Note> notes) {
+    this(
+        verdict,
+        exitCode,
+        reason,
+        messages,
+        Obligations.NONE,
+        List.of(),
+        unrecovered,
+        unavailability,
+        checks,
+        faults,
+        failures,
+        doubts,
+        notes);
   }
 
   /**
@@ -69,6 +104,8 @@ public record Results(
         code,
         reason,
         messages,
+        obligations,
+        proven,
         unrecovered,
         unavailability,
         checks,

@@ -1,0 +1,71 @@
+package org.ordeal.history;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * One fault as it happened, and what it proved. Immutable.
+ *
+ * @param fault name, such as {@code kill}
+ * @param number position in {@link Results#faults()}, from 0
+ * @param traits what the fault declared that it can do
+ * @param nodes the nodes that it hit
+ * @param groupSize brokers in the smallest group that it hit; if it hit no broker, in the smallest
+ *     of the cluster; 0 where the history tells no roles
+ * @param leaderChanged whether another broker took the lead of a group under it
+ * @param exposed the obligations that were opened just before or during the fault by the groups
+ *     that it hit, and every broken or waived one that is attributed to it
+ * @param verdict {@code fail} if a promise broke under this fault; {@code pass} if it was seen to
+ *     act and enough of the exposed obligations were met; otherwise {@code unknown}
+ * @param sentence what happened and what held, for people
+ */
+public record FaultProof(
+    String fault,
+    int number,
+    FaultTraits traits,
+    List<Hit> nodes,
+    int groupSize,
+    boolean leaderChanged,
+    Obligations exposed,
+    Verdict verdict,
+    String sentence) {
+
+  public FaultProof {
+    nodes = List.copyOf(nodes);
+  }
+
+  /**
+   * A node that a fault hit.
+   *
+   * @param group its broker group; empty for a node that is no broker, or whose role is not known
+   * @param role when the fault began
+   */
+  public record Hit(String node, String group, Role role) {}
+
+  /** The part of a node in its cluster. */
+  public enum Role {
+    LEADER,
+    FOLLOWER,
+    /** A broker that did not answer, or whose role the history does not tell. */
+    UNKNOWN,
+    /** A NameServer, a controller or a client. */
+    NO_BROKER;
+
+    /** Returns the spelling in documents, such as {@code no-broker}. */
+    @JsonValue
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Returns whether the fault hit a broker that led its group. */
+  public boolean hitLeader() {
+    return nodes.stream().anyMatch(hit -> hit.role == Role.LEADER);
+  }
+
+  /** Returns whether the fault hit a leader, and another broker took over. */
+  public boolean failedOver() {
+    return hitLeader() && leaderChanged;
+  }
+}

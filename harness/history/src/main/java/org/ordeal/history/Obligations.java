@@ -1,0 +1,130 @@
+package org.ordeal.history;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Numbers of obligations, by kind and by how they ended. Every acknowledgement in a history opens
+ * one obligation, and each ends in one state. Immutable.
+ *
+ * @param counts in order of kind, state and reason; equal ones are added up, and none is 0
+ */
+public record Obligations(@JsonValue List<Count> counts) {
+
+  /** No obligation. */
+  public static final Obligations NONE = new Obligations(List.of());
+
+  /** The thing that was acknowledged. */
+  public enum Kind {
+    /** Must be whole at its offset on every replica. */
+    SEND("message"),
+    /** Must be delivered, not before its time and within a bound after it. */
+    DELAYED_SEND("delayed message"),
+    /** Must be decided or asked about, and be visible if and only if it was committed. */
+    HALF_MESSAGE("half message"),
+    /** A group's offset must not go back behind it. */
+    OFFSET_COMMIT("offset commit"),
+    /** The message must not be popped again. */
+    POP_ACKNOWLEDGEMENT("acknowledged pop"),
+    /** The queue must not be given to another consumer at the same time. */
+    LOCK("lock"),
+    /** The topic or group must exist, or be gone, until the next change. */
+    NAME_CHANGE("topic or group change");
+
+    private final String noun;
+
+    Kind(String noun) {
+      this.noun = noun;
+    }
+
+    /** Returns whether the obligation is that of a message. */
+    public boolean isMessage() {
+      return this == SEND || this == DELAYED_SEND || this == HALF_MESSAGE;
+    }
+
+    /** Returns a number of them in words, such as {@code 3 half messages}. */
+    public String words(long count) {
+      return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** Returns the spelling in documents, such as {@code half-message}. */
+    @JsonValue
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** The end of an obligation. */
+  public enum State {
+    /** It was seen to hold. */
+    MET,
+    /** It was seen not to hold, and nothing permits that. */
+    BROKEN,
+    /** It did not hold, and a named fact permits that. */
+    WAIVED,
+    /** It ended by the broker's own rule, such as the retention time. */
+    EXPIRED,
+    /** Nothing in the history shows whether it held. */
+    UNTESTED;
+
+    /** Returns the spelling in documents, such as {@code met}. */
+    @JsonValue
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * Obligations that ended alike.
+   *
+   * @param reason the anomaly of those that are broken or waived, or why they are untested; may be
+   *     empty
+   */
+  public record Count(Kind kind, State state, String reason, long count) {}
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  public Obligations {
+    counts =
+        counts.stream()
+            .collect(
+                Collectors.toMap(
+                    one -> new Count(one.kind, one.state, one.reason, 0), Count::count, Long::sum))
+            .entrySet()
+            .stream()
+            .filter(sum -> sum.getValue() > 0)
+            .map(
+                sum ->
+                    new Count(
+                        sum.getKey().kind, sum.getKey().state, sum.getKey().reason, sum.getValue()))
+            .sorted(
+                Comparator.comparing(Count::kind)
+                    .thenComparing(Count::state)
+                    .thenComparing(Count::reason))
+            .toList();
+  }
+
+  /** Returns obligations of one kind that all ended alike. */
+  public static Obligations of(Kind kind, State state, long count) {
+    return new Obligations(List.of(new Count(kind, state, "", count)));
+  }
+
+  /** Returns the number of all obligations, which is that of the acknowledgements. */
+  public long opened() {
+    return counts.stream().mapToLong(Count::count).sum();
+  }
+
+  /** Returns the number of those that ended in a state. */
+  public long count(State state) {
+    return only(count -> count.state == state).opened();
+  }
+
+  /** Returns some of the obligations. */
+  public Obligations only(Predicate<Count> selected) {
+    return new Obligations(counts.stream().filter(selected).toList());
+  }
+}
