@@ -11,6 +11,7 @@ import org.ordeal.cluster.Port;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.Topology;
 
 /**
@@ -23,20 +24,19 @@ import org.ordeal.model.configuration.Topology;
  * @param ports the ports of each broker and NameServer, by name
  * @param plain whether peers and NameServers are written as addresses, for programs that cannot use
  *     a custom hosts file
- * @param slavesRefuseReads whether slaves refuse to be read unless they are told to serve, as
- *     Apache's do
+ * @param apache whether the brokers are Apache RocketMQ, which gets every {@link HarnessSetting}
  */
-record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseReads) {
+record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
 
-  BrokerProperties(ApachePorts ports, boolean slavesRefuseReads) {
-    this(ports, false, slavesRefuseReads);
+  BrokerProperties(ApachePorts ports, boolean apache) {
+    this(ports, false, apache);
   }
 
   /** Name of the cluster in every file. */
   static final String CLUSTER = "OrdealCluster";
 
   private static final String CONTROLLER_GROUP = "OrdealController";
-  private static final String COMMIT_LOG_FILE_BYTES = Integer.toString(64 << 20);
+
   private static final String CONTROLLER_FILE_BYTES = Integer.toString(16 << 20);
 
   /** Returns the properties of one broker, in the order in which they are written. */
@@ -67,12 +67,10 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean slavesRefuseRe
   Map<String, String> settings(ClusterSpec spec) {
     Map<String, String> settings = new TreeMap<>();
     settings.put("flushDiskType", spec.flush().property());
-    settings.put("mappedFileSizeCommitLog", COMMIT_LOG_FILE_BYTES);
-    // Writes go on although the disk of this machine is three quarters full.
-    settings.put("diskMaxUsedSpaceRatio", "95");
-    if (slavesRefuseReads) {
-      // The replicas are compared by reading each of them.
-      settings.put("slaveReadEnable", "true");
+    for (HarnessSetting setting : HarnessSetting.values()) {
+      if (apache || setting.need() == HarnessSetting.Need.MACHINE) {
+        settings.put(setting.key(), setting.value());
+      }
     }
     settings.putAll(spec.brokerProperties());
     return settings;
