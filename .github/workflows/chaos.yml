@@ -57,7 +57,7 @@ jobs:
         # 1 (a broken promise) and 2 (inconclusive) are verdicts: the gate weighs them.
         run: |
           code=0
-          ./ordeal matrix --system "$SYSTEM" --seeds "$SEEDS" --faults "$FAULTS" --shard "$SHARD/4" --dir "store/shard-$SHARD" || code=$?
+          ./ordeal matrix --system "$SYSTEM" --seeds "$SEEDS" --faults "$FAULTS" --full-load --shard "$SHARD/4" --dir "store/shard-$SHARD" || code=$?
           [ "$code" -le 2 ]
       - uses: actions/upload-artifact@v4
         if: always()

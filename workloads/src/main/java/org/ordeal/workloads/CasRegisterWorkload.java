@@ -46,7 +46,7 @@ public final class CasRegisterWorkload extends DescribedWorkload {
 
     Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(environment, load, random);
-      this.register = new QueueRegister(environment, bodyBytes(), load.sendTimeoutMillis());
+      this.register = new QueueRegister(environment, sizes(), load.sendTimeoutMillis());
       this.reads = options.share(READS, 0.4);
       this.cases = options.share(CASES, 0.3);
       this.values = options.whole(VALUES, 5);

@@ -4,6 +4,7 @@ import java.util.random.RandomGenerator;
 import org.ordeal.checks.delivery.DelayCheck;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.Readers;
 import org.ordeal.workloads.control.Layout;
@@ -51,7 +52,7 @@ final class DelayedProgram implements ClientProgram {
   @Override
   public void settle(Request.Drain drain) throws InterruptedException {
     Operations operations =
-        new Operations(environment, QueueTraffic.DEFAULT_BODY_BYTES, DEFAULT_TIMEOUT_MILLIS);
+        new Operations(environment, MessageSizes.exactly(1), DEFAULT_TIMEOUT_MILLIS);
     try (Readers _ =
         Readers.ofQueues(
             environment.recorder(),

@@ -56,7 +56,7 @@ public final class LogWorkload extends DescribedWorkload {
 
     Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(load, random);
-      this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
+      this.operations = new Operations(environment, sizes(), load.sendTimeoutMillis());
       this.ends = new AtomicLongArray(queues.size());
       this.reads = options.share(READS, 0.35);
       this.asks = options.share(ENDS, 0.15);

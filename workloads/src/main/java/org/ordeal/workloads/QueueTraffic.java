@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 
@@ -16,8 +17,11 @@ import org.ordeal.workloads.control.Request;
  */
 public abstract class QueueTraffic implements ClientProgram.Traffic {
 
-  /** Option: length of a message's body in bytes. */
+  /** Option: length of every message's body in bytes; without it, lengths are drawn. */
   static final String BODY_BYTES = "bodyBytes";
+
+  /** Option: the longest body that is drawn, in bytes. */
+  static final String MOST_BODY_BYTES = "mostBodyBytes";
 
   /** Option: which of the client nodes this is, from 0; background readers are shared out by it. */
   static final String CLIENT_INDEX = "clientIndex";
@@ -25,7 +29,8 @@ public abstract class QueueTraffic implements ClientProgram.Traffic {
   /** Option: how many client nodes there are. */
   static final String CLIENT_COUNT = "clientCount";
 
-  static final int DEFAULT_BODY_BYTES = 128;
+  /** For a cluster whose limit is not known, and which may be in use. */
+  private static final int CAUTIOUS_BODY_BYTES = 32 << 10;
 
   /** Load that was asked for. */
   protected final Request.Load load;
@@ -52,9 +57,16 @@ public abstract class QueueTraffic implements ClientProgram.Traffic {
     return Collections.nCopies(queues.size(), load.processesPerQueue());
   }
 
-  /** Length of a message's body. */
-  protected final int bodyBytes() {
-    return options.whole(BODY_BYTES, DEFAULT_BODY_BYTES);
+  /** Returns the lengths of the load's messages. */
+  protected final MessageSizes sizes() {
+    int fixed = options.whole(BODY_BYTES, 0);
+    return fixed > 0
+        ? MessageSizes.exactly(fixed)
+        : new MessageSizes(
+            1,
+            options.whole(MOST_BODY_BYTES, CAUTIOUS_BODY_BYTES),
+            load.ratePerSecond() * options.whole(CLIENT_COUNT, 1),
+            load.seed());
   }
 
   /**

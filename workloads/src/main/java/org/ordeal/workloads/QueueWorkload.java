@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.Readers;
 import org.ordeal.workloads.control.Layout;
@@ -68,7 +69,7 @@ public final class QueueWorkload extends DescribedWorkload {
       @Override
       public void settle(Request.Drain drain) throws InterruptedException {
         Operations operations =
-            new Operations(environment, QueueTraffic.DEFAULT_BODY_BYTES, SETTLE_TIMEOUT_MILLIS);
+            new Operations(environment, MessageSizes.exactly(1), SETTLE_TIMEOUT_MILLIS);
         List<Layout.Queue> queues = drain.layout().queues();
         try (Readers _ =
             Readers.ofQueues(

@@ -20,7 +20,7 @@ class SendTraffic extends QueueTraffic {
   SendTraffic(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
     super(load, random);
     this.environment = environment;
-    this.operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
+    this.operations = new Operations(environment, sizes(), load.sendTimeoutMillis());
   }
 
   @Override

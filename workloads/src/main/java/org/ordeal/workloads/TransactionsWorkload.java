@@ -79,7 +79,7 @@ public final class TransactionsWorkload extends DescribedWorkload {
               GROUP,
               "transactions-" + load.seed(),
               load.layout().topics(),
-              bodyBytes(),
+              sizes(),
               Math.toIntExact(load.sendTimeoutMillis()));
     }
 

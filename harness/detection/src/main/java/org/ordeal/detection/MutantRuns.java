@@ -53,7 +53,12 @@ public record MutantRuns(Path store, Trials trials) implements Benchmark.Runs {
                     .withProperties(scenario.properties()))
             .withLoad(
                 new RunSpec.Load(
-                    scenario.workload(), BLIND_TIME, scenario.rate(), scenario.clients(), shape))
+                    scenario.workload(),
+                    BLIND_TIME,
+                    scenario.rate(),
+                    scenario.clients(),
+                    shape,
+                    true))
             .withSeed(seed);
     return switch (mode) {
       case DIRECTED ->

@@ -269,7 +269,7 @@ final class Drainer {
   private static List<Object> pairs(List<MessageExt> messages, Layout.Queue queue) {
     List<Object> pairs = new ArrayList<>();
     for (MessageExt message : messages) {
-      pairs.add(List.of(message.getQueueOffset(), MessageBody.read(message, queue)));
+      pairs.add(List.of(message.getQueueOffset(), WholeMessage.read(message, queue)));
     }
     return pairs;
   }

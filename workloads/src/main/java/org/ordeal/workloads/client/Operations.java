@@ -30,18 +30,18 @@ public final class Operations {
   private static final long OTHER_REPLICA_MILLIS = 1_000;
 
   private final ClientEnvironment environment;
-  private final int bodyBytes;
+  private final MessageSizes sizes;
   private final long timeoutMillis;
 
   /**
    * Makes the operations of one load.
    *
-   * @param bodyBytes length of a message's body
+   * @param sizes lengths of the messages
    * @param timeoutMillis how long to wait for one answer
    */
-  public Operations(ClientEnvironment environment, int bodyBytes, long timeoutMillis) {
+  public Operations(ClientEnvironment environment, MessageSizes sizes, long timeoutMillis) {
     this.environment = environment;
-    this.bodyBytes = bodyBytes;
+    this.sizes = sizes;
     this.timeoutMillis = timeoutMillis;
   }
 
@@ -51,24 +51,22 @@ public final class Operations {
    * @return the offset, where it was acknowledged
    */
   public @Nullable Long send(RecordedProcess process, Layout.Queue queue) {
-    String value = process.uniqueValue();
-    byte[] body = MessageBody.of(value, bodyBytes);
+    return send(process, queue, process.uniqueValue());
+  }
+
+  private @Nullable Long send(RecordedProcess process, Layout.Queue queue, String value) {
+    Message message = sizes.message(value).to(queue.topic());
     process.invoke(LogOperations.SEND, queue.key(), null, value);
-    return complete(process, value, environment.sender().send(queue, body, timeoutMillis));
+    return complete(process, value, environment.sender().send(queue, message, timeoutMillis));
   }
 
   /**
-   * {@code send} of a fresh value that no other run uses either, and that is the message's key too;
-   * ok with {@code [offset, value]}.
+   * {@code send} of a fresh value that no other run uses either; ok with {@code [offset, value]}.
    *
    * @param mark prefix that only this run has, without colons
    */
   public void sendMarked(RecordedProcess process, Layout.Queue queue, String mark) {
-    String value = mark + process.uniqueValue();
-    Message message = new Message(queue.topic(), MessageBody.of(value, bodyBytes));
-    message.setKeys(value);
-    process.invoke(LogOperations.SEND, queue.key(), null, value);
-    complete(process, value, environment.sender().send(queue, message, timeoutMillis));
+    send(process, queue, mark + process.uniqueValue());
   }
 
   /**
@@ -80,14 +78,14 @@ public final class Operations {
   public void sendBatch(List<RecordedProcess> processes, Layout.Queue queue) {
     String batch = processes.getFirst().uniqueValue();
     List<String> values = new ArrayList<>();
-    List<byte[]> bodies = new ArrayList<>();
+    List<Message> messages = new ArrayList<>();
     for (RecordedProcess process : processes) {
       String value = BatchCheck.value(batch, values.size(), processes.size());
       values.add(value);
-      bodies.add(MessageBody.of(value, bodyBytes));
+      messages.add(sizes.inBatchOf(processes.size()).message(value).to(queue.topic()));
       process.invoke(LogOperations.SEND, queue.key(), null, value);
     }
-    Sender.Sent sent = environment.sender().sendBatch(queue, bodies, timeoutMillis);
+    Sender.Sent sent = environment.sender().sendBatch(queue, messages, timeoutMillis);
     Long first = sent.offset();
     for (int i = 0; i < values.size(); i++) {
       Long offset = first == null || first < 0 ? first : Long.valueOf(first + i);
@@ -140,7 +138,7 @@ public final class Operations {
   private void sendLater(
       RecordedProcess process, Layout.Queue queue, long delayMillis, Consumer<Message> delay) {
     String value = delayMillis + "ms-" + process.uniqueValue();
-    Message message = new Message(queue.topic(), MessageBody.of(value, bodyBytes));
+    Message message = sizes.message(value).to(queue.topic());
     delay.accept(message);
     process.invoke(LogOperations.SEND, queue.key(), null, value);
     Sender.Sent sent = environment.sender().send(queue, message, timeoutMillis);
@@ -194,7 +192,7 @@ public final class Operations {
       if (pulled.found() && !pulled.messages().isEmpty()) {
         MessageExt message = pulled.messages().getFirst();
         if (message.getQueueOffset() == offset) {
-          process.ok(node, List.of(offset, MessageBody.read(message, queue)));
+          process.ok(node, List.of(offset, WholeMessage.read(message, queue)));
         } else {
           process.fail(
               node, asked, "answered with the message at offset " + message.getQueueOffset());
@@ -328,7 +326,7 @@ public final class Operations {
       List<Object> pairs = new ArrayList<>();
       long next = offset;
       for (MessageExt message : pulled.messages()) {
-        pairs.add(List.of(message.getQueueOffset(), MessageBody.read(message, queue)));
+        pairs.add(List.of(message.getQueueOffset(), WholeMessage.read(message, queue)));
         next = Math.max(next, message.getQueueOffset() + 1);
       }
       process.ok(node, pairs);

@@ -43,8 +43,6 @@ public final class Sender implements AutoCloseable {
     // With the default of 30 s a fail-over looks as if it took 30 s.
     producer.setPollNameServerInterval(1_000);
     producer.setHeartbeatBrokerInterval(3_000);
-    // The padding of a large message would shrink to a few hundred bytes.
-    producer.setCompressMsgBodyOverHowmuch(Integer.MAX_VALUE);
     producer.setVipChannelEnabled(false);
     producer.setUseTLS(access.tls());
     registerHook();
@@ -69,21 +67,14 @@ public final class Sender implements AutoCloseable {
    * Sends one message.
    *
    * @param queue where to
-   * @param body its bytes
    * @param timeoutMillis how long to wait for the answer
    */
-  public Sent send(Layout.Queue queue, byte[] body, long timeoutMillis) {
-    return send(queue, new Message(queue.topic(), body), timeoutMillis);
-  }
-
-  /** Sends one message with whatever properties it has. */
-  Sent send(Layout.Queue queue, Message message, long timeoutMillis) {
+  public Sent send(Layout.Queue queue, Message message, long timeoutMillis) {
     return send(queue, target -> producer.send(message, target, timeoutMillis));
   }
 
   /** Sends messages as one batch; the offset is that of the first. */
-  Sent sendBatch(Layout.Queue queue, List<byte[]> bodies, long timeoutMillis) {
-    List<Message> batch = bodies.stream().map(body -> new Message(queue.topic(), body)).toList();
+  Sent sendBatch(Layout.Queue queue, List<Message> batch, long timeoutMillis) {
     return send(queue, target -> producer.send(batch, target, timeoutMillis));
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.route.QueueData;
@@ -200,7 +201,7 @@ final class TopicSetup {
       Sender.Sent sent =
           sender.send(
               new Layout.Queue(access.probeTopic(), group, access.probeQueue()),
-              MessageBody.of(Request.Probe.VALUE, 0),
+              new Message(access.probeTopic(), MessageBody.of(Request.Probe.VALUE, 0)),
               REQUEST_MILLIS);
       long took = System.nanoTime() - start;
       if (sent.outcome().kind() == Outcome.Kind.ACKNOWLEDGED) {

@@ -13,7 +13,7 @@ import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.slf4j.Logger;
@@ -92,7 +92,7 @@ public final class OrderlyConsumer implements AutoCloseable {
         new Layout.Queue(message.getTopic(), message.getBrokerName(), message.getQueueId());
     RecordedProcess process =
         processes.computeIfAbsent(queue, _ -> environment.recorder().newProcess());
-    String value = MessageBody.read(message, queue);
+    String value = WholeMessage.read(message, queue);
     List<Object> held = List.of(message.getQueueOffset(), value);
     process.invoke(DeliveryOperations.CONSUME, queue.key(), null, held);
     LockSupport.parkNanos(value.hashCode() % LONG_WORK_EVERY == 1 ? LONG_WORK_NANOS : WORK_NANOS);

@@ -23,8 +23,8 @@ import org.apache.rocketmq.remoting.protocol.header.PopMessageRequestHeader;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.MessageBody;
 import org.ordeal.workloads.client.Outcomes;
+import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
@@ -136,7 +136,7 @@ public final class PopConsumer {
     receipt.setQueueId(ExtraInfoUtil.getQueueId(parts));
     receipt.setOffset(ExtraInfoUtil.getQueueOffset(parts));
     receipt.setExtraInfo(proof);
-    String value = MessageBody.read(message.getBody());
+    String value = WholeMessage.read(message);
     return new Popped(
         value, receipt, message.getReconsumeTimes() == 0 && value.hashCode() % LEAVE_EVERY == 0);
   }

@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DisplacementCheck;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.client.Outcome;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
@@ -38,7 +39,7 @@ public final class QueueRegister {
   private static final long REPLAY_MILLIS = 20_000;
 
   private final ClientEnvironment environment;
-  private final int bodyBytes;
+  private final MessageSizes sizes;
   private final long timeoutMillis;
   private final Map<Layout.Queue, Reader> readers = new ConcurrentHashMap<>();
 
@@ -50,12 +51,12 @@ public final class QueueRegister {
   /**
    * Makes the operations of one load.
    *
-   * @param bodyBytes length of a message's body
+   * @param sizes lengths of the messages
    * @param timeoutMillis how long to wait for one acknowledgement
    */
-  public QueueRegister(ClientEnvironment environment, int bodyBytes, long timeoutMillis) {
+  public QueueRegister(ClientEnvironment environment, MessageSizes sizes, long timeoutMillis) {
     this.environment = environment;
-    this.bodyBytes = bodyBytes;
+    this.sizes = sizes;
     this.timeoutMillis = timeoutMillis;
   }
 
@@ -99,7 +100,9 @@ public final class QueueRegister {
     Reader reader = readers.computeIfAbsent(queue, _ -> new Reader());
     await(reader, command.id());
     Sender.Sent sent =
-        environment.sender().send(queue, MessageBody.of(command.text(), bodyBytes), timeoutMillis);
+        environment
+            .sender()
+            .send(queue, sizes.message(command.text()).to(queue.topic()), timeoutMillis);
     Outcome outcome = sent.outcome();
     Long offset = sent.offset();
     if (outcome.kind() == Outcome.Kind.FAILED) {
@@ -185,7 +188,7 @@ public final class QueueRegister {
                   .pull(master, queue, reader.replay.next(), BrokerWire.PULL_MESSAGES, PULL_MILLIS);
           for (MessageExt message : pulled.messages()) {
             if (message.getQueueOffset() == reader.replay.next()) {
-              reader.replay.apply(message.getQueueOffset(), MessageBody.read(message, queue));
+              reader.replay.apply(message.getQueueOffset(), WholeMessage.read(message, queue));
             }
           }
           if (!pulled.messages().isEmpty()) {

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.LogOperations;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.client.Outcomes;
+import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**
@@ -66,7 +67,7 @@ public final class TransactionSender implements AutoCloseable {
   private final ReentrantLock answering = new ReentrantLock();
   private final RecordedProcess answers;
   private final Set<String> topics;
-  private final int bodyBytes;
+  private final MessageSizes sizes;
 
   /** One transaction under way, handed through the client to its listener. */
   private record Attempt(RecordedProcess process, String topic, String value, Fate fate) {}
@@ -83,11 +84,11 @@ public final class TransactionSender implements AutoCloseable {
       String group,
       String name,
       Collection<String> topics,
-      int bodyBytes,
+      MessageSizes sizes,
       int timeoutMillis)
       throws MQClientException {
     this.topics = Set.copyOf(topics);
-    this.bodyBytes = bodyBytes;
+    this.sizes = sizes;
     this.answers = environment.recorder().newProcess();
     producer = new TransactionMQProducer(group);
     producer.setInstanceName(
@@ -98,7 +99,6 @@ public final class TransactionSender implements AutoCloseable {
     producer.setRetryAnotherBrokerWhenNotStoreOK(false);
     producer.setPollNameServerInterval(1_000);
     producer.setHeartbeatBrokerInterval(1_000);
-    producer.setCompressMsgBodyOverHowmuch(Integer.MAX_VALUE); // as in Sender
     producer.setVipChannelEnabled(false);
     producer.setUseTLS(false);
     producer.setTransactionListener(new Listener());
@@ -112,9 +112,7 @@ public final class TransactionSender implements AutoCloseable {
     Attempt attempt = new Attempt(process, topic, value, fate);
     SendResult result;
     try {
-      result =
-          producer.sendMessageInTransaction(
-              new Message(topic, MessageBody.of(value, bodyBytes)), attempt);
+      result = producer.sendMessageInTransaction(sizes.message(value).to(topic), attempt);
     } catch (MQClientException e) {
       if (process.isOpen()) {
         Outcomes.complete(process, null, value, e);
@@ -145,7 +143,7 @@ public final class TransactionSender implements AutoCloseable {
 
     @Override
     public LocalTransactionState checkLocalTransaction(MessageExt message) {
-      String value = MessageBody.read(message.getBody());
+      String value = WholeMessage.read(message);
       Fate fate = Fate.of(value);
       String decision = fate == null ? DeliveryOperations.LATER : fate.decision();
       if (!topics.contains(message.getTopic())) {

@@ -121,7 +121,8 @@ class OperationsTest {
   @Test
   void shouldTellAConsumerThatItsPollOrCommitWasRefused() throws Exception {
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime(), 4096)) {
-      Operations operations = new Operations(environment(recorder), 100, 10_000);
+      Operations operations =
+          new Operations(environment(recorder), MessageSizes.exactly(100), 10_000);
       assertThat(operations.tryPoll(recorder.newProcess(), QUEUE, 7)).isEqualTo(-1);
       assertThat(operations.poll(recorder.newProcess(), QUEUE, 7)).isEqualTo(7);
       assertThat(operations.commit(recorder.newProcess(), QUEUE, "g", 7)).isFalse();
@@ -176,7 +177,8 @@ class OperationsTest {
   /** Asks once; the completion that was recorded. */
   private Operation maxOffset() throws IOException, InterruptedException {
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime(), 4096)) {
-      new Operations(environment(recorder), 100, 10_000).maxOffset(recorder.newProcess(), QUEUE);
+      new Operations(environment(recorder), MessageSizes.exactly(100), 10_000)
+          .maxOffset(recorder.newProcess(), QUEUE);
     }
     var operations = HistoryMerge.open(List.of(directory), Collections.emptyIterator());
     operations.next();

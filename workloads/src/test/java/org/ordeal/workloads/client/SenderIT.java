@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
@@ -59,18 +60,17 @@ class SenderIT {
     threads.shutdownNow();
   }
 
-  /** Apache's client compresses from 4 KiB on, and padding shrinks to almost nothing. */
-  @ParameterizedTest
-  @ValueSource(ints = {128, 4_096, 1_000_000})
-  void shouldSendAsManyBytesAsWereAskedFor(int bytes) throws Exception {
-    assertThat(send(ClusterAccess.OWN, bytes).getBody().length).isEqualTo(bytes);
+  @Test
+  void shouldCompressFromFourKibibytesOnAsTheClientDoesByDefault() throws Exception {
+    assertThat(send(ClusterAccess.OWN, 4_095).getBody()).hasSize(4_095);
+    assertThat(send(ClusterAccess.OWN, 4_096).getBody().length).isNotEqualTo(4_096);
   }
 
   @Test
   void shouldNameTheNodeThatTheProducerAddressedAndNoneWithoutARoute() throws Exception {
     try (Sender sender = new Sender("c0", List.of(address()))) {
       Layout.Queue queue = new Layout.Queue("t0", "g0", 0);
-      byte[] body = MessageBody.of("a", 128);
+      Message body = new WholeMessage("a", 128).to("t0");
       assertThat(sender.send(queue, body, PATIENCE_MILLIS).node()).isEqualTo("127.0.0.1");
       assertThat(sender.send(new Layout.Queue("t0", "g1", 0), body, PATIENCE_MILLIS).node())
           .isNull();
@@ -117,7 +117,8 @@ class SenderIT {
 
   private RemotingCommand send(ClusterAccess access, int bytes) throws Exception {
     try (Sender sender = new Sender("c0", List.of(address()), access)) {
-      sender.send(new Layout.Queue("t0", "g0", 0), MessageBody.of("a", bytes), PATIENCE_MILLIS);
+      sender.send(
+          new Layout.Queue("t0", "g0", 0), new WholeMessage("a", bytes).to("t0"), PATIENCE_MILLIS);
     }
     return requests.take();
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.features.RegisterReplay.Command;
 import org.ordeal.workloads.features.RegisterReplay.Outcome;
 
@@ -42,7 +42,7 @@ class RegisterReplayTest {
 
   @Test
   void shouldPassOverWhatIsNoCommand() {
-    replay.apply(0, MessageBody.CORRUPT + "12 bytes");
+    replay.apply(0, WholeMessage.CORRUPT + "12 bytes");
     replay.apply(1, "12.3");
 
     assertThat(replay.next()).isEqualTo(2);

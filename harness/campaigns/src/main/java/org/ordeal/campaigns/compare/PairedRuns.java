@@ -76,7 +76,8 @@ public record PairedRuns(RunSpec before, RunSpec after, int pairs, double margin
    * Plans a run with the faults of its pair: as long as the system that reacts later needs them.
    */
   RunPlan plan(boolean isAfter, long seed, @Nullable Integer rate) {
-    RunPlan own = Trials.plan((isAfter ? after : before).withSeed(seed).withRate(rate));
+    RunPlan own =
+        Trials.plan((isAfter ? after : before).withSeed(seed).withRate(rate).withFullLoad(true));
     Schedule other = Trials.plan((isAfter ? before : after).withSeed(seed)).schedule();
     return other.durationMillis() <= own.schedule().durationMillis()
         ? own

@@ -37,13 +37,13 @@ public final class ConfigurationGuide {
       - When one member of a `dledger` group loses power, it is drawn from the seed and need not be the master. The others are [made to lag](faults/disk.md#lagging-replicas-in-the-matrix), so that test is harder than in other lines.
       - *Hardened* [settings](configuration.md#defaults-and-hardened-settings) (`inSyncReplicas=2`; with controllers `allAckInSyncStateSet=true` and `minInSyncReplicas=2`) acknowledge a message when two brokers have it.
       - *Carries* is what the cluster took before the faults, on the machine that measured: the median of short warm-ups, which scatter widely, without fault disks if there are such runs. Heed only large differences between lines.
-      - *99 %* of the sends were answered within this time before the faults, at the run's load: by default half of what the cluster carries, or less.
+      - *99 %* of the sends were answered within this time before the faults, at the run's load: with `--full-load` half of what the cluster carries, or less.
       - *Outage* is the longest time in which no queue could be written while a broker was killed, but not its controller too. Other faults can cause longer ones.
       - *Runs* counts those of the whole line.
 
       ## Measured
 
-      By `ordeal matrix`, and written by `ordeal matrix --page`; see [the matrix](matrix.md).
+      By `ordeal matrix --full-load`, and written by `ordeal matrix --page`; see [the matrix](matrix.md).
 
       """;
 

@@ -51,7 +51,8 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
             settings.label(),
             common.load().workload(),
             common.load().time(),
-            Objects.toString(common.load().rate(), "of the workload"),
+            Objects.toString(
+                common.load().rate(), common.load().full() ? "of the workload" : "modest"),
             common.faults().recovery(),
             common.cluster().runtime(),
             version,

@@ -15,6 +15,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -70,9 +71,15 @@ public final class RunOptions {
       names = "--rate",
       paramLabel = "N",
       description =
-          "Operations a second, all clients together. Default: half of what the cluster carries in a"
-              + " warm-up, at most the workload's own rate.")
+          "Operations a second, all clients together. Default: " + RunPlan.MODEST_RATE + ".")
   public @Nullable Integer rate;
+
+  @Option(
+      names = "--full-load",
+      description =
+          "Without --rate: measure in a warm-up what the cluster carries, and send half of that."
+              + " Finds races that a modest load misses.")
+  boolean fullLoad;
 
   @Option(
       names = "--clients",
@@ -95,7 +102,8 @@ public final class RunOptions {
   @Option(
       names = "--message-size",
       paramLabel = "BYTES",
-      description = "Length of a message's body. Default: 128.")
+      description =
+          "Length of every message's body. Default: mostly short, a few up to the broker's limit.")
   @Nullable Integer messageBytes;
 
   @Option(
@@ -182,7 +190,7 @@ public final class RunOptions {
             runtime,
             properties),
         new RunSpec.Load(
-            workload, time, rate, clients, new LoadShape(topics, queues, messageBytes)),
+            workload, time, rate, clients, new LoadShape(topics, queues, messageBytes), fullLoad),
         new RunSpec.Faults(requests, given, recovery),
         require,
         drawn);

@@ -123,6 +123,11 @@ public final class MatrixCommand extends Subcommand {
   private @Nullable Integer rate;
 
   @Option(
+      names = "--full-load",
+      description = "Without --rate: measure what each cluster carries, and send half of that.")
+  private boolean fullLoad;
+
+  @Option(
       names = "--hardened",
       description =
           "Acknowledge a message only when two brokers have it; see 'ordeal run --help'. Default: the system's"
@@ -213,6 +218,7 @@ public final class MatrixCommand extends Subcommand {
             .withCluster(usual.cluster().withRuntime(runtime))
             .withTime(time)
             .withRate(rate)
+            .withFullLoad(fullLoad)
             .withRecovery(recovery);
     MatrixTrials matrix =
         new MatrixTrials(common, new MatrixSettings(hardened, properties), directory);

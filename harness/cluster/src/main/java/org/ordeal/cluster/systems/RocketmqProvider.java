@@ -17,12 +17,19 @@ import org.ordeal.model.failure.UsageException;
 /** {@code rocketmq:<version>}: a release of Apache RocketMQ from Maven Central. */
 public final class RocketmqProvider implements SystemProvider {
 
+  /** The newest release that Ordeal was tested with. */
+  private static final String NEWEST = "5.5.1";
+
   private static final String GROUP = "org.apache.rocketmq:";
   private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z][0-9A-Za-z.\\-]*");
 
   /** Returns the name of the system that is a release, such as {@code 5.5.0}. */
   public static String nameOf(String release) {
     return "rocketmq:" + release;
+  }
+
+  private static String version(String argument) {
+    return argument.isEmpty() ? NEWEST : argument;
   }
 
   @Override
@@ -32,28 +39,30 @@ public final class RocketmqProvider implements SystemProvider {
 
   @Override
   public String description() {
-    return "a release of Apache RocketMQ, from Maven Central";
+    return "a release of Apache RocketMQ, from Maven Central; without a version " + NEWEST;
   }
 
   @Override
   public List<String> known() {
-    return Stream.of("4.9.7", "5.1.0", "5.1.1", "5.1.4", "5.2.0", "5.3.3", "5.4.0", "5.5.0")
+    return Stream.of("4.9.7", "5.1.0", "5.1.1", "5.1.4", "5.2.0", "5.3.3", "5.4.0", "5.5.0", NEWEST)
         .map(version -> scheme() + ":" + version)
         .toList();
   }
 
   @Override
   public Optional<SystemUnderTest> outline(String argument) {
-    return Optional.of(new ApacheSystem(scheme() + ":" + argument, "", List.of()));
+    return Optional.of(new ApacheSystem(nameOf(version(argument)), "", List.of()));
   }
 
   @Override
-  public SystemTraits traits(String version) {
+  public SystemTraits traits(String argument) {
+    String version = version(argument);
     return SystemTraits.apache("Apache RocketMQ " + version, version);
   }
 
   @Override
-  public SystemUnderTest resolve(String version, Consumer<String> progress) {
+  public SystemUnderTest resolve(String argument, Consumer<String> progress) {
+    String version = version(argument);
     if (!VERSION.matcher(version).matches()) {
       throw new UsageException(
           "The system 'rocketmq:%s' has no version that could exist. Known: %s."

@@ -65,7 +65,7 @@ final class NodeClient implements AuditClient {
 
     Sends(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(load, random);
-      operations = new Operations(environment, bodyBytes(), load.sendTimeoutMillis());
+      operations = new Operations(environment, sizes(), load.sendTimeoutMillis());
       mark = String.valueOf(load.options().get(MARK));
     }
 

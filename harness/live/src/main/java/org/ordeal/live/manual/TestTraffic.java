@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.EnvironmentException;
@@ -192,7 +193,10 @@ final class TestTraffic implements AutoCloseable {
     Layout.Queue queue = queues.get(number % queues.size());
     Outcome outcome =
         sender
-            .send(queue, (BODY + number).getBytes(StandardCharsets.UTF_8), TIMEOUT_MILLIS)
+            .send(
+                queue,
+                new Message(queue.topic(), (BODY + number).getBytes(StandardCharsets.UTF_8)),
+                TIMEOUT_MILLIS)
             .outcome();
     double millis = (System.nanoTime() - intendedNanos) / 1e6;
     synchronized (this) {

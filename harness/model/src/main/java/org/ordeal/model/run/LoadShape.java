@@ -10,7 +10,7 @@ import org.ordeal.model.failure.UsageException;
  *
  * @param topics 1 to 16; null for the workload's own
  * @param queues of each topic in each broker group, 1 to 16; null for the workload's own
- * @param messageBytes length of a message's body, 64 to 4,000,000; null for the workload's own
+ * @param messageBytes length of a message's body, 64 to 4,000,000; null for drawn lengths
  */
 public record LoadShape(
     @Nullable Integer topics, @Nullable Integer queues, @Nullable Integer messageBytes) {
@@ -42,8 +42,25 @@ public record LoadShape(
     }
   }
 
-  /** Returns the options that tell a workload the length of its messages. */
-  public Map<String, Object> workloadOptions() {
-    return messageBytes == null ? Map.of() : Map.of("bodyBytes", messageBytes);
+  /**
+   * Returns the options that tell a workload the length of its messages.
+   *
+   * @param broker the settings of the brokers, which limit the lengths that are drawn
+   */
+  public Map<String, Object> workloadOptions(Map<String, String> broker) {
+    if (messageBytes != null) {
+      return Map.of("bodyBytes", messageBytes);
+    }
+    long limit =
+        Math.min(
+            number(broker, "maxMessageSize", 4 << 20),
+            number(broker, "mappedFileSizeCommitLog", 1 << 30) / 4);
+    // The rest is for properties, and for what compression adds to random bytes.
+    return Map.of("mostBodyBytes", Math.clamp(limit - limit / 16, LEAST_BYTES, MOST_BYTES));
+  }
+
+  private static long number(Map<String, String> settings, String key, long otherwise) {
+    String text = settings.getOrDefault(key, "").strip();
+    return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : otherwise;
   }
 }

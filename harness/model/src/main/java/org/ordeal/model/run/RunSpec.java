@@ -71,15 +71,19 @@ public record RunSpec(
   }
 
   public RunSpec withTime(Duration time) {
-    return withLoad(new Load(load.workload, time, load.rate, load.clients, load.shape));
+    return withLoad(new Load(load.workload, time, load.rate, load.clients, load.shape, load.full));
   }
 
   public RunSpec withRate(@Nullable Integer rate) {
-    return withLoad(new Load(load.workload, load.time, rate, load.clients, load.shape));
+    return withLoad(new Load(load.workload, load.time, rate, load.clients, load.shape, load.full));
+  }
+
+  public RunSpec withFullLoad(boolean full) {
+    return withLoad(new Load(load.workload, load.time, load.rate, load.clients, load.shape, full));
   }
 
   public RunSpec withClients(@Nullable Integer clients) {
-    return withLoad(new Load(load.workload, load.time, load.rate, clients, load.shape));
+    return withLoad(new Load(load.workload, load.time, load.rate, clients, load.shape, load.full));
   }
 
   /**
@@ -128,15 +132,29 @@ public record RunSpec(
    * The work of the clients.
    *
    * @param time length of the load; a schedule has its own
-   * @param rate operations a second, all clients together; null for what the cluster carries
+   * @param rate operations a second, all clients together; null to leave it to {@code full}
    * @param clients client nodes; null for the workload's own number
+   * @param full whether a load without a rate is half of what the cluster carries in a warm-up,
+   *     rather than a modest one
    */
   public record Load(
       String workload,
       @JsonProperty("timeMillis") Duration time,
       @Nullable Integer rate,
       @Nullable Integer clients,
-      LoadShape shape) {}
+      LoadShape shape,
+      boolean full) {
+
+    /** Creates a load without a warm-up. */
+    public Load(
+        String workload,
+        Duration time,
+        @Nullable Integer rate,
+        @Nullable Integer clients,
+        LoadShape shape) {
+      this(workload, time, rate, clients, shape, false);
+    }
+  }
 
   /**
    * The faults of a run.

@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 import org.ordeal.workloads.client.MessageBody;
 
 /**
- * Looks for messages in the files of a node, whatever their format: each has a {@link MessageBody}.
- * What a log holds but no node returns is unreadable, not lost.
+ * Looks for messages in the files of a node, whatever their format: each has the head of its {@link
+ * MessageBody} as a key, also where the body is compressed or short. What a log holds but no node
+ * returns is unreadable, not lost.
  *
  * <p>Bytes behind the end of a truncated log are not messages. Each broker has its own format, so
  * the end is found by a marker: before each drain a probe is appended to the log of every group,

@@ -41,8 +41,8 @@ import org.ordeal.workloads.control.Layout;
  * @param spec the cluster that is wanted
  * @param schedule the faults
  * @param promise whether losses are failures
- * @param ratePerSecond operations a second, all clients together; where the request names none, the
- *     most that a warm-up may choose
+ * @param ratePerSecond operations a second, all clients together; for a full load, the most that a
+ *     warm-up may choose
  * @param needs what the faults need
  */
 public record RunPlan(
@@ -53,6 +53,9 @@ public record RunPlan(
     Promise promise,
     double ratePerSecond,
     FaultNeeds needs) {
+
+  /** Operations a second that a cluster carries without a warm-up, also on two processors. */
+  public static final int MODEST_RATE = 100;
 
   /** A bound on what is asked of the clients; the recorder keeps up with a tenth of it. */
   private static final int MOST_RATE = 1_000_000;
@@ -127,8 +130,16 @@ public record RunPlan(
         spec,
         schedule,
         Promises.required(request.requirement(), documented),
-        request.load().rate() == null ? workload.defaults().ratePerSecond() : request.load().rate(),
+        rate(request.load(), workload),
         FaultNeeds.of(schedule, catalogue));
+  }
+
+  private static double rate(RunSpec.Load load, Workload workload) {
+    if (load.rate() != null) {
+      return load.rate();
+    }
+    double most = workload.defaults().ratePerSecond();
+    return load.full() ? most : Math.min(most, MODEST_RATE);
   }
 
   private static Schedule draw(

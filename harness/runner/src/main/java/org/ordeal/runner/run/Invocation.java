@@ -43,6 +43,9 @@ public record Invocation(List<String> command, Path store) {
     option(words, "--nameservers", cluster.nameServers());
     option(words, "--clients", load.clients());
     option(words, "--rate", load.rate());
+    if (load.full() && load.rate() == null) {
+      words.add("--full-load");
+    }
     option(words, "--topics", load.shape().topics());
     option(words, "--queues", load.shape().queues());
     option(words, "--message-size", load.shape().messageBytes());

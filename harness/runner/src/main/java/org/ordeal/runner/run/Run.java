@@ -362,7 +362,7 @@ public final class Run {
               defaults.processesPerQueue(),
               start,
               plan.schedule().durationMillis() + Overtime.mostMillis(plan.schedule()),
-              plan.request().load().shape().workloadOptions());
+              plan.request().load().shape().workloadOptions(plan.spec().brokerProperties()));
       fleet.start(order);
       nemesis.start(start);
       watch(cluster, fleet, nemesis, events, start);

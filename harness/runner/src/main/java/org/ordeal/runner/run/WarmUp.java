@@ -11,10 +11,10 @@ import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.control.Layout;
 
 /**
- * Finds a rate for a load without a given rate: warms the cluster up with the workload itself until
- * its latency is steady, and takes half of what it carried then, at most the workload's own rate.
- * On a saturated cluster a fault shows little: messages wait in queues of their own, and a leader
- * may be too busy to say that it leads.
+ * Finds a rate for a full load: warms the cluster up with the workload itself until its latency is
+ * steady, and takes half of what it carried then, at most the workload's own rate. On a saturated
+ * cluster a fault shows little: messages wait in queues of their own, and a leader may be too busy
+ * to say that it leads.
  */
 public final class WarmUp {
 
@@ -57,10 +57,11 @@ public final class WarmUp {
    */
   double rate(RunDirectory run, Layout layout, Duration setUpBound)
       throws IOException, InterruptedException {
-    boolean given = plan.request().load().rate() != null;
+    boolean given = plan.request().load().rate() != null || !plan.request().load().full();
     // The rate of a recorded run was carried by warm JVMs, and would saturate cold ones.
     boolean recorded =
-        plan.schedule().faults().stream().anyMatch(entry -> !entry.roles().isEmpty());
+        plan.ratePerSecond() > RunPlan.MODEST_RATE
+            && plan.schedule().faults().stream().anyMatch(entry -> !entry.roles().isEmpty());
     if (given && !recorded) {
       return plan.ratePerSecond();
     }
@@ -123,7 +124,7 @@ public final class WarmUp {
             Math.min(PROCESSES_PER_QUEUE, defaults.processesPerQueue()),
             clock.nanos(),
             LONGEST.toMillis(),
-            plan.request().load().shape().workloadOptions()));
+            plan.request().load().shape().workloadOptions(plan.spec().brokerProperties())));
     SteadyRate rate = new SteadyRate();
     long end = clock.nanos() + LONGEST.toNanos();
     while (!rate.steady() && clock.nanos() < end) {

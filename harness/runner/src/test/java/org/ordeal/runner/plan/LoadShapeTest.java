@@ -35,9 +35,14 @@ class LoadShapeTest {
     assertThat(layout(shape).topics()).hasSize(3);
     assertThat(layout(shape).queuesPerGroup())
         .isEqualTo(layout(LoadShape.DEFAULT).queuesPerGroup());
-    assertThat(shape.workloadOptions()).isEqualTo(Map.of("bodyBytes", 4096));
+    assertThat(shape.workloadOptions(Map.of())).isEqualTo(Map.of("bodyBytes", 4096));
     assertThat(layout(new LoadShape(2, 3, null)).queues()).hasSize(6);
-    assertThat(LoadShape.DEFAULT.workloadOptions()).isEmpty();
+    assertThat(LoadShape.DEFAULT.workloadOptions(Map.of()))
+        .isEqualTo(Map.of("mostBodyBytes", 3_932_160));
+    assertThat(LoadShape.DEFAULT.workloadOptions(Map.of("maxMessageSize", "65536")))
+        .isEqualTo(Map.of("mostBodyBytes", 61_440));
+    assertThat(LoadShape.DEFAULT.workloadOptions(Map.of("mappedFileSizeCommitLog", "65536")))
+        .isEqualTo(Map.of("mostBodyBytes", 15_360));
   }
 
   @Test

@@ -108,18 +108,38 @@ class RunTest {
   }
 
   @Test
-  void shouldLoadHalfOfWhatTheClusterCarriesWhereNobodySetsARate() throws Exception {
+  void shouldLoadHalfOfWhatTheClusterCarriesUnderAFullLoad() throws Exception {
     FakeWorld world = new FakeWorld(Flaw.NONE);
     RunSpec unrated =
         request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, null);
     RunOutcome outcome =
-        runWith(world, Conduct.TAKES, unrated, Progress.silent(), new Interruption());
+        runWith(
+            world,
+            Conduct.TAKES,
+            unrated.withFullLoad(true),
+            Progress.silent(),
+            new Interruption());
 
     assertThat(outcome.results().verdict()).isEqualTo(Verdict.PASS);
     assertThat(world.ratePerSecond).isBetween(199.0, 201.0);
     RunInfo info = outcome.directory().info();
     assertThat(info.spec().load().rate()).isEqualTo((int) world.ratePerSecond);
     assertThat(info.setup().carriedPerSecond()).isNotNull();
+  }
+
+  @Test
+  void shouldLoadModestlyWithoutAWarmUpWhereNobodySetsARate() throws Exception {
+    FakeWorld world = new FakeWorld(Flaw.NONE);
+    RunSpec unrated =
+        request("durability", Topology.DLEDGER, Flush.SYNC, KILL, Requirement.DOCUMENTED, null);
+    RunInfo info =
+        runWith(world, Conduct.TAKES, unrated, Progress.silent(), new Interruption())
+            .directory()
+            .info();
+
+    assertThat(world.ratePerSecond).isEqualTo(100);
+    assertThat(info.spec().load().rate()).isEqualTo(100);
+    assertThat(info.setup().carriedPerSecond()).isNull();
   }
 
   @Test

@@ -1,0 +1,181 @@
+package org.ordeal.workloads.client;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Request;
+
+/**
+ * A message whose body, tag, keys, flag and properties all follow from its value and length, so
+ * that a reader can compare them all and needs to know nothing of the run. Immutable.
+ *
+ * <p>The keys are the value and the head of the {@link MessageBody}. A body may be shorter than its
+ * head, or compressed; the keys name the message all the same, also in a broker's files.
+ *
+ * @param value unique, without colons and white space
+ * @param bytes length of the body, at least 1
+ */
+public record WholeMessage(String value, int bytes) {
+
+  /** Every message has one of these tags. Brokers filter by hash codes, which have both signs. */
+  public static final List<String> TAGS = List.of("A", "shipped", "refunded", "已付款");
+
+  /** Prefix of what {@code read} returns for a damaged message. */
+  public static final String CORRUPT = "corrupt:";
+
+  /** Prefix of what {@code read} returns for a message of another queue. */
+  static final String MISPLACED = "misplaced:";
+
+  /** Prefix of the names of our properties. Brokers and clients add others. */
+  private static final String PROPERTY = "ordeal_";
+
+  private static final String LETTERS = "abcXYZ019 =:;,\"\\{}é单";
+  private static final Pattern HEAD =
+      Pattern.compile(MessageBody.MAGIC + "([^:\\s]+):[0-9a-f]{8}:(0[0-9a-f]{7}):");
+
+  public WholeMessage {
+    if (bytes < 1 || value.isEmpty() || value.chars().anyMatch(c -> c == ':' || c <= ' ')) {
+      throw new IllegalArgumentException(
+          "A message needs a value without colons and white space, and a body; not '%s' and %d bytes."
+              .formatted(value, bytes));
+    }
+  }
+
+  /** Returns the body, before any compression. */
+  public byte[] body() {
+    byte[] body = MessageBody.of(value, bytes);
+    return body.length == bytes ? body : Arrays.copyOf(body, bytes);
+  }
+
+  /** Returns one of {@link #TAGS}. */
+  public String tag() {
+    return TAGS.get(Math.floorMod(flag(), TAGS.size()));
+  }
+
+  /** Returns the number that an application may give a message, and a broker must keep. */
+  public int flag() {
+    return MessageBody.crc(MessageBody.utf8(MessageBody.head(value, bytes)));
+  }
+
+  /** Returns the properties as they are sent: tag, keys and up to three of the application. */
+  public Map<String, String> properties() {
+    Map<String, String> properties = new TreeMap<>();
+    properties.put(MessageConst.PROPERTY_TAGS, tag());
+    properties.put(MessageConst.PROPERTY_KEYS, value + " " + MessageBody.head(value, bytes));
+    Random random = new Random(flag());
+    for (int left = random.nextInt(4); left > 0; left--) {
+      StringBuilder text = new StringBuilder("<");
+      // Long messages may have long properties.
+      for (int letters = random.nextInt(Math.clamp(bytes / 8, 8, 2048)); letters > 0; letters--) {
+        text.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+      }
+      properties.put(PROPERTY + left, text.append('>').toString());
+    }
+    return properties;
+  }
+
+  /** Returns a new message for Apache's client. */
+  public Message to(String topic) {
+    Message message = new Message(topic, body());
+    message.setFlag(flag());
+    properties().forEach((name, text) -> MessageAccessor.putProperty(message, name, text));
+    return message;
+  }
+
+  /**
+   * Returns the value of a message that was pulled from a queue. A broker whose consume queue
+   * points to the wrong place in its commit log hands out messages of other queues: {@link
+   * #MISPLACED}, the queue that the message says it belongs to, and its value.
+   */
+  public static String read(MessageExt message, Layout.Queue queue) {
+    String value = read(message);
+    return message.getQueueId() == queue.id() && queue.topic().equals(message.getTopic())
+        ? value
+        : MISPLACED + message.getTopic() + "/" + message.getQueueId() + ":" + value;
+  }
+
+  /**
+   * Returns the value of a message that is as it was sent; else {@link #CORRUPT} and what differs.
+   *
+   * @param message with its body decompressed
+   */
+  public static String read(Message message) {
+    byte[] body = Objects.requireNonNullElse(message.getBody(), new byte[0]);
+    Map<String, String> found = Objects.requireNonNullElse(message.getProperties(), Map.of());
+    String start = new String(body, 0, Math.min(body.length, 256), StandardCharsets.UTF_8);
+    Optional<WholeMessage> named =
+        named(found.getOrDefault(MessageConst.PROPERTY_KEYS, "")).or(() -> named(start));
+    if (named.isEmpty()) {
+      return bare(start, body).orElseGet(() -> CORRUPT + digest(body));
+    }
+    WholeMessage sent = named.get();
+    Set<String> wrong = new TreeSet<>();
+    if (body.length != sent.bytes || !Arrays.equals(body, sent.body())) {
+      wrong.add("body (%s)".formatted(digest(body)));
+    }
+    if (message.getFlag() != sent.flag()) {
+      wrong.add("flag");
+    }
+    Map<String, String> properties = sent.properties();
+    properties.keySet().stream()
+        .filter(name -> !Objects.equals(properties.get(name), found.get(name)))
+        .forEach(wrong::add);
+    if (found.keySet().stream()
+        .anyMatch(n -> n.startsWith(PROPERTY) && !properties.containsKey(n))) {
+      wrong.add("further properties");
+    }
+    return wrong.isEmpty()
+        ? sent.value
+        : bare(start, body)
+            .orElseGet(() -> CORRUPT + sent.value + " differs in " + String.join(", ", wrong));
+  }
+
+  /** Returns the message whose head is in a text. */
+  private static Optional<WholeMessage> named(String text) {
+    Matcher head = HEAD.matcher(text);
+    if (!head.find()) {
+      return Optional.empty();
+    }
+    String value = head.group(1);
+    int bytes = HexFormat.fromHexDigits(head.group(2));
+    return bytes > 0 && head.group().equals(MessageBody.head(value, bytes))
+        ? Optional.of(new WholeMessage(value, bytes))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the value of a message that is nothing but a body: a probe, or a message of Ordeal 1.0,
+   * which {@code audit resume} may still have to read.
+   */
+  private static Optional<String> bare(String start, byte[] body) {
+    if (Arrays.equals(body, MessageBody.of(Request.Probe.VALUE, 0))) {
+      return Optional.of(Request.Probe.VALUE);
+    }
+    String[] parts = start.split(":", -1);
+    return parts.length == 4
+            && start.startsWith(MessageBody.prefix(parts[1]))
+            && parts[3].matches("=+")
+            && start.length() == body.length
+        ? Optional.of(parts[1])
+        : Optional.empty();
+  }
+
+  private static String digest(byte[] body) {
+    return "%d bytes, CRC-32C %08x".formatted(body.length, MessageBody.crc(body));
+  }
+}
