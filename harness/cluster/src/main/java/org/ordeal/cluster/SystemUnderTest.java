@@ -14,7 +14,7 @@ public interface SystemUnderTest {
   /** Returns its name on the command line, such as {@code rocketmq:5.1.0}. */
   String name();
 
-  /** Returns the SHA-256 over all its jars, in hexadecimal. */
+  /** Returns the SHA-256 over all files of the build, in hexadecimal; empty if they are unknown. */
   String digest();
 
   /** Returns why it cannot be run in this way, as a sentence; empty where it can. */

@@ -1,9 +1,10 @@
 package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Locale;
 
 /**
- * An observation that decides nothing.
+ * An observation that decides no verdict. It closes a gate unless the policy accepts its kind.
  *
  * @param kind the kind of observation
  * @param sentence what was seen, for people
@@ -32,6 +33,12 @@ public record Note(Kind kind, String sentence) {
     UNLIKE_FILES,
     /** The groups could have elected other leaders under the faults, and none did. */
     @JsonProperty("no-fail-over")
-    NO_FAIL_OVER
+    NO_FAIL_OVER;
+
+    /** Returns the spelling in documents, such as {@code node-ended}. */
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 }

@@ -7,21 +7,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ordeal.cluster.systems.Digests;
 import org.ordeal.model.failure.UsageException;
 
 /**
  * The runs of one build of a system.
  *
  * @param system name of the system
- * @param digest SHA-256 over its jars, in hexadecimal
+ * @param digest SHA-256 over its files, in hexadecimal; see {@link Digests#identifies}
  * @param from date of its first run
  * @param to date of its last run
  * @param runs number of runs
  */
 public record Build(String system, String digest, String from, String to, int runs) {
-
-  private static final int DIGEST_LETTERS = 12;
-  private static final int DATE_LETTERS = "2026-12-31".length();
 
   private static final Comparator<StoredRun> BY_START =
       Comparator.comparing(run -> run.info().origin().startedAt());
@@ -37,8 +35,7 @@ public record Build(String system, String digest, String from, String to, int ru
   }
 
   private static String date(StoredRun run) {
-    String started = run.info().origin().startedAt();
-    return started.substring(0, Math.min(DATE_LETTERS, started.length()));
+    return run.info().origin().startedAt().split("T", -1)[0];
   }
 
   /** Returns the builds of these runs, newest first. */
@@ -65,7 +62,7 @@ public record Build(String system, String digest, String from, String to, int ru
   static Map<String, Build> newest(Collection<String> systems, List<StoredRun> runs) {
     Map<String, Build> chosen = new LinkedHashMap<>();
     for (String system : systems) {
-      all(runs.stream().filter(run -> run.of(system)).toList()).stream()
+      all(runs.stream().filter(run -> run.isOf(system)).toList()).stream()
           .findFirst()
           .ifPresent(build -> chosen.put(system, build));
     }
@@ -83,8 +80,7 @@ public record Build(String system, String digest, String from, String to, int ru
       if (runs.stream().noneMatch(run -> isOf(run, build))) {
         throw new UsageException(
             "No run is of the build '%s'. There are: %s."
-                .formatted(
-                    build, String.join("; ", all(runs).stream().map(Build::words).toList())));
+                .formatted(build, words(runs)));
       }
     }
     return asked.isEmpty()
@@ -107,16 +103,18 @@ public record Build(String system, String digest, String from, String to, int ru
     return digest.isEmpty() ? run.info().system() : digest;
   }
 
+  /** Lists the builds of these runs, for people. */
+  static String words(List<StoredRun> runs) {
+    return String.join("; ", all(runs).stream().map(Build::words).toList());
+  }
+
   /** Returns system, digest, dates and number of runs, for people. */
   public String words() {
-    return "%s (build %s), %d %s %s"
+    return "%s (build %s), %s %s"
         .formatted(
             system,
-            digest.isEmpty()
-                ? "without digest"
-                : digest.substring(0, Math.min(DIGEST_LETTERS, digest.length())),
-            runs,
-            runs == 1 ? "run" : "runs",
+            Digests.identifies(digest) ? "%.12s".formatted(digest) : "unknown",
+            Gate.counted(runs, "run"),
             from.equals(to) ? "of " + from : "from %s to %s".formatted(from, to));
   }
 }

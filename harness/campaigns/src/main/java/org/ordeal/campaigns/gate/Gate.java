@@ -1,24 +1,27 @@
 package org.ordeal.campaigns.gate;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.coverage.Coverage;
 import org.ordeal.campaigns.coverage.Situation;
-import org.ordeal.history.Verdict;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.history.Results;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.Judge;
 
-/** Checks stored runs against a policy. Stateless; safe for use by several threads. */
+/** Checks stored runs against a policy. Immutable. */
 public final class Gate {
 
   /**
@@ -42,8 +45,8 @@ public final class Gate {
    * @param judged the builds that were judged; one for each system that the policy names
    * @param leftOut the builds whose runs were left out
    * @param comparedWith the builds of the baseline
-   * @param findings every demand, in the order of the policy
-   * @param coverage how much all runs have tested, of whichever build
+   * @param findings what stands against builds and single runs, then every demand
+   * @param coverage how much the judged runs have tested
    */
   public record Decision(
       String policy,
@@ -62,10 +65,22 @@ public final class Gate {
     }
   }
 
+  private final Function<RunDirectory, Results> judge;
+  private final LocalDate today;
+
+  /** Creates a gate that judges each run anew from its history, as of today in UTC. */
+  public Gate() {
+    this(run -> Judge.of(run).judge(CheckBudget.standard()), LocalDate.now(ZoneOffset.UTC));
+  }
+
+  Gate(Function<RunDirectory, Results> judge, LocalDate today) {
+    this.judge = judge;
+    this.today = today;
+  }
+
   /**
    * Checks runs against a policy.
    *
-   * @param policyFile the policy
    * @param runs directories of runs, or of stores
    * @param baseline runs of an earlier release that {@code p99Factor} compares with; may be empty
    * @param builds the builds to judge, by system name or by the beginning of a digest; empty for
@@ -75,85 +90,79 @@ public final class Gate {
    */
   public Decision decide(
       Path policyFile, List<Path> runs, List<Path> baseline, List<String> builds) {
-    return decide(
-        PolicyReader.read(policyFile),
-        StoredRun.below(runs),
-        baseline.isEmpty() ? List.of() : StoredRun.below(baseline),
-        builds,
-        LocalDate.now(ZoneOffset.UTC));
-  }
-
-  Decision decide(
-      Policy policy,
-      List<StoredRun> stored,
-      List<StoredRun> baseline,
-      List<String> builds,
-      LocalDate today) {
-    Set<String> systems = systems(policy);
-    Map<String, Build> judged = Build.newest(systems, Build.only(builds, stored));
-    Predicate<StoredRun> counts = run -> judged.values().stream().anyMatch(b -> b.made(run));
-    // Judging takes seconds for each run: those of other builds and of the baseline decide nothing.
-    List<StoredRun> runs =
-        stored.stream().map(run -> counts.test(run) ? run.judged() : run).toList();
-    Set<RunInfo> same = new HashSet<>();
-    runs.forEach(run -> same.add(run.info()));
-    List<StoredRun> earlier = baseline.stream().filter(run -> !same.contains(run.info())).toList();
+    Policy policy = Policy.read(policyFile);
+    List<StoredRun> stored = StoredRun.below(runs);
+    List<String> systems = policy.demands().stream().map(d -> d.scope().system()).toList();
+    Map<String, Build> chosen = Build.newest(systems, Build.only(builds, stored));
+    List<StoredRun> weighed =
+        stored.stream().filter(r -> chosen.values().stream().anyMatch(b -> b.made(r))).toList();
+    Set<RunInfo> same = weighed.stream().map(StoredRun::info).collect(Collectors.toSet());
+    List<StoredRun> earlier =
+        StoredRun.below(baseline).stream().filter(run -> !same.contains(run.info())).toList();
     Map<String, Build> before = Build.newest(systems, earlier);
 
     List<Finding> findings = new ArrayList<>();
-    DemandReview review = new DemandReview(new KnownFindings(policy.known(), today), findings);
-    Set<StoredRun> asked = new HashSet<>();
-    for (Policy.Demand demand : policy.promises()) {
-      List<StoredRun> matching = matching(demand, runs, judged);
-      asked.addAll(matching);
-      review.promise(demand, matching, matching(demand, earlier, before));
-    }
-    for (Policy.Demand demand : policy.controls()) {
-      List<StoredRun> matching = matching(demand, runs, judged);
-      asked.addAll(matching);
-      review.control(demand, matching);
-    }
-    List<StoredRun> weighed = runs.stream().filter(counts).toList();
-    for (StoredRun run : weighed) {
-      if (!asked.contains(run) && run.results().verdict() != Verdict.PASS) {
-        review.refuse(0, "No line of the policy asks for this run, but it did not pass", run);
+    for (Build build : Build.all(weighed)) {
+      if (!Digests.identifies(build.digest())) {
+        String sentence =
+            "Nothing tells which build of %s was tested. Name its files, as in 'exec:build=DIR COMMAND', and run again."
+                .formatted(build.system());
+        findings.add(new Finding(0, false, sentence, null, null));
       }
+    }
+    List<JudgedRun> judged = judge(weighed, new Admission(policy, today), findings);
+    for (Demand demand : policy.demands()) {
+      Scope scope = demand.scope();
+      Build build = chosen.get(scope.system());
+      if (build == null) {
+        String sentence = "no run is of this system. There are: %s.".formatted(Build.words(stored));
+        findings.add(scope.finding("system", false, sentence));
+        continue;
+      }
+      Build former = before.get(scope.system());
+      findings.addAll(
+          demand.review(
+              build,
+              judged.stream().filter(run -> build.made(run.stored()) && scope.contains(run)).toList(),
+              earlier.stream().filter(run -> former != null && former.made(run)).toList()));
     }
     return new Decision(
         policy.name(),
         findings.stream().allMatch(Finding::held),
-        weighed.size(),
+        judged.size(),
         Build.all(weighed),
-        Build.all(runs.stream().filter(run -> !weighed.contains(run)).toList()),
-        List.copyOf(new LinkedHashSet<>(before.values())),
+        Build.all(stored.stream().filter(run -> !same.contains(run.info())).toList()),
+        before.values().stream().distinct().toList(),
         findings,
-        Coverage.of(
-            runs.stream()
-                .flatMap(
-                    run ->
-                        Situation.of(new RunDirectory(run.path()), run.info(), run.results())
-                            .stream())
-                .toList()));
+        Coverage.of(judged.stream().flatMap(run -> situations(run).stream()).toList()));
   }
 
-  /** Returns the systems that the demands name; an empty name for those that name none. */
-  private static Set<String> systems(Policy policy) {
-    Set<String> systems = new LinkedHashSet<>();
-    Stream.concat(policy.promises().stream(), policy.controls().stream())
-        .forEach(demand -> systems.add(system(demand)));
-    return systems;
+  /** Returns the runs with their results, one of each set of copies. Each can close the gate. */
+  private List<JudgedRun> judge(List<StoredRun> runs, Admission admission, List<Finding> findings) {
+    Set<RunInfo> seen = new HashSet<>();
+    List<JudgedRun> judged = new ArrayList<>();
+    for (StoredRun stored : runs) {
+      RunDirectory directory = new RunDirectory(stored.path());
+      if (!Files.exists(directory.history())) {
+        String sentence = "A run has no history, so it may hide a failure; run it again.";
+        findings.add(new Finding(0, false, sentence, stored.path().toString(), null));
+        continue;
+      }
+      JudgedRun run = new JudgedRun(stored, judge.apply(directory));
+      findings.addAll(admission.review(run));
+      if (seen.add(stored.info())) {
+        judged.add(run);
+      }
+    }
+    return judged;
   }
 
-  private static String system(Policy.Demand demand) {
-    String system = demand.scope().system();
-    return system == null ? "" : system;
+  private static List<Situation> situations(JudgedRun run) {
+    return Situation.of(new RunDirectory(run.stored().path()), run.info(), run.results());
   }
 
-  private static List<StoredRun> matching(
-      Policy.Demand demand, List<StoredRun> runs, Map<String, Build> builds) {
-    Build build = builds.get(system(demand));
-    return build == null
-        ? List.of()
-        : runs.stream().filter(run -> build.made(run) && run.in(demand.scope())).toList();
+  /** Returns a number with its noun, such as {@code 1 run} or {@code 2 runs}. */
+  public static String counted(long count, String thing) {
+    return count + " " + thing + (count == 1 ? "" : "s");
   }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
 
@@ -82,6 +84,28 @@ class BuildTest {
     assertThat(decide().open()).isTrue();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "unknown-1234"})
+  void shouldStayClosedForABuildWhoseFilesAreNotKnown(String digest) throws IOException {
+    for (int seed = 4; seed < 7; seed++) {
+      write(digest, "2026-12-04T11:00:00Z", seed, Verdict.PASS);
+    }
+
+    assertThat(decide().findings())
+        .filteredOn(finding -> !finding.held())
+        .singleElement()
+        .satisfies(finding -> assertThat(finding.sentence()).contains("exec:build=DIR"));
+  }
+
+  @Test
+  void shouldNameTheSystemsThatThereAreIfADemandFitsNone() throws IOException {
+    Path policy = Files.writeString(directory.resolve("dist.yaml"), "promises: [{system: dist}]");
+
+    assertThat(FakeRun.GATE.decide(policy, List.of(directory), List.of(), List.of()).findings())
+        .singleElement()
+        .matches(f -> !f.held() && f.sentence().contains("There are: rocketmq:5.5.0"));
+  }
+
   @Test
   void shouldTellSystemsWithoutADigestApartByName() throws IOException {
     Path store = directory.resolve("nameless");
@@ -108,14 +132,14 @@ class BuildTest {
             """);
 
     Gate.Decision decision =
-        new Gate().decide(policy, List.of(directory.resolve("store")), List.of(), List.of());
+        FakeRun.GATE.decide(policy, List.of(directory.resolve("store")), List.of(), List.of());
     assertThat(decision.open()).isTrue();
     assertThat(decision.judged()).extracting(Build::digest).containsExactly("cc33", "ee55");
   }
 
   private Gate.Decision decide(String... builds) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
-    return new Gate()
+    return FakeRun.GATE
         .decide(policy, List.of(directory.resolve("store")), List.of(), List.of(builds));
   }
 }

@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.time.Duration;
+import java.time.LocalDate;
+import org.ordeal.model.run.FaultRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +17,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultProof.Hit;
+import org.ordeal.history.FaultProof.Role;
+import org.ordeal.history.Note;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Count;
+import org.ordeal.history.Obligations.Kind;
+import org.ordeal.history.Obligations.State;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Failure;
@@ -35,14 +47,24 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.OlderRuns;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.verdict.evidence.Causes;
-import org.ordeal.verdict.evidence.MissingMessages;
 
 /**
  * A run directory to be written: a passing run of {@code durability} on {@code dledger} with
- * SYNC_FLUSH under {@code kill}, unless it is told otherwise.
+ * SYNC_FLUSH whose leader was killed and replaced, unless it is told otherwise.
  */
 final class FakeRun {
+  static final LocalDate TODAY = LocalDate.parse("2026-12-18");
+
+  /** A gate that believes the results that this class writes. */
+  static final Gate GATE = new Gate(RunDirectory::readResults, TODAY);
+
+  static final Hit LEADER = new Hit("n0", "g0", Role.LEADER);
+  static final Hit FOLLOWER = new Hit("n1", "g0", Role.FOLLOWER);
+  static final Hit NAMESERVER = new Hit("ns0", "", Role.NO_BROKER);
+
+  /** Start of every fault. */
+  static final long FAULT_NANOS = 30_000_000_000L;
+
   private String system = "reference";
   private String digest = "aa11";
   private String topology = "dledger";
@@ -56,8 +78,14 @@ final class FakeRun {
   private long lost;
   private long undecided;
   private List<String> faults = List.of("kill");
-  private boolean took = true;
-  private String hit = "n0";
+  private FaultTarget target = FaultTarget.ONE;
+  private List<Hit> hits = List.of(LEADER);
+  private boolean replaced = true;
+  private @Nullable Integer nodes;
+  private boolean atStake = true;
+  private String taker = "";
+  private long taken;
+  private final List<Note> notes = new ArrayList<>();
   private long rate = 1_000;
   private double outageMillis = 900;
   private long latencyMillis;
@@ -112,8 +140,38 @@ final class FakeRun {
     return this;
   }
 
-  FakeRun withoutEvidence() {
-    took = false;
+  FakeRun withNothingAtStake() {
+    atStake = false;
+    return this;
+  }
+
+  FakeRun replacingNobody() {
+    replaced = false;
+    return this;
+  }
+
+  FakeRun nodes(int inGroup) {
+    nodes = inGroup;
+    return this;
+  }
+
+  FakeRun note(Note.Kind kind) {
+    notes.add(new Note(kind, "It was so."));
+    return this;
+  }
+
+  /** Attributes lost messages to the first fault of a name. */
+  FakeRun takenBy(String fault, long messages) {
+    taker = fault;
+    taken = messages;
+    return this;
+  }
+
+  /** Fails the run by messages that were acknowledged from some time before the faults on. */
+  FakeRun lost(long messages, long sinceMillis) {
+    verdict(Verdict.FAIL, messages);
+    Failure.Span span = new Failure.Span(FAULT_NANOS - sinceMillis * 1_000_000, FAULT_NANOS);
+    failures.add(new Failure("Gone.", Map.of(AnomalyKind.LOST, messages), List.of(), span));
     return this;
   }
 
@@ -127,8 +185,9 @@ final class FakeRun {
     return this;
   }
 
-  FakeRun hitting(String node) {
-    hit = node;
+  FakeRun hitting(FaultTarget aim, Hit... hit) {
+    target = aim;
+    hits = List.of(hit);
     return this;
   }
 
@@ -158,18 +217,27 @@ final class FakeRun {
     return this;
   }
 
-  FakeRun failed(CheckResult... results) {
+  FakeRun failed(AnomalyKind kind, long count) {
     verdict = Verdict.FAIL;
-    Arrays.stream(results).forEach(result -> checks.put(result.check(), result));
-    failures.addAll(new Causes(List.of(), new MissingMessages(Map.of())).of(List.of(results)));
+    failures.add(new Failure("Wrong.", Map.of(kind, count)));
     return this;
   }
 
-  FakeRun unrecovered(String... nodes) {
+  FakeRun failedWithoutAnAnomaly() {
     verdict = Verdict.FAIL;
-    unrecovered = List.of(nodes);
-    failures.addAll(
-        new Causes(List.of(), new MissingMessages(Map.of())).ofUnrecovered(List.of(nodes)));
+    failures.add(new Failure("log: because.", Map.of()));
+    return this;
+  }
+
+  FakeRun checked(CheckResult result) {
+    checks.put(result.check(), result);
+    return this;
+  }
+
+  FakeRun unrecovered(String... down) {
+    verdict = Verdict.FAIL;
+    unrecovered = List.of(down);
+    failures.add(new Failure("Down.", Map.of(), unrecovered));
     return this;
   }
 
@@ -183,6 +251,7 @@ final class FakeRun {
     new RunDirectory(run).write(info());
     json.writeValue(run.resolve("results.json").toFile(), results());
     json.writeValue(run.resolve("executed.json").toFile(), executed());
+    Files.createFile(run.resolve("history.jsonl"));
     if (latencyMillis > 0) {
       writeLatency(run);
     }
@@ -200,8 +269,8 @@ final class FakeRun {
                         9_000,
                         1_000,
                         fault,
-                        FaultTarget.ONE,
-                        List.of(hit),
+                        target,
+                        hits.stream().map(Hit::node).toList(),
                         Map.of(),
                         null,
                         List.of(Schedule.Role.LEADER),
@@ -218,7 +287,8 @@ final class FakeRun {
             .withCluster(
                 RunSpec.Cluster.of(
                     UsageException.parse("topology", Topology.class, topology),
-                    UsageException.parse("flush mode", Flush.class, flush)))
+                    UsageException.parse("flush mode", Flush.class, flush)).withNodes(nodes))
+            .withFaults(FaultRequest.parse(faults), Duration.ofSeconds(60))
             .withRate((int) rate)
             .withRequirement(requirement)
             .withSeed(seed),
@@ -235,20 +305,25 @@ final class FakeRun {
         null);
   }
 
+  private Obligations lost(long messages) {
+    State state = verdict == Verdict.FAIL ? State.BROKEN : State.WAIVED;
+    return new Obligations(List.of(new Count(Kind.SEND, state, "lost", messages)));
+  }
+
   private Results results() {
     List<FaultRecord> records = new ArrayList<>();
+    List<FaultProof> proofs = new ArrayList<>();
+    int size = nodes == null ? info().topology().defaultNodes() : nodes;
     for (String fault : faults) {
+      var traits = OlderFaults.traits(fault, Map.of());
+      List<String> names = hits.stream().map(Hit::node).toList();
+      long took = records.size() == faults.indexOf(taker) ? taken : 0;
+      Verdict own = took > 0 ? verdict : atStake ? Verdict.PASS : Verdict.UNKNOWN;
+      proofs.add(
+          new FaultProof(fault, records.size(), traits, hits, size, replaced, lost(took), own, ""));
       records.add(
           new FaultRecord(
-              fault,
-              OlderFaults.traits(fault, Map.of()),
-              FaultTarget.ONE,
-              List.of(hit),
-              Map.of(),
-              1,
-              2L,
-              took,
-              List.of()));
+              fault, traits, target, names, Map.of(), FAULT_NANOS, FAULT_NANOS + 1, true, List.of()));
     }
     return new Results(
         verdict,
@@ -256,13 +331,15 @@ final class FakeRun {
         "because",
         MessageCounts.of(
             Map.of("attempted", 600L, "acknowledged", 600L, "lost", lost, "undecided", undecided)),
+        lost(lost),
+        proofs,
         unrecovered,
         List.of(new Unavailability("*", outageMillis, outageMillis, List.of())),
         checks,
         records,
         failures,
         doubts,
-        List.of());
+        notes);
   }
 
   private void writeLatency(Path run) throws IOException {

@@ -15,6 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Explanation;
+import org.ordeal.history.LossCause;
+import org.ordeal.history.Note;
+import java.util.Map;
 import org.ordeal.campaigns.matrix.Matrix;
 import org.ordeal.campaigns.matrix.MatrixCell;
 import org.ordeal.campaigns.matrix.MatrixDirectory;
@@ -56,7 +62,7 @@ class GateTest {
     store = Files.createDirectory(directory.resolve("store"));
     run().seed(1).writeTo(store);
     run().seed(2).writeTo(store);
-    control().seed(3).verdict(Verdict.PASS, 7).writeTo(store);
+    control().seed(3).verdict(Verdict.PASS, 7).takenBy("power-loss", 7).writeTo(store);
   }
 
   private static FakeRun run() {
@@ -71,8 +77,8 @@ class GateTest {
   }
 
   @Test
-  void shouldSayHowMuchAllRunsHaveTested() throws IOException {
-    run().system("another", "bb22", "2025-01-01T00:00:00Z").faults("pause").writeTo(store);
+  void shouldSayHowMuchTheRunsHaveTested() throws IOException {
+    run().faults("pause").writeTo(store);
     // kill with sync, power-loss with async, pause with sync: these share some of their ten pairs.
     assertThat(decide(POLICY).coverage().tested()).isEqualTo(10 + 7 + 4);
   }
@@ -110,22 +116,32 @@ class GateTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"FAIL", "UNKNOWN"})
-  void shouldRefuseAPassWhoseCheckDidNotPass(Verdict check) throws IOException {
-    run().seed(4).checked("durability", check).writeTo(store);
+  @EnumSource
+  void shouldCloseOnANoteUnlessThePolicyAcceptsItsKind(Note.Kind kind) throws IOException {
+    run().seed(4).faults("pause").note(kind).writeTo(store);
+    Note.Kind other = kind == Note.Kind.SATURATED ? Note.Kind.NODE_ENDED : Note.Kind.SATURATED;
 
-    assertThatThrownBy(() -> decide(POLICY))
-        .isInstanceOf(UsageException.class)
-        .hasMessageContaining("contradict themselves");
+    assertThat(refusals(POLICY + "notes: [" + other + "]"))
+        .singleElement()
+        .satisfies(f -> assertThat(f.sentence()).contains("'notes: [" + kind + "]'"));
+    assertThat(refusals(POLICY + "notes: [" + kind + "]")).isEmpty();
   }
 
   @Test
-  void shouldCloseWhereARunCannotTellWhatIsLost() throws IOException {
-    run().seed(4).undecided(12).writeTo(store);
+  void shouldCloseOnARunWithoutAHistoryAndNotCountIt() throws IOException {
+    Files.delete(store.resolve("run0000/history.jsonl"));
 
     assertThat(refusals(POLICY))
-        .singleElement()
-        .satisfies(f -> assertThat(f.sentence()).contains("12 acknowledged messages are lost"));
+        .anyMatch(finding -> finding.sentence().contains("has no history"))
+        .anyMatch(finding -> finding.sentence().contains("1 of at least 2 runs"));
+  }
+
+  @Test
+  void shouldNotTakeLossesOfAnotherFaultForAControl() throws IOException {
+    Path other = directory.resolve("other");
+    control().faults("power-loss", "truncate").verdict(Verdict.PASS, 7).takenBy("truncate", 7).writeTo(other);
+
+    assertThat(refusals(POLICY, other)).anyMatch(f -> f.sentence().contains("0 of at least 1 messages lost"));
   }
 
   /**
@@ -158,8 +174,8 @@ class GateTest {
         .anySatisfy(
             finding ->
                 assertThat(finding.sentence())
-                    .contains("0 of at least 2 runs that keep their promise")
-                    .contains("10 more do not count")
+                    .contains("0 of at least 1 trials")
+                    .contains("Not counted, 10 times")
                     .contains("--require none"));
   }
 
@@ -260,40 +276,43 @@ class GateTest {
 
   @Test
   void shouldTakeAControlThatFailsOnlyBecauseMoreWasAskedThanIsPromised() throws IOException {
-    CheckResult lost = KnownFindingsTest.lost(3, "power-loss", 3);
-    control().seed(4).require("keeps", true).mayLoseTo(0).failed(lost).writeTo(store);
+    CheckResult lost = lost(3, 3);
+    control().seed(4).require("keeps", true).mayLoseTo(0).lost(3, 1).checked(lost).writeTo(store);
     assertThat(decide(POLICY).open()).isTrue();
 
-    control().seed(5).require("keeps", true).failed(lost).writeTo(store);
+    control().seed(5).require("keeps", true).lost(3, 1).checked(lost).writeTo(store);
     assertThat(refusals(POLICY)).as("one that is promised to keep them").hasSize(1);
   }
 
   @Test
   void shouldCloseOnAControlThatLostMoreThanTheFaultExplains() throws IOException {
-    CheckResult lost = KnownFindingsTest.lost(3, "power-loss", 2);
-    control().seed(4).require("keeps", true).mayLoseTo(0).failed(lost).writeTo(store);
+    CheckResult lost = lost(3, 2);
+    control().seed(4).require("keeps", true).mayLoseTo(0).lost(3, 1).checked(lost).writeTo(store);
 
     assertThat(refusals(POLICY))
         .singleElement()
         .satisfies(f -> assertThat(f.sentence()).contains("broken"));
   }
 
-  @Test
-  void shouldRefuseAPassThatLostWhatItPromisedToKeep() throws IOException {
-    run().seed(4).verdict(Verdict.PASS, 3).writeTo(store);
-
-    assertThatThrownBy(() -> decide(POLICY))
-        .isInstanceOf(UsageException.class)
-        .hasMessageContaining("they say pass, and name 3 missing messages");
+  private static CheckResult lost(long count, long explained) {
+    var fault = new Explanation.Candidate(LossCause.UNSYNCED, "power-loss", 0, 0, 1_000_000_000);
+    return new CheckResult(
+        "durability",
+        Verdict.FAIL,
+        "because",
+        10,
+        0.1,
+        Map.of("lost", count),
+        List.of(new Anomaly(AnomalyKind.LOST, "t-0", "Gone.", List.of(), Map.of())),
+        Map.of(),
+        List.of(new Explanation(AnomalyKind.LOST, explained, List.of(fault))));
   }
 
   @Test
-  void shouldRefuseACopyWhoseResultsWereChanged() throws IOException {
+  void shouldCloseOnACopyThatFails() throws IOException {
     run().seed(1).verdict(Verdict.FAIL, 3).writeTo(store);
 
-    assertThatThrownBy(() -> decide(POLICY))
-        .isInstanceOf(UsageException.class)
-        .hasMessageContaining("copies of one run with different results");
+    assertThat(decide(POLICY).open()).isFalse();
   }
 
   @ParameterizedTest
@@ -302,9 +321,9 @@ class GateTest {
     "seeds: 2,           seeds: 9,           8, '2 of at least 9 different seeds'",
     "acknowledged: 1000, acknowledged: 9000, 9, '1200 of at least 9000'",
     "unavailability: 5s, unavailability: 800ms, 10, '900.0 ms (median of 2 runs, 900.0 ms at most), the limit 800.0 ms'",
-    "lost: 1,            lost: 8,           15, 'not shown: 7 of at least 8'",
+    "lost: 1,            lost: 8,           15, '7 of at least 8 messages lost'",
     "faults: [kill],     faults: [pause],    7, '0 of at least 2 runs'",
-    "unavailability: 5s, bound: 0.05,       10, '2 runs without a loss say, with 95 % confidence: fewer than 77.7 % of such runs lose messages. For less than 5 %, 59 are needed.'",
+    "unavailability: 5s, bound: 0.05,       10, '0 of 2 trials failed. With 95 % confidence, fewer than 77.7 % of such trials fail. The limit is 5.0 %.'",
   })
   void shouldNameTheLineThatIsNotMet(String from, String to, int line, String sentence)
       throws IOException {
@@ -314,15 +333,6 @@ class GateTest {
               assertThat(finding.line()).isEqualTo(line);
               assertThat(finding.sentence()).contains(sentence);
             });
-  }
-
-  @Test
-  void shouldCloseWhenAFaultLeftNoEvidence() throws IOException {
-    run().seed(4).withoutEvidence().writeTo(store);
-
-    assertThat(refusals(POLICY))
-        .singleElement()
-        .satisfies(finding -> assertThat(finding.sentence()).contains("no evidence"));
   }
 
   @Test
@@ -351,7 +361,7 @@ class GateTest {
 
   private Gate.Decision decide(String policy, Path runs) throws IOException {
     Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
-    return new Gate().decide(file, List.of(runs), List.of(), List.of());
+    return FakeRun.GATE.decide(file, List.of(runs), List.of(), List.of());
   }
 
   private List<Gate.Finding> refusals(String policy) throws IOException {

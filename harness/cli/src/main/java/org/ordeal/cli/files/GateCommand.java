@@ -1,5 +1,7 @@
 package org.ordeal.cli.files;
 
+import static org.ordeal.campaigns.gate.Gate.counted;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
@@ -91,9 +93,5 @@ public final class GateCommand extends Subcommand {
             counted(decision.runs(), "run"),
             known == 0 ? "" : ", " + counted(known, "known failure"),
             refused == 0 ? "" : ", " + counted(refused, "unmet demand"));
-  }
-
-  private static String counted(long count, String thing) {
-    return count + " " + thing + (count == 1 ? "" : "s");
   }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -15,24 +16,46 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Identity of a build: a digest over names and bytes of its files. */
 public final class Digests {
 
+  private static final String UNKNOWN = "unknown-";
+
   private Digests() {}
 
   /**
+   * Returns the digest of a build whose files are not known. It equals no other, so that no result
+   * is taken for one of the same build.
+   */
+  static String unknown() {
+    return UNKNOWN + UUID.randomUUID();
+  }
+
+  /** Returns whether a digest stands for the files of a build. */
+  public static boolean identifies(String digest) {
+    return !digest.isEmpty() && !digest.startsWith(UNKNOWN);
+  }
+
+  /**
    * Returns the SHA-256 over the SHA-256 and the name of each file, in order of name; files of one
-   * name in order of the class path. A directory on a class path counts with all files below it.
+   * name in order of the class path. A directory on a class path counts with all files below it,
+   * also behind links.
    */
   public static String of(List<Path> classPath) {
+    return of(classPath, "");
+  }
+
+  /** Returns the digest of files and of a text, such as the command that starts them. */
+  static String of(List<Path> classPath, String text) {
     TreeMap<String, List<Path>> files = new TreeMap<>();
     try {
       for (Path entry : classPath) {
         if (Files.isDirectory(entry)) {
-          try (Stream<Path> below = Files.walk(entry)) {
+          try (Stream<Path> below = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
             below
                 .filter(Files::isRegularFile)
                 .forEach(file -> add(files, entry.relativize(file), file));
@@ -42,6 +65,7 @@ public final class Digests {
         }
       }
       MessageDigest whole = MessageDigest.getInstance("SHA-256");
+      whole.update(text.getBytes(StandardCharsets.UTF_8));
       for (var named : files.entrySet()) {
         for (Path file : named.getValue()) {
           whole.update(

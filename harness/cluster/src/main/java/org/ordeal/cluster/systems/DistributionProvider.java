@@ -71,7 +71,10 @@ public final class DistributionProvider implements SystemProvider {
             "The release in %s has no %s jar in its folder lib/.".formatted(directory, part));
       }
     }
-    return new ApacheSystem(name, Digests.of(jars), jars, configuration(directory));
+    Map<String, String> configuration = configuration(directory);
+    Stream<Path> files =
+        Stream.concat(jars.stream(), configuration.keySet().stream().map(directory::resolve));
+    return new ApacheSystem(name, Digests.of(files.toList()), jars, configuration);
   }
 
   /**

@@ -1,11 +1,13 @@
 package org.ordeal.cluster.systems;
 
 import java.io.File;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.model.failure.UsageException;
@@ -13,8 +15,14 @@ import org.ordeal.model.failure.UsageException;
 /**
  * {@code exec:<command>}: a broker that is any program on this machine. It is started with {@code
  * -c FILE}, one of RocketMQ's property files; see {@link ExecSystem}.
+ *
+ * <p>Words {@code build=PATH} in front of the command name the files and directories of the build.
+ * Without them the build is unknown: a program can start or load any file, and a running process
+ * does not show a script that it has read and closed, or a library that it loads later.
  */
 public final class ExecProvider implements SystemProvider {
+
+  private static final String BUILD = "build=";
 
   /** End of an entry of a class path that stands for the jars of a directory. */
   private static final String ALL_JARS = "/*";
@@ -32,22 +40,43 @@ public final class ExecProvider implements SystemProvider {
   @Override
   public SystemUnderTest resolve(String command, Consumer<String> progress) {
     List<String> words = new ArrayList<>(List.of(command.strip().split("\\s+")));
-    if (words.getFirst().isEmpty()) {
+    List<Path> build = new ArrayList<>();
+    while (!words.isEmpty() && words.getFirst().startsWith(BUILD)) {
+      build.add(Path.of(words.removeFirst().substring(BUILD.length())));
+    }
+    if (words.isEmpty() || words.getFirst().isEmpty()) {
       throw new UsageException(
           "The system 'exec' needs a command: exec:<command>, such as 'exec:./broker --quiet'.");
     }
-    Path program = find(words.getFirst());
-    words.set(0, program.toString());
-    List<Path> nameServer = ReferenceProvider.classPath();
-    return new ExecSystem(
-        scheme() + ":" + command, Digests.of(files(words)), List.copyOf(words), nameServer);
+    String typed = String.join(" ", words);
+    words.set(0, find(words.getFirst()).toString());
+    if (build.isEmpty()) {
+      progress.accept(
+          "The files of this build are not named ('exec:build=DIR %s'): no earlier run is reused, and no gate opens."
+              .formatted(typed));
+    }
+    String digest = build.isEmpty() ? Digests.unknown() : digest(build, words, typed);
+    return new ExecSystem(scheme() + ":" + command, digest, words, ReferenceProvider.classPath());
   }
 
-  /**
-   * Returns the files that a command names by absolute paths: the program, jars and class paths.
-   * They identify the build, which {@code java} alone does not.
-   */
-  static List<Path> files(List<String> command) {
+  /** Returns the digest of the named files, of those in the command, and of the command's text. */
+  private static String digest(List<Path> build, List<String> command, String typed) {
+    try {
+      for (Path path : build) {
+        if (path.toString().isEmpty()
+            || !Files.exists(path)
+            || Digests.of(List.of(path)).equals(Digests.of(List.of()))) {
+          throw new UsageException("There is no file of the build at '%s'.".formatted(path));
+        }
+      }
+      return Digests.of(Stream.concat(build.stream(), files(command).stream()).toList(), typed);
+    } catch (UncheckedIOException e) {
+      throw new UsageException("The build %s cannot be read: %s.".formatted(build, e.getCause()), e);
+    }
+  }
+
+  /** Returns the files that a command names by absolute paths: program, jars and class paths. */
+  private static List<Path> files(List<String> command) {
     List<Path> files = new ArrayList<>();
     for (String word : command) {
       for (String part : word.split("[=:]")) {

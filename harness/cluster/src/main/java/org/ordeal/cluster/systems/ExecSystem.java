@@ -21,7 +21,7 @@ import org.ordeal.model.configuration.Topology;
  * client resolves it in its own way. The program must listen at {@code bindAddress}.
  *
  * @param name as on the command line
- * @param digest SHA-256 over the program and the files that the command names
+ * @param digest see {@link ExecProvider}
  * @param command the program and its first arguments
  * @param nameServer class path of the reference NameServer, which the cluster uses
  */

@@ -165,6 +165,10 @@ class SystemsTest {
     assertThat(digest).hasSize(64);
     Files.writeString(directory.resolve("lib/rocketmq-broker-5.jar"), "another build");
     assertThat(Systems.resolve("dist:" + directory, line -> {}).digest()).isNotEqualTo(digest);
+
+    String second = Systems.resolve("dist:" + directory, line -> {}).digest();
+    Files.writeString(Files.createDirectory(directory.resolve("conf")).resolve("tools.yml"), "a");
+    assertThat(Systems.resolve("dist:" + directory, line -> {}).digest()).isNotEqualTo(second);
   }
 
   @Test

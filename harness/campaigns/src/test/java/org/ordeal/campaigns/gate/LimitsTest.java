@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Latency and unavailability of many runs, which scatter as real ones do. */
 @Tag("generated")
-class LimitReviewTest {
+class LimitsTest {
   private static final int RUNS = 10;
 
   /** Standard deviation of the logarithm; of ten such runs the worst is 1.5 times the median. */
@@ -57,7 +57,7 @@ class LimitReviewTest {
             finding -> {
               assertThat(finding.line()).isEqualTo(4);
               assertThat(finding.sentence())
-                  .startsWith("durability dledger sync under pause: the baseline has no like run");
+                  .startsWith("durability dledger sync process, faults [pause], 2 processors: the baseline has no such run");
             });
   }
 
@@ -94,6 +94,6 @@ class LimitReviewTest {
 
   private Gate.Decision decide(Path runs, Path baseline) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
-    return new Gate().decide(policy, List.of(runs), List.of(baseline), List.of());
+    return FakeRun.GATE.decide(policy, List.of(runs), List.of(baseline), List.of());
   }
 }

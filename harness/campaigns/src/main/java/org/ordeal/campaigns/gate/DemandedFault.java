@@ -1,0 +1,95 @@
+package org.ordeal.campaigns.gate;
+
+import static org.ordeal.campaigns.gate.PolicyEntry.among;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.FaultRegistry;
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.Verdict;
+
+/**
+ * A fault that a policy names, and the rule for what counts as a trial of it. The rule reads what
+ * happened, not what was planned.
+ *
+ * @param target null for the hard case: the leader, and a fail-over if the fault silences it
+ */
+record DemandedFault(String name, @Nullable FaultTarget target) {
+
+  /** Targets that leave enough brokers to replace a leader among those that they hit. */
+  private static final Set<FaultTarget> AT_LEADER =
+      Set.of(
+          FaultTarget.ONE,
+          FaultTarget.MINORITY,
+          FaultTarget.LEADER,
+          FaultTarget.NEW_LEADER,
+          FaultTarget.LEADERS,
+          FaultTarget.LEADER_SITE);
+
+  /** Reads {@code name} or {@code name:target}. */
+  static DemandedFault parse(String word) {
+    String[] parts = word.split(":", 2);
+    List<Fault> faults = FaultRegistry.all();
+    String name = among("fault", faults.stream().map(Fault::name)).apply(parts[0]);
+    if (parts.length == 1) {
+      return new DemandedFault(name, null);
+    }
+    var targets =
+        faults.stream().filter(f -> f.name().equals(name)).flatMap(f -> f.targets().stream());
+    String label = among("target of " + name, targets.map(String::valueOf)).apply(parts[1]);
+    return new DemandedFault(name, FaultTarget.named(label).orElseThrow());
+  }
+
+  boolean names(FaultRecord fault) {
+    return name.equals(fault.fault()) && (target == null || target == fault.target());
+  }
+
+  /** Returns the injections of this fault in a run, whatever they proved. */
+  List<FaultProof> in(JudgedRun run) {
+    return run.results().proven().stream().filter(proof -> names(run.record(proof))).toList();
+  }
+
+  /**
+   * Returns why an injection is no trial of this fault; empty if it is one.
+   *
+   * @param groupSize brokers that the group must have had
+   * @param elects whether the topology replaces leaders
+   */
+  Optional<String> shortfall(FaultProof proof, long groupSize, boolean elects) {
+    if (proof.verdict() != Verdict.PASS) {
+      return Optional.of("too little was at stake under the fault");
+    }
+    if (proof.groupSize() != groupSize) {
+      return Optional.of("the group's size was %d, not %d".formatted(proof.groupSize(), groupSize));
+    }
+    if (target != null && !AT_LEADER.contains(target)) {
+      return target.hitsBrokers() && proof.nodes().stream().allMatch(hit -> hit.group().isEmpty())
+          ? Optional.of("the fault hit no broker")
+          : Optional.empty();
+    }
+    // A transfer of leadership names the successor as its node.
+    if (!proof.hitLeader()
+        && !(proof.traits().has(Trait.DEPOSES_LEADER) && proof.leaderChanged())) {
+      return Optional.of("the fault hit no leader");
+    }
+    boolean silences = proof.traits().has(Trait.ENDS_PROCESS, Trait.SILENCES, Trait.UNKNOWN);
+    // No broker can take over from a majority, and the loss of its data is the harder test.
+    boolean outage =
+        proof.traits().destroys()
+            && proof.nodes().stream().filter(hit -> !hit.group().isEmpty()).count() * 2 > groupSize;
+    return elects && groupSize > 1 && silences && !outage && !proof.leaderChanged()
+        ? Optional.of("the leader was not replaced")
+        : Optional.empty();
+  }
+
+  @Override
+  public String toString() {
+    return target == null ? name : name + ":" + target;
+  }
+}

@@ -1,0 +1,52 @@
+package org.ordeal.campaigns.gate;
+
+import java.util.Optional;
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.verdict.promise.Excuses;
+
+/** A run with the results that the gate has derived from its history. */
+record JudgedRun(StoredRun stored, Results results) {
+
+  RunInfo info() {
+    return stored.info();
+  }
+
+  boolean is(Verdict verdict) {
+    return results.verdict() == verdict;
+  }
+
+  FaultRecord record(FaultProof proof) {
+    return results.faults().get(proof.number());
+  }
+
+  /** Returns the number of messages that a fault took, whether that was permitted or not. */
+  static long messagesTaken(FaultProof proof) {
+    var messages = proof.exposed().only(count -> count.kind().isMessage());
+    return messages.count(State.BROKEN) + messages.count(State.WAIVED);
+  }
+
+  /** Returns why the run does not show that a promise is kept; empty if it does. */
+  Optional<String> whyUnproven() {
+    if (!is(Verdict.PASS)) {
+      return Optional.of("the run did not pass");
+    }
+    if (!info().criteria().promise().keeps()) {
+      return Optional.of("no promise was at stake (%s)".formatted(info().promise()));
+    }
+    if (results.checks().keySet().stream().anyMatch(Excuses.of(info())::waivesLosses)) {
+      return Optional.of(
+          "%s never promised to keep what the workload reads".formatted(info().system()));
+    }
+    MessageCounts messages = results.messages();
+    return messages.lost() + messages.unreadable() + messages.undecided() > 0
+            || results.proven().stream().anyMatch(proof -> messagesTaken(proof) > 0)
+        ? Optional.of("not every acknowledged message was read again")
+        : Optional.empty();
+  }
+}
