@@ -16,7 +16,7 @@ pipeline {
     string(name: 'TIME', defaultValue: '60s', description: 'load in each run')
     string(
       name: 'FAULTS',
-      defaultValue: 'kill:one,kill:all,kill:one+partition,power-loss:one,power-loss:majority,power-loss:all,power-loss:all+slow-fsync,disk-stall,disk-error,disk-full',
+      defaultValue: 'kill:leader,kill:all,partition:leader,kill:one+partition,power-loss:one,power-loss:majority,power-loss:all,power-loss:all+slow-fsync,disk-stall,disk-error,disk-full',
       description: 'columns of the matrix; the policy asks for some of them. disk-full is left out for systems that map their log, such as rocketmq:VERSION'
     )
     string(name: 'POLICY', defaultValue: 'harness/policies/release.yaml', description: 'what a release must have shown')

@@ -53,7 +53,7 @@ jobs:
           SEEDS: ${{ inputs.seeds || '10' }}
           SHARD: ${{ matrix.shard }}
           # The matrix leaves disk-full out for systems that map their log, such as rocketmq:VERSION.
-          FAULTS: kill:one,kill:all,kill:one+partition,power-loss:one,power-loss:majority,power-loss:all,power-loss:all+slow-fsync,disk-stall,disk-error,disk-full
+          FAULTS: kill:leader,kill:all,partition:leader,kill:one+partition,power-loss:one,power-loss:majority,power-loss:all,power-loss:all+slow-fsync,disk-stall,disk-error,disk-full
         # 1 (a broken promise) and 2 (inconclusive) are verdicts: the gate weighs them.
         run: |
           code=0

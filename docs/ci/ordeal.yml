@@ -10,7 +10,7 @@ permissions:
 env:
   # Address of ordeal-VERSION.tar.gz, a variable of the repository.
   ORDEAL_URL: ${{ vars.ORDEAL_URL }}
-  # What to test: dist:DIR, rocketmq:VERSION, image:REF or exec:COMMAND.
+  # What to test: dist:DIR, rocketmq:VERSION, image:REF or exec:build=DIR COMMAND.
   SYSTEM: dist:distribution/target/rocketmq
 jobs:
   ordeal:
@@ -30,8 +30,8 @@ jobs:
         # 1 (a broken promise) and 2 (inconclusive) are verdicts: the gate weighs them.
         run: |
           code=0
-          ordeal/ordeal matrix --system "$SYSTEM" --topology dledger,controller \
-            --faults kill:leader,partition:leader,power-loss:all --dir store/matrix || code=$?
+          ordeal/ordeal matrix --system "$SYSTEM" --topology single,controller --flush sync --hardened \
+            --faults kill:leader,power-loss:leader@setup=durable --seeds 5 --dir store/matrix || code=$?
           [ "$code" -le 2 ]
       - run: ordeal/ordeal gate store/matrix --policy ordeal-policy.yaml
       - uses: actions/upload-artifact@v4

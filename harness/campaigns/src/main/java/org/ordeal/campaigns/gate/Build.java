@@ -79,8 +79,7 @@ public record Build(String system, String digest, String from, String to, int ru
     for (String build : asked) {
       if (runs.stream().noneMatch(run -> isOf(run, build))) {
         throw new UsageException(
-            "No run is of the build '%s'. There are: %s."
-                .formatted(build, words(runs)));
+            "No run is of the build '%s'. There are: %s.".formatted(build, words(runs)));
       }
     }
     return asked.isEmpty()

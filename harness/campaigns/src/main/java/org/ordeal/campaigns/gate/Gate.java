@@ -123,7 +123,9 @@ public final class Gate {
       findings.addAll(
           demand.review(
               build,
-              judged.stream().filter(run -> build.made(run.stored()) && scope.contains(run)).toList(),
+              judged.stream()
+                  .filter(run -> build.made(run.stored()) && scope.contains(run))
+                  .toList(),
               earlier.stream().filter(run -> former != null && former.made(run)).toList()));
     }
     return new Decision(

@@ -98,14 +98,16 @@ record KnownFinding(
     if (!blames(own, failure, run)) {
       return Optional.of("does not name every fault that may have caused it");
     }
-    long size = worst(failure).map(Map.Entry::getValue).orElse(run.results().messages().undecided());
+    long size =
+        worst(failure).map(Map.Entry::getValue).orElse(run.results().messages().undecided());
     if (bound.messages.filter(most -> size > most).isPresent()) {
       return Optional.of("accepts %d messages, not %d".formatted(bound.messages.get(), size));
     }
     return bound
         .windowMillis
         .filter(millis -> size > 0 && !within((long) (millis * 1e6), failure, own, run))
-        .map(millis -> "accepts only messages of the last %.0f ms before a fault".formatted(millis));
+        .map(
+            millis -> "accepts only messages of the last %.0f ms before a fault".formatted(millis));
   }
 
   /**
@@ -121,8 +123,10 @@ record KnownFinding(
       return attributed >= Math.max(1, lost(run.results().obligations()));
     }
     return own.stream().flatMap(p -> p.nodes().stream()).anyMatch(hit -> !hit.group().isEmpty())
-        && run.results().proven().stream().filter(p -> !own.contains(p))
-            .noneMatch(p -> p.verdict() == Verdict.FAIL || p.traits().takes(LossCause.UNREPLICATED));
+        && run.results().proven().stream()
+            .filter(p -> !own.contains(p))
+            .noneMatch(
+                p -> p.verdict() == Verdict.FAIL || p.traits().takes(LossCause.UNREPLICATED));
   }
 
   private static long lost(Obligations obligations) {
@@ -134,7 +138,8 @@ record KnownFinding(
     return span != null
         && span.toNanos() - span.fromNanos() <= nanos
         && own.stream()
-            .anyMatch(proof -> Math.abs(run.record(proof).startNanos() - span.fromNanos()) <= nanos);
+            .anyMatch(
+                proof -> Math.abs(run.record(proof).startNanos() - span.fromNanos()) <= nanos);
   }
 
   String words() {

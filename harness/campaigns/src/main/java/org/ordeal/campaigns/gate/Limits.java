@@ -130,7 +130,13 @@ record Limits(
           ratio.median() <= factor,
           "%s is %.2f times the baseline's (95 %%: %.2f to %.2f, from %d and %d runs), the limit %s times."
               .formatted(
-                  P99, ratio.median(), ratio.low(), ratio.high(), before.length, found.length, factor));
+                  P99,
+                  ratio.median(),
+                  ratio.low(),
+                  ratio.high(),
+                  before.length,
+                  found.length,
+                  factor));
     }
 
     private Finding unrecorded(String key) {

@@ -51,6 +51,7 @@ record Policy(String name, List<Demand> demands, List<Note.Kind> notes, List<Kno
   }
 
   private static Stream<PolicyEntry> demands(PolicyEntry policy, String key, List<String> keys) {
-    return policy.entries(key, "demand", Stream.concat(Scope.KEYS.stream(), keys.stream()).toList());
+    return policy.entries(
+        key, "demand", Stream.concat(Scope.KEYS.stream(), keys.stream()).toList());
   }
 }

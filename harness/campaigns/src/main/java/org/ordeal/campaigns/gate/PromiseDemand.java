@@ -74,7 +74,10 @@ record PromiseDemand(
     }
     String reasons =
         uncounted.entrySet().stream()
-            .map(why -> ". Not counted, %s: %s".formatted(counted(why.getValue(), "time"), why.getKey()))
+            .map(
+                why ->
+                    ". Not counted, %s: %s"
+                        .formatted(counted(why.getValue(), "time"), why.getKey()))
             .collect(Collectors.joining());
     long seeds = counting.stream().mapToLong(run -> run.info().seed()).distinct().count();
     long acknowledged =
@@ -146,7 +149,10 @@ record PromiseDemand(
 
   private static int failedFaults(JudgedRun run) {
     return (int)
-        run.results().proven().stream().map(FaultProof::verdict).filter(Verdict.FAIL::equals).count();
+        run.results().proven().stream()
+            .map(FaultProof::verdict)
+            .filter(Verdict.FAIL::equals)
+            .count();
   }
 
   /** Rounds up, so that a sentence never claims too much. */

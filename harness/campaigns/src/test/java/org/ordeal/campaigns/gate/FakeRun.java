@@ -6,10 +6,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.time.Duration;
 import java.time.LocalDate;
-import org.ordeal.model.run.FaultRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,20 +18,20 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.Failure;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.Hit;
 import org.ordeal.history.FaultProof.Role;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Note;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Count;
 import org.ordeal.history.Obligations.Kind;
 import org.ordeal.history.Obligations.State;
-import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
-import org.ordeal.history.Failure;
-import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultTarget;
-import org.ordeal.history.MessageCounts;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
@@ -42,6 +41,7 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
@@ -286,8 +286,9 @@ final class FakeRun {
             .withSystem(system)
             .withCluster(
                 RunSpec.Cluster.of(
-                    UsageException.parse("topology", Topology.class, topology),
-                    UsageException.parse("flush mode", Flush.class, flush)).withNodes(nodes))
+                        UsageException.parse("topology", Topology.class, topology),
+                        UsageException.parse("flush mode", Flush.class, flush))
+                    .withNodes(nodes))
             .withFaults(FaultRequest.parse(faults), Duration.ofSeconds(60))
             .withRate((int) rate)
             .withRequirement(requirement)
@@ -323,7 +324,15 @@ final class FakeRun {
           new FaultProof(fault, records.size(), traits, hits, size, replaced, lost(took), own, ""));
       records.add(
           new FaultRecord(
-              fault, traits, target, names, Map.of(), FAULT_NANOS, FAULT_NANOS + 1, true, List.of()));
+              fault,
+              traits,
+              target,
+              names,
+              Map.of(),
+              FAULT_NANOS,
+              FAULT_NANOS + 1,
+              true,
+              List.of()));
     }
     return new Results(
         verdict,

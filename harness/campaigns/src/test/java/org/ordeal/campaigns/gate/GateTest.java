@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,19 +16,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.ordeal.history.Anomaly;
-import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Explanation;
-import org.ordeal.history.LossCause;
-import org.ordeal.history.Note;
-import java.util.Map;
 import org.ordeal.campaigns.matrix.Matrix;
 import org.ordeal.campaigns.matrix.MatrixCell;
 import org.ordeal.campaigns.matrix.MatrixDirectory;
 import org.ordeal.campaigns.matrix.MatrixEntry;
 import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Explanation;
+import org.ordeal.history.LossCause;
+import org.ordeal.history.Note;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -139,9 +139,14 @@ class GateTest {
   @Test
   void shouldNotTakeLossesOfAnotherFaultForAControl() throws IOException {
     Path other = directory.resolve("other");
-    control().faults("power-loss", "truncate").verdict(Verdict.PASS, 7).takenBy("truncate", 7).writeTo(other);
+    control()
+        .faults("power-loss", "truncate")
+        .verdict(Verdict.PASS, 7)
+        .takenBy("truncate", 7)
+        .writeTo(other);
 
-    assertThat(refusals(POLICY, other)).anyMatch(f -> f.sentence().contains("0 of at least 1 messages lost"));
+    assertThat(refusals(POLICY, other))
+        .anyMatch(f -> f.sentence().contains("0 of at least 1 messages lost"));
   }
 
   /**

@@ -91,9 +91,11 @@ class KnownFindingsTest {
         arguments(run("kill", "bit-flip").failed(AnomalyKind.DIVERGENCE, 2), fault),
         arguments(run("kill").failed(AnomalyKind.DUPLICATE, 1), fault),
         arguments(
-            run("kill").hitting(FaultTarget.NAMESERVER, FakeRun.NAMESERVER).unrecovered("n1"), fault),
+            run("kill").hitting(FaultTarget.NAMESERVER, FakeRun.NAMESERVER).unrecovered("n1"),
+            fault),
         arguments(powerLoss(3, 100).failed(AnomalyKind.NEVER_DELIVERED, 1), ": never-delivered"),
-        arguments(powerLoss(3, 100).system("rocketmq:5.6.0", "bb", "2026-12-02T00:00:00Z"), ": lost"),
+        arguments(
+            powerLoss(3, 100).system("rocketmq:5.6.0", "bb", "2026-12-02T00:00:00Z"), ": lost"),
         arguments(run("kill").failedWithoutAnAnomaly().unrecovered("n1"), "log: because."),
         arguments(powerLoss(3, 100).undecided(7), "7 acknowledged messages are undecided"),
         arguments(powerLoss(3, 100).doubt("It was saturated."), "It was saturated."),
@@ -130,7 +132,8 @@ class KnownFindingsTest {
 
     powerLoss(3, 100).writeTo(directory);
     assertThat(decide(policy, FakeRun.TODAY).findings())
-        .anyMatch(finding -> !finding.held() && finding.sentence().contains("1 of 2 trials failed"));
+        .anyMatch(
+            finding -> !finding.held() && finding.sentence().contains("1 of 2 trials failed"));
   }
 
   @Test

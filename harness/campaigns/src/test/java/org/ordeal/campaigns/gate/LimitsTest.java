@@ -57,7 +57,8 @@ class LimitsTest {
             finding -> {
               assertThat(finding.line()).isEqualTo(4);
               assertThat(finding.sentence())
-                  .startsWith("durability dledger sync process, faults [pause], 2 processors: the baseline has no such run");
+                  .startsWith(
+                      "durability dledger sync process, faults [pause], 2 processors: the baseline has no such run");
             });
   }
 

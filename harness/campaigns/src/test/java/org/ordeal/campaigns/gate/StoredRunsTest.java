@@ -8,10 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.history.Verdict;
-import org.ordeal.model.store.RunDirectory;
 
 /** The gate gives a run with a history the verdict that {@code ordeal check} gives it. */
 class StoredRunsTest {

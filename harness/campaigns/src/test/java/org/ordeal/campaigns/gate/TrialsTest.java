@@ -24,7 +24,8 @@ import org.ordeal.history.Verdict;
 
 /** The faults that count for a demand. */
 class TrialsTest {
-  private static final FaultProof.Hit THIRD = new FaultProof.Hit("n2", "g0", FaultProof.Role.FOLLOWER);
+  private static final FaultProof.Hit THIRD =
+      new FaultProof.Hit("n2", "g0", FaultProof.Role.FOLLOWER);
 
   @TempDir Path directory;
 
@@ -48,13 +49,15 @@ class TrialsTest {
         arguments("faults: latency", run("latency").replacingNobody()),
         arguments("faults: transfer", run("transfer").hitting(FaultTarget.FOLLOWER, FOLLOWER)),
         arguments("faults: 'kill:follower'", run("kill").hitting(FaultTarget.FOLLOWER, FOLLOWER)),
-        arguments("faults: 'kill:nameserver'", run("kill").hitting(FaultTarget.NAMESERVER, NAMESERVER)),
+        arguments(
+            "faults: 'kill:nameserver'", run("kill").hitting(FaultTarget.NAMESERVER, NAMESERVER)),
         arguments("topology: dledger", run()));
   }
 
   @ParameterizedTest
   @MethodSource("trials")
-  void shouldCountAFaultThatTestedWhatTheDemandMeans(String demand, FakeRun run) throws IOException {
+  void shouldCountAFaultThatTestedWhatTheDemandMeans(String demand, FakeRun run)
+      throws IOException {
     run.writeTo(directory.resolve("store"));
 
     assertThat(unmet(demand)).isEmpty();
@@ -63,27 +66,39 @@ class TrialsTest {
   static Stream<Arguments> harmless() {
     String stayed = "the leader was not replaced";
     return Stream.of(
-        arguments("faults: kill", run("kill").hitting(FaultTarget.NAMESERVER, NAMESERVER), "hit no leader"),
+        arguments(
+            "faults: kill",
+            run("kill").hitting(FaultTarget.NAMESERVER, NAMESERVER),
+            "hit no leader"),
         arguments("faults: kill", run("kill").hitting(FaultTarget.ONE, FOLLOWER), "hit no leader"),
-        arguments("faults: latency", run("latency").hitting(FaultTarget.ONE, FOLLOWER), "hit no leader"),
-        arguments("faults: 'kill:all'", run("kill").hitting(FaultTarget.ALL, NAMESERVER), "hit no broker"),
+        arguments(
+            "faults: latency", run("latency").hitting(FaultTarget.ONE, FOLLOWER), "hit no leader"),
+        arguments(
+            "faults: 'kill:all'",
+            run("kill").hitting(FaultTarget.ALL, NAMESERVER),
+            "hit no broker"),
         arguments("faults: kill", run("kill").replacingNobody(), stayed),
         arguments("faults: 'kill:one'", run("kill").replacingNobody(), stayed),
         arguments("faults: kill", ofAll("kill"), stayed),
         arguments("faults: partition", run("partition").replacingNobody(), stayed),
         arguments("faults: power-loss", run("power-loss").replacingNobody(), stayed),
-        arguments("faults: kill", run("kill").cluster("controller", "sync").replacingNobody(), stayed),
+        arguments(
+            "faults: kill", run("kill").cluster("controller", "sync").replacingNobody(), stayed),
         arguments("faults: kill", run("kill").nodes(1), "size was 1, not 3"),
         arguments("faults: kill, nodes: 5", run("kill"), "size was 3, not 5"),
         arguments("topology: dledger", run().nodes(1), "size was 1, not 3"),
         arguments("faults: kill", run("kill").withNothingAtStake(), "too little was at stake"),
         arguments("faults: kill", run("kill").undecided(12), "not every acknowledged message"),
-        arguments("faults: kill", run("kill").verdict(Verdict.PASS, 3), "not every acknowledged message"));
+        arguments(
+            "faults: kill",
+            run("kill").verdict(Verdict.PASS, 3),
+            "not every acknowledged message"));
   }
 
   @ParameterizedTest
   @MethodSource("harmless")
-  void shouldNotCountAHarmlessFaultAndSayWhy(String demand, FakeRun run, String why) throws IOException {
+  void shouldNotCountAHarmlessFaultAndSayWhy(String demand, FakeRun run, String why)
+      throws IOException {
     run.writeTo(directory.resolve("store"));
 
     assertThat(unmet(demand)).contains("0 of at least 1 trials").contains(why);
@@ -108,7 +123,8 @@ class TrialsTest {
   }
 
   private String unmet(String demand) throws IOException {
-    Path policy = Files.writeString(directory.resolve("policy.yaml"), "promises: [{" + demand + "}]");
+    Path policy =
+        Files.writeString(directory.resolve("policy.yaml"), "promises: [{" + demand + "}]");
     return FakeRun.GATE.decide(policy, List.of(directory), List.of(), List.of()).findings().stream()
         .filter(finding -> !finding.held())
         .map(Gate.Finding::sentence)

@@ -71,7 +71,8 @@ public final class ExecProvider implements SystemProvider {
       }
       return Digests.of(Stream.concat(build.stream(), files(command).stream()).toList(), typed);
     } catch (UncheckedIOException e) {
-      throw new UsageException("The build %s cannot be read: %s.".formatted(build, e.getCause()), e);
+      throw new UsageException(
+          "The build %s cannot be read: %s.".formatted(build, e.getCause()), e);
     }
   }
 
