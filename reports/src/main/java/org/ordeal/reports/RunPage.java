@@ -15,7 +15,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
-import org.ordeal.history.Unavailability;
+import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Badges;
 import org.ordeal.reports.html.Figures;

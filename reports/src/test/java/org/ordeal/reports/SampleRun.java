@@ -26,7 +26,7 @@ import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
-import org.ordeal.history.Unavailability;
+import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 
 /**

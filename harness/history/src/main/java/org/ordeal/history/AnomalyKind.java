@@ -68,7 +68,7 @@ public enum AnomalyKind {
   NONMONOTONIC_POLL("nonmonotonic-poll", "A consumer's position in a queue goes back."),
   GROUP_OFFSET_REGRESSION(
       "group-offset-regression",
-      "The committed offset of a group is gone, or one that nobody committed.",
+      "The committed offset of a group went back, or is one that nobody committed.",
       LossCause.UNSYNCED,
       LossCause.UNREPLICATED,
       LossCause.DAMAGED),
@@ -89,6 +89,12 @@ public enum AnomalyKind {
   COMMITTED_MISSING(
       "committed-missing",
       "A message of a committed transaction that is in no queue.",
+      LossCause.UNSYNCED,
+      LossCause.UNREPLICATED,
+      LossCause.DAMAGED),
+  NEVER_ASKED(
+      "never-asked",
+      "An acknowledged half message that nobody decided and the broker never asked about.",
       LossCause.UNSYNCED,
       LossCause.UNREPLICATED,
       LossCause.DAMAGED),
@@ -125,6 +131,9 @@ public enum AnomalyKind {
       LossCause.DAMAGED),
   UNSERVED_READS(
       "unserved-reads", "No replica of a group served reads for long while its master was down."),
+  /** Found by the verdict itself, in every workload. */
+  NOT_SERVING(
+      "not-serving", "With no fault in force, sends were refused for long, or a server ended."),
   /** An anomaly of a check that is no part of Ordeal; its summary says what it is. */
   OTHER("other", "An anomaly of a plug-in's own.");
 
@@ -182,14 +191,14 @@ public enum AnomalyKind {
       case NEVER_DELIVERED -> consumers;
       case REDELIVERED -> check.equals("pops");
       case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> check.equals("ordered-delivery");
-      case COMMITTED_MISSING, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
+      case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
           check.equals("transactions");
       case EARLY_DELIVERY, LATE_DELIVERY -> check.equals("delay");
       case NOT_LINEARIZABLE -> check.startsWith("linearizable-");
       case VANISHED, RESURRECTED -> check.equals("existence");
       case TORN_BATCH -> check.equals("batches");
       case UNSERVED_READS -> check.equals("read-availability");
-      case OTHER -> false;
+      case NOT_SERVING, OTHER -> false;
     };
   }
 

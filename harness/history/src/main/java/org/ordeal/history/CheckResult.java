@@ -1,5 +1,6 @@
 package org.ordeal.history;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param occurrences when anomalies showed, where an excuse may depend on it
  * @param doubt why there may be more anomalies than it found, as a sentence; null where it judged
  *     everything. A failure that is excused is in doubt then, and no pass
+ * @param endings the obligations that it has ended; null for none. Not stored
  */
 public record CheckResult(
     String check,
@@ -34,7 +36,8 @@ public record CheckResult(
     Map<String, Object> details,
     List<Explanation> explanations,
     List<Occurrences> occurrences,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String doubt) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String doubt,
+    @JsonIgnore @Nullable Endings endings) {
 
   public CheckResult {
     counts = Map.copyOf(counts);
@@ -53,6 +56,34 @@ public record CheckResult(
         explanation -> explained.merge(explanation.anomaly().id(), explanation.count(), Long::sum));
     return explained.entrySet().stream()
         .allMatch(entry -> entry.getValue() <= counts.getOrDefault(entry.getKey(), 0L));
+  }
+
+  /** Makes a result of a check that ends no obligation. */
+  public CheckResult(
+      String check,
+      Verdict verdict,
+      String reason,
+      long operations,
+      double seconds,
+      Map<String, Long> counts,
+      List<Anomaly> anomalies,
+      Map<String, Object> details,
+      List<Explanation> explanations,
+      List<Occurrences> occurrences,
+      @Nullable String doubt) {
+    this(
+        check,
+        verdict,
+        reason,
+        operations,
+        seconds,
+        counts,
+        anomalies,
+        details,
+        explanations,
+        occurrences,
+        doubt,
+        null);
   }
 
   /** Makes a result of a check that judged everything. */
@@ -136,7 +167,8 @@ public record CheckResult(
         details,
         explanations,
         occurrences,
-        doubt);
+        doubt,
+        endings);
   }
 
   /**
@@ -156,7 +188,25 @@ public record CheckResult(
         details,
         explanations,
         occurrences,
-        why);
+        why,
+        endings);
+  }
+
+  /** Returns the same findings with the obligations that the check has ended. */
+  public CheckResult ending(@Nullable Endings ended) {
+    return new CheckResult(
+        check,
+        verdict,
+        reason,
+        operations,
+        seconds,
+        counts,
+        anomalies,
+        details,
+        explanations,
+        occurrences,
+        doubt,
+        ended);
   }
 
   /** Returns the same result without anomalies of other kinds. */
@@ -174,6 +224,7 @@ public record CheckResult(
         details,
         explanations.stream().filter(found -> kinds.contains(found.anomaly())).toList(),
         occurrences.stream().filter(found -> kinds.contains(found.anomaly())).toList(),
-        doubt);
+        doubt,
+        endings);
   }
 }

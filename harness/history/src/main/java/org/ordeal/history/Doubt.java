@@ -24,6 +24,9 @@ public record Doubt(Kind kind, String sentence) {
     /** The system was saturated by the load before its first fault. */
     @JsonProperty("saturated")
     SATURATED(false),
+    /** Most sends failed with no fault in force. */
+    @JsonProperty("not-serving")
+    NOT_SERVING(true),
     /** A fault could not be lifted. */
     @JsonProperty("not-healed")
     NOT_HEALED(false),

@@ -47,6 +47,9 @@ public record MessageCounts(
    */
   public static final String FOLLOWER_ONLY = "follower-only";
 
+  /** Name of the count of messages that a broker held back and then stored more than once. */
+  public static final String SECOND_COPIES = "second-copies";
+
   /** Name of the count of acknowledged messages of unknown class. */
   public static final String UNDECIDED = "undecided";
 
@@ -66,7 +69,9 @@ public record MessageCounts(
         counts.getOrDefault(AnomalyKind.LOST.id(), 0L),
         counts.getOrDefault(AnomalyKind.UNREADABLE.id(), 0L),
         counts.getOrDefault(UNDECIDED, 0L),
-        counts.getOrDefault(AnomalyKind.DUPLICATE.id(), 0L),
+        Math.max(
+            counts.getOrDefault(AnomalyKind.DUPLICATE.id(), 0L),
+            counts.getOrDefault(SECOND_COPIES, 0L)),
         counts.getOrDefault("unseen-recovered", 0L),
         counts.getOrDefault(AnomalyKind.UNEXPECTED.id(), 0L),
         counts.getOrDefault(AnomalyKind.DIVERGENCE.id(), 0L));

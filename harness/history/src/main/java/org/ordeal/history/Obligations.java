@@ -34,7 +34,9 @@ public record Obligations(@JsonValue List<Count> counts) {
     /** The queue must not be given to another consumer at the same time. */
     LOCK("lock"),
     /** The topic or group must exist, or be gone, until the next change. */
-    NAME_CHANGE("topic or group change");
+    NAME_CHANGE("topic or group change"),
+    /** A register must have the value until the next write. */
+    WRITE("write");
 
     private final String noun;
 
@@ -59,18 +61,18 @@ public record Obligations(@JsonValue List<Count> counts) {
     }
   }
 
-  /** The end of an obligation. */
+  /** The end of an obligation, from best to worst. */
   public enum State {
     /** It was seen to hold. */
     MET,
-    /** It was seen not to hold, and nothing permits that. */
-    BROKEN,
-    /** It did not hold, and a named fact permits that. */
-    WAIVED,
-    /** It ended by the broker's own rule, such as the retention time. */
+    /** It ended by the broker's own rule, or by a later request, before anybody looked. */
     EXPIRED,
     /** Nothing in the history shows whether it held. */
-    UNTESTED;
+    UNTESTED,
+    /** It did not hold, and a named fact permits that. */
+    WAIVED,
+    /** It was seen not to hold, and nothing permits that. */
+    BROKEN;
 
     /** Returns the spelling in documents, such as {@code met}. */
     @JsonValue

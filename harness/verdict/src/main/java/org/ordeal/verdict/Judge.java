@@ -19,7 +19,7 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
-import org.ordeal.history.Unavailability;
+import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.model.configuration.SystemTraits;

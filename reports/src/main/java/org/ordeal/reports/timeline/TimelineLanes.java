@@ -15,7 +15,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
-import org.ordeal.history.Unavailability;
+import org.ordeal.history.Results.Unavailability;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.html.Html;
 

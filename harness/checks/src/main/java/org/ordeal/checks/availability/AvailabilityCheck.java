@@ -8,7 +8,7 @@ import java.util.Map;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Unavailability;
+import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 

@@ -14,6 +14,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -171,6 +172,7 @@ public final class DelayCheck extends DescribedCheck {
       long due = send.time() + delay * 1_000_000;
       Operation witness = DeliveryAnomalies.only(read, List.of(pair));
       if (read.time() < due - EARLY_TOLERANCE.toNanos()) {
+        sightings.end(acknowledged.get(value), Ending.broken(AnomalyKind.EARLY_DELIVERY));
         sightings.add(
             AnomalyKind.EARLY_DELIVERY,
             read.key(),
@@ -194,6 +196,7 @@ public final class DelayCheck extends DescribedCheck {
       long late = read.time() - Math.max(dueAtLatest, disturbedNanos);
       worstLateNanos = Math.max(worstLateNanos, late);
       if (late > LATE_BOUND.toNanos()) {
+        sightings.end(completed, Ending.broken(AnomalyKind.LATE_DELIVERY));
         sightings.add(
             AnomalyKind.LATE_DELIVERY,
             read.key(),
@@ -225,6 +228,7 @@ public final class DelayCheck extends DescribedCheck {
       }
       long late = found.invoked.time() - Math.max(dueAtLatest, found.disturbedNanos);
       if (late > LATE_BOUND.toNanos()) {
+        sightings.end(completed, Ending.broken(AnomalyKind.LATE_DELIVERY));
         sightings.add(
             AnomalyKind.LATE_DELIVERY,
             drain.key(),
@@ -242,44 +246,31 @@ public final class DelayCheck extends DescribedCheck {
       return String.format(Locale.ROOT, "%.0f ms", nanos / 1e6);
     }
 
-    CheckResult result(String check, DeliveryHistory history) throws IOException {
-      boolean drained = history.drained();
-      long undue = 0;
-      long undecided = 0;
-      for (Map.Entry<String, Operation> entry : acknowledged.entrySet()) {
-        String value = entry.getKey();
-        long delay = Math.max(0, delayMillis(value));
-        if (seen.contains(value)) {
-          continue;
-        }
-        long due = Math.max(entry.getValue().time() + delay * 1_000_000, disturbedNanos);
-        if (clocks.between(entry.getValue().time(), Long.MAX_VALUE)) {
-          undecided++;
-        } else if (drained && due + LATE_BOUND.toNanos() < lastDrainBegin) {
-          history.undelivered(
-              AnomalyKind.NEVER_DELIVERED,
-              entry.getValue().key(),
-              "Message %s was acknowledged, its delay of %d ms was long over, and it is in no queue."
-                  .formatted(value, delay),
-              value,
-              entry.getValue());
-        } else {
-          undue++;
-        }
+    /** Ends the obligation of a message that nobody has seen. */
+    private void absent(DeliveryHistory history, String value, Operation send) {
+      long delay = Math.max(0, delayMillis(value));
+      long due = Math.max(send.time() + delay * 1_000_000, disturbedNanos);
+      if (clocks.between(send.time(), Long.MAX_VALUE)) {
+        history.end(value, Ending.untested("the clock of a node was wrong, so they may come yet"));
+      } else if (due + LATE_BOUND.toNanos() >= lastDrainBegin) {
+        history.end(value, Ending.untested("they were not due long enough to be missed"));
+      } else {
+        history.undelivered(
+            AnomalyKind.NEVER_DELIVERED,
+            send.key(),
+            "Message %s was acknowledged, its delay of %d ms was long over, and it is in no queue."
+                .formatted(value, delay),
+            value,
+            send);
       }
-      String doubt = null;
-      if (acknowledged.isEmpty()) {
-        doubt = "No delayed message was acknowledged, so nothing was tested.";
-      } else if (history.undrained().isPresent()) {
-        doubt = history.undrained().get();
-      } else if (undecided > 0 || (onTime == 0 && acrossWrongClocks > 0)) {
+    }
+
+    CheckResult result(String check, DeliveryHistory history) throws IOException {
+      String doubt =
+          history.endHeldMessages((value, send) -> absent(history, value, send)).orElse(null);
+      if (doubt == null && onTime == 0) {
         doubt =
-            "While the clock of a node was wrong, or soon after, %d messages came and %d did not: their times prove nothing."
-                .formatted(acrossWrongClocks, undecided);
-      } else if (onTime == 0) {
-        doubt = "No consumer received a delayed message, so nobody knows when they came.";
-      } else if (undue > 0) {
-        doubt = "%d acknowledged messages were not due long enough to be missed.".formatted(undue);
+            "No consumer received a delayed message while all clocks were right, so nobody knows when they came.";
       }
       return history.result(
           check,

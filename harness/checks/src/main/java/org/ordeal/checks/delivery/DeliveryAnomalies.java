@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Explanations;
@@ -15,6 +16,8 @@ import org.ordeal.checks.explanation.OccurrenceTimes;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 
@@ -31,6 +34,19 @@ public final class DeliveryAnomalies {
   private final List<Anomaly> kept = new ArrayList<>();
   private final Explanations explanations = new Explanations();
   private final OccurrenceTimes times = new OccurrenceTimes();
+  private final Endings endings = new Endings();
+
+  /** Ends the obligation of an acknowledgement; nothing happens for null. */
+  public void end(@Nullable Operation acknowledgement, Ending ending) {
+    if (acknowledgement != null) {
+      endings.end(acknowledgement.index(), ending);
+    }
+  }
+
+  /** Returns why the obligations that were ended prove nothing. */
+  public Optional<String> untested() {
+    return endings.doubt();
+  }
 
   /**
    * Notes an anomaly.
@@ -61,9 +77,14 @@ public final class DeliveryAnomalies {
    * Notes the faults that explain the anomaly just added.
    *
    * @param faults of {@link FaultTimeline#explain}; an empty set explains nothing
+   * @param broken the acknowledgement whose obligation it breaks, if any
    */
-  public void explain(AnomalyKind kind, BitSet faults) {
-    explanations.add(kind, faults);
+  public void explain(AnomalyKind kind, BitSet faults, @Nullable Operation... broken) {
+    Arrays.stream(broken).forEach(acknowledgement -> end(acknowledgement, Ending.broken(kind)));
+    explanations.add(
+        kind,
+        faults,
+        Arrays.stream(broken).filter(Objects::nonNull).mapToLong(Operation::index).toArray());
   }
 
   /** Adds what another part of the check has found, and counted by name. */
@@ -126,9 +147,10 @@ public final class DeliveryAnomalies {
         all,
         kept,
         Map.of(),
-        explanations.list(faults),
+        explanations.list(faults, endings),
         times.list(),
-        doubt);
+        doubt,
+        endings);
   }
 
   /** An operation with one of its many values only, so that a witness can be read. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
@@ -16,7 +17,9 @@ import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.log.ReplicaDrains;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -42,6 +45,20 @@ final class DeliveryHistory {
 
   /** By value: the last operation that gave a consumer a message which no drain has returned. */
   private final Map<String, Operation> received = new LinkedHashMap<>();
+
+  /** By value: the acknowledgement of its send. */
+  private final Map<String, Operation> acknowledged = new LinkedHashMap<>();
+
+  /** By value: the queues and offsets at which drains returned it. */
+  private final Map<String, Set<Place>> stored = new HashMap<>();
+
+  private record Place(String queue, long offset) {}
+
+  /** The queues that anybody has read, or tried to. */
+  private final Set<String> keys = new HashSet<>();
+
+  /** By queue or topic: why it is not known what it has. */
+  private final Map<String, Optional<String>> unread = new HashMap<>();
 
   /** Values of missing messages that the live log of a node holds. */
   private final Set<String> inLogs = new HashSet<>();
@@ -98,6 +115,14 @@ final class DeliveryHistory {
   }
 
   private void follow(Operation operation) {
+    if (operation.f().equals(LogOperations.POLL) || operation.f().startsWith(LogOperations.DRAIN)) {
+      keys.add(String.valueOf(operation.key()));
+    }
+    if (operation.type() == OperationType.OK && LogOperations.appends(operation.f())) {
+      Object sent = operation.value();
+      acknowledged.put(
+          sent instanceof String alone ? alone : String.valueOf(valueOf(sent)), operation);
+    }
     if (operation.type() != OperationType.OK || !(operation.value() instanceof List<?> messages)) {
       return;
     }
@@ -105,7 +130,7 @@ final class DeliveryHistory {
       case LogOperations.POLL, DeliveryOperations.POP ->
           messages.forEach(message -> received(operation, message));
       case DeliveryOperations.CONSUME -> received(operation, messages);
-      case LogOperations.DRAIN -> messages.forEach(this::returned);
+      case LogOperations.DRAIN -> messages.forEach(message -> returned(operation, message));
       case LogOperations.FOUND_IN_FILES ->
           messages.forEach(value -> inLogs.add(String.valueOf(value)));
       default -> {}
@@ -119,14 +144,17 @@ final class DeliveryHistory {
     }
   }
 
-  private void returned(Object message) {
+  private void returned(Operation drain, Object message) {
     String value = valueOf(message);
-    if (value != null) {
+    if (value != null && ((List<?>) message).get(0) instanceof Number offset) {
+      stored
+          .computeIfAbsent(value, any -> new HashSet<>(2))
+          .add(new Place(String.valueOf(drain.key()), offset.longValue()));
       received.remove(value);
     }
   }
 
-  private static @Nullable String valueOf(Object message) {
+  private static @Nullable String valueOf(@Nullable Object message) {
     return message instanceof List<?> pair && pair.size() == 2 && pair.get(1) != null
         ? String.valueOf(pair.get(1))
         : null;
@@ -135,21 +163,23 @@ final class DeliveryHistory {
   /** Adds what consumers received and no replica has in the end. */
   private void addGone() {
     received.forEach(
-        (value, read) ->
+        (value, read) -> {
+          if (unread(read.key()).isEmpty()) {
             undelivered(
                 AnomalyKind.CONSUMED_THEN_LOST,
                 read.key(),
                 "Message %s was received by a consumer and is in no queue.".formatted(value),
-                String.valueOf(value),
-                read));
+                value,
+                read);
+          }
+        });
   }
 
   /** Adds offsets with two messages, unless the first is reported as gone. */
   private void addConflicts() {
-    boolean goneAreReported = drained();
     for (ReceivedOffsets.Conflict conflict : offsets.conflicts()) {
       String first = conflict.first().value();
-      if (!goneAreReported || !received.containsKey(first)) {
+      if (unread(conflict.first().read().key()).isPresent() || !received.containsKey(first)) {
         undone(
             AnomalyKind.INCONSISTENT_OFFSET,
             conflict.first().read().key(),
@@ -157,6 +187,7 @@ final class DeliveryHistory {
                 .formatted(first, conflict.offset(), conflict.second().value()),
             first,
             conflict.disappearance(),
+            null,
             conflict.first().read(),
             conflict.second().read());
       }
@@ -172,9 +203,51 @@ final class DeliveryHistory {
     return cut == null;
   }
 
-  /** Returns whether what is in no queue is missing: each replica said all that it has. */
-  boolean drained() {
-    return whole() && replicas.decided();
+  /** Returns why what no drain returned of a queue may be there; of a topic, any queue counts. */
+  Optional<String> unread(@Nullable String key) {
+    return unread.computeIfAbsent(
+        String.valueOf(key),
+        name ->
+            whole()
+                ? replicas
+                    .undecided(queue -> queue.equals(name) || !keys.contains(name))
+                    .map("a queue was not read to its end (%s)"::formatted)
+                : Optional.of("the history was not read to its end"));
+  }
+
+  /** Ends the obligation of a message, if it was acknowledged. */
+  void end(String value, Ending ending) {
+    anomalies.end(acknowledged.get(value), ending);
+  }
+
+  /**
+   * Ends the obligations of messages that the broker held back, as far as the queues decide them.
+   *
+   * @param absent takes the value and the acknowledgement of each that nobody has seen
+   * @return why the history proves nothing of these messages
+   */
+  Optional<String> endHeldMessages(BiConsumer<String, Operation> absent) {
+    acknowledged.forEach(
+        (value, send) -> {
+          Set<Place> places = stored.getOrDefault(value, Set.of());
+          if (places.isEmpty()) {
+            Operation read = received.get(value);
+            Optional<String> why = unread(read == null ? send.key() : read.key());
+            if (why.isPresent()) {
+              end(value, Ending.untested(why.get()));
+            } else if (read == null) {
+              absent.accept(value, send);
+            }
+          } else if (places.stream().anyMatch(at -> unread(at.queue).isPresent())) {
+            end(value, Ending.untested(MessageCounts.PARTLY_SERVED));
+          } else if (places.stream()
+              .anyMatch(at -> replicas.onEveryReplica(at.queue, at.offset, value))) {
+            end(value, Ending.MET);
+          } else {
+            end(value, Ending.broken(AnomalyKind.DIVERGENCE, MessageCounts.PARTLY_SERVED));
+          }
+        });
+    return anomalies.untested().or(this::undrained);
   }
 
   /** Adds a missing message, with the faults that explain it. */
@@ -186,7 +259,10 @@ final class DeliveryHistory {
       @Nullable Operation... witnesses) {
     anomalies.add(kind, key, summary, Map.of("value", value), witnesses);
     Disappearance gone = times.of(value);
-    anomalies.explain(kind, replicas.faults().explain(kind, key, gone));
+    if (!stored.containsKey(value) && unread(key).isEmpty()) {
+      end(value, Ending.broken(kind, AnomalyKind.LOST.id()));
+    }
+    anomalies.explain(kind, replicas.faults().explain(kind, key, gone), acknowledged.get(value));
     if (gone.presentAt() >= 0 && !received.containsKey(value)) {
       whereabouts.merge(kind.inQueue(), 1L, Long::sum);
     }
@@ -201,6 +277,7 @@ final class DeliveryHistory {
       @Nullable Operation... witnesses) {
     if (inLogs.contains(value)) {
       whereabouts.merge(kind.inLog(), 1L, Long::sum);
+      end(value, Ending.broken(kind, AnomalyKind.UNREADABLE.id()));
       anomalies.add(
           kind,
           key,
@@ -219,9 +296,10 @@ final class DeliveryHistory {
       String summary,
       String value,
       Disappearance gone,
+      @Nullable Operation broken,
       @Nullable Operation... witnesses) {
     anomalies.add(kind, key, summary, Map.of("value", value), witnesses);
-    anomalies.explain(kind, replicas.faults().explain(kind, key, gone));
+    anomalies.explain(kind, replicas.faults().explain(kind, key, gone), broken);
   }
 
   /**
@@ -237,9 +315,7 @@ final class DeliveryHistory {
     if (doubt != null) {
       inLogs.clear(); // The broker may be about to deliver them again.
     }
-    if (drained()) {
-      addGone();
-    }
+    addGone();
     addConflicts();
     String undecided = cut != null ? cut : doubt;
     if (!replicas.compare(left()) && undecided == null) {
@@ -248,6 +324,9 @@ final class DeliveryHistory {
     anomalies.addAll(replicas.differences(), replicas.anomalies(source));
     Map<String, Long> counts = new HashMap<>(extra);
     counts.putAll(whereabouts);
+    stored.values().stream()
+        .filter(places -> places.size() > 1)
+        .forEach(places -> counts.merge(MessageCounts.SECOND_COPIES, 1L, Long::sum));
     return anomalies.result(
         check, undecided, passed, operations, startNanos, counts, replicas.faults());
   }

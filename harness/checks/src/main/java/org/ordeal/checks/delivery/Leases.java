@@ -9,6 +9,7 @@ import java.util.Set;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 
@@ -76,6 +77,7 @@ final class Leases {
     contested |= !unlocks && answered && held != null && !own;
     if (!unlocks && answered && Boolean.TRUE.equals(answer.value())) {
       if (held != null && !own && answer.time() - held.asked.time() < RELIED_ON.toNanos()) {
+        anomalies.end(held.granted, Ending.broken(AnomalyKind.DOUBLE_OWNERSHIP));
         report(queue, held, owner, answer);
       }
       if (forgetting.isEmpty()) {
@@ -83,6 +85,8 @@ final class Leases {
       }
     } else if (own && (unlocks || answered)) {
       leases.remove(lock);
+    } else if (held != null && !unlocks && answered) {
+      anomalies.end(held.granted, Ending.MET);
     }
   }
 

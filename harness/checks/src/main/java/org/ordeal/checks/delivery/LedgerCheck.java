@@ -13,8 +13,10 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -56,6 +58,7 @@ public final class LedgerCheck extends DescribedCheck {
     long acknowledged = 0;
     Map<String, Long> expiredBefore = new HashMap<>();
     Map<String, Long> atRiskBefore = new HashMap<>();
+    DeliveryAnomalies anomalies = new DeliveryAnomalies();
     boolean read = false;
     String unread = null;
     String doubt = null;
@@ -82,6 +85,7 @@ public final class LedgerCheck extends DescribedCheck {
             for (Object pair : pairs) {
               Operation send = missing.remove(valueOf(pair));
               if (send != null) {
+                anomalies.end(send, Ending.MET);
                 (Objects.equals(send.key(), operation.key()) ? firstReturned : firstMoved)
                     .merge(String.valueOf(send.key()), offsetOf(send), Math::min);
               }
@@ -107,7 +111,14 @@ public final class LedgerCheck extends DescribedCheck {
     if (doubt == null) {
       doubt = doubt(read, unread, missing.size(), acknowledged, expired);
     }
-    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    for (Operation send : old) {
+      boolean known = doubt == null || acknowledged == expired;
+      anomalies.end(
+          send,
+          known && isBefore(send, firstMoved)
+              ? Ending.of(State.EXPIRED, "older than the retention time")
+              : Ending.untested("old, and perhaps not copied"));
+    }
     if (doubt == null) {
       missing.entrySet().removeIf(send -> addLost(anomalies, send, atRiskBefore));
       if (!missing.isEmpty() && anomalies.none()) {
@@ -167,6 +178,7 @@ public final class LedgerCheck extends DescribedCheck {
     if (send.time() < timeFor(send, atRiskBefore)) {
       return false;
     }
+    anomalies.end(send, Ending.broken(AnomalyKind.LOST));
     anomalies.add(
         AnomalyKind.LOST,
         send.key(),

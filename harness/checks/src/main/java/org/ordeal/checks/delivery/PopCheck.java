@@ -15,7 +15,9 @@ import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
@@ -251,6 +253,8 @@ public final class PopCheck extends DescribedCheck {
           && now.nanos() < popped.hiddenUntilNanos()
           && message.acknowledged == null) {
         message.acknowledged = new Done(invoked, now);
+      } else {
+        sightings.end(now.operation, Ending.of(State.EXPIRED, "it came too late, or again"));
       }
     }
 
@@ -270,6 +274,9 @@ public final class PopCheck extends DescribedCheck {
                 i > 1 || clocks.between(before.invoked.nanos(), again.completed.nanos()))
             || clocks.between(undone.invoked.nanos(), again.completed.nanos())) {
           permitted++;
+          sightings.end(
+              undone.completed.operation,
+              Ending.of(State.WAIVED, "a pop got no answer, or a clock was wrong"));
           continue;
         }
         boolean hidden = undone.equals(before);
@@ -281,6 +288,7 @@ public final class PopCheck extends DescribedCheck {
                     value, hidden ? "was still hidden by another pop" : "had been acknowledged"),
             value,
             undone.goneAt(again.completed.position),
+            undone.completed.operation,
             only(before, value),
             hidden ? null : undone.completed.operation,
             only(again, value));
@@ -352,10 +360,13 @@ public final class PopCheck extends DescribedCheck {
           .forEach(
               begun ->
                   unsure.add(new Unsure(begun.operation.key(), begun.nanos(), Long.MAX_VALUE)));
-      boolean complete = history.drained() && settled && !gaveUp;
+      boolean complete = history.whole() && settled && !gaveUp;
       messages.forEach(
           (value, message) -> {
             judge(value, message, history);
+            if (complete && message.acknowledged != null) {
+              sightings.end(message.acknowledged.completed.operation, Ending.MET);
+            }
             if (complete) {
               missing(value, message, history);
             }

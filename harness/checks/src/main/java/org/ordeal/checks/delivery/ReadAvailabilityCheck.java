@@ -31,8 +31,8 @@ import org.ordeal.history.format.HistorySource;
  *
  * <p>Who is down is what the harness saw when it asked the brokers, past all proxies. Time counts
  * only while a replica is up that was up when the master went, and no fault keeps consumers from
- * it: see {@link ReadObstacles}. A history with faults is {@code unknown} unless a follower served
- * a message while there was no master.
+ * it: see {@link ReadObstacles}. A history is {@code unknown} unless followers served every queue
+ * of a group while it had no master.
  */
 public final class ReadAvailabilityCheck extends DescribedCheck {
 
@@ -75,11 +75,18 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
     /** The brokers that have been followers for all of that time. */
     private final Set<String> survivors = new HashSet<>();
 
-    /** Moment of the first message that one of them served in that time; -1 for none. */
-    private long firstReadNanos = -1;
+    /** By queue: moment of the first message that one of them served in that time. */
+    private final Map<String, Long> firstReadNanos = new HashMap<>();
+
+    /** The queues that a follower has served in any such time. */
+    private final Set<String> shown = new HashSet<>();
 
     Group(String name) {
       this.name = name;
+    }
+
+    boolean tested() {
+      return !shown.isEmpty() && shown.containsAll(served.keySet());
     }
 
     boolean masterless() {
@@ -91,7 +98,6 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
     private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
     private final Map<String, Group> groups = new TreeMap<>();
     private final ReadObstacles obstacles = new ReadObstacles();
-    private boolean followerServed;
     private long lastNanos;
     private long reads;
     private long readsWithoutMaster;
@@ -139,10 +145,10 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
 
     private void end(Group group, long nanos) {
       nanosWithoutMaster += nanos - group.masterlessNanos;
-      followerServed |=
-          group.firstReadNanos >= 0 && nanos - group.firstReadNanos > ROLE_LAG.toNanos();
+      group.firstReadNanos.values().removeIf(first -> nanos - first <= ROLE_LAG.toNanos());
+      group.shown.addAll(group.firstReadNanos.keySet());
       group.masterlessNanos = -1;
-      group.firstReadNanos = -1;
+      group.firstReadNanos.clear();
       group.survivors.clear();
     }
 
@@ -155,7 +161,7 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
           if (group.masterlessNanos >= 0) {
             if (group.survivors.contains(poll.node())) {
               readsWithoutMaster++;
-              group.firstReadNanos = group.firstReadNanos < 0 ? poll.time() : group.firstReadNanos;
+              group.firstReadNanos.putIfAbsent(queue, poll.time());
             }
             gap(group, queue, poll.time());
           }
@@ -196,18 +202,16 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
         doubt = "Nothing is wrong as far as the history goes, but it was cut short: " + cut;
       } else if (reads == 0) {
         doubt = "No message was received, so nothing was tested.";
-      } else if (obstacles.anyFault() && !followerServed) {
+      } else if (groups.values().stream().noneMatch(Group::tested)) {
         doubt =
-            "No follower served a read while its group had no master, so that was not tested: keep it"
+            "No follower served every queue while its group had no master, so that was not tested: keep it"
                 + " without one for longer, as kill:majority does where masters are elected.";
       }
       return anomalies.result(
           check,
           doubt,
-          nanosWithoutMaster == 0
-              ? "No group was without a master while another replica was up."
-              : "In %.1f s without a master, %d reads were served by other replicas."
-                  .formatted(nanosWithoutMaster / 1e9, readsWithoutMaster),
+          "In %.1f s without a master, %d reads were served by other replicas."
+              .formatted(nanosWithoutMaster / 1e9, readsWithoutMaster),
           reads,
           start,
           Map.of("reads-without-master", readsWithoutMaster));

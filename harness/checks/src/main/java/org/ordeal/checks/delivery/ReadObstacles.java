@@ -36,11 +36,6 @@ final class ReadObstacles {
         change.fault().id(), new Obstacle(change.fault(), change.stage().over() ? nanos : NEVER));
   }
 
-  /** Returns whether any fault was begun. */
-  boolean anyFault() {
-    return !faults.isEmpty();
-  }
-
   /**
    * Returns since when nothing has kept consumers from one of these replicas, in nanoseconds;
    * {@link Long#MAX_VALUE} if something does now, or there is none.

@@ -12,7 +12,9 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
@@ -30,12 +32,14 @@ import org.ordeal.history.format.HistorySource;
  *   <li>{@code rolled-back-visible}: a message was seen whose transaction was rolled back;
  *   <li>{@code unexpected}: a message was seen in another topic than it was sent to;
  *   <li>{@code committed-missing}: the half message was acknowledged, the decision to commit was
- *       told, every queue was drained, the broker had no transaction left open, and the message is
- *       not there.
+ *       told, every queue was drained, the clients had waited for the broker, and the message is
+ *       not there;
+ *   <li>{@code never-asked}: the same of a half message on which no decision was told.
  * </ul>
  *
  * <p>A decision is told one way and may be lost; then the broker asks. So what is missing counts
- * only after the group has settled. A message that is seen twice is at-least-once, no anomaly.
+ * only after the group has settled. A message that is seen twice is at-least-once: it is counted,
+ * and no anomaly.
  */
 public final class TransactionCheck extends DescribedCheck {
 
@@ -59,7 +63,6 @@ public final class TransactionCheck extends DescribedCheck {
     private final Map<String, Operation> rolledBack = new HashMap<>();
     private final Set<String> seen = new HashSet<>();
     private boolean settled;
-    private boolean gaveUp;
     private long asked;
 
     void take(Operation operation) {
@@ -73,10 +76,7 @@ public final class TransactionCheck extends DescribedCheck {
             decided(operation);
           }
         }
-        case DeliveryOperations.SETTLE -> {
-          settled |= operation.type() == OperationType.OK;
-          gaveUp |= operation.type() == OperationType.FAIL;
-        }
+        case DeliveryOperations.SETTLE -> settled |= operation.type() == OperationType.OK;
         case LogOperations.POLL, LogOperations.DRAIN -> {
           if (operation.type() == OperationType.OK) {
             seen(operation);
@@ -144,6 +144,7 @@ public final class TransactionCheck extends DescribedCheck {
         Operation read,
         List<?> pair,
         @Nullable Operation witness) {
+      sightings.end(acknowledged.get(value), Ending.broken(name));
       sightings.add(
           name,
           read.key(),
@@ -153,39 +154,41 @@ public final class TransactionCheck extends DescribedCheck {
           DeliveryAnomalies.only(read, List.of(pair)));
     }
 
-    CheckResult result(String check, DeliveryHistory history) throws IOException {
-      boolean drained = history.drained();
-      long visible = 0;
-      for (Map.Entry<String, Operation> entry : acknowledged.entrySet()) {
-        String value = entry.getKey();
-        visible += seen.contains(value) ? 1 : 0;
-        Operation decision = committed.get(value);
-        if (drained && settled && decision != null && !seen.contains(value)) {
-          history.undelivered(
-              AnomalyKind.COMMITTED_MISSING,
-              entry.getValue().key(),
-              "Message %s was acknowledged and committed, and is in no queue.".formatted(value),
-              value,
-              entry.getValue(),
-              decision);
-        }
-      }
-      String doubt = null;
-      if (acknowledged.isEmpty() || committed.isEmpty() || rolledBack.isEmpty()) {
-        doubt = "No transaction, or none of one kind, was ended: nothing was tested.";
+    /** Ends the obligation of a half message that nobody has seen. */
+    private void absent(DeliveryHistory history, String value, Operation half) {
+      Operation commit = committed.get(value);
+      if (commit == null && rolledBack.containsKey(value)) {
+        history.end(value, Ending.of(State.MET, "rolled-back"));
       } else if (!settled) {
+        history.end(value, Ending.untested("nobody waited long enough for the broker to ask"));
+      } else {
+        history.undelivered(
+            commit == null ? AnomalyKind.NEVER_ASKED : AnomalyKind.COMMITTED_MISSING,
+            half.key(),
+            (commit == null
+                    ? "Message %s was acknowledged and left open, and the broker never asked about it."
+                    : "Message %s was acknowledged and committed, and is in no queue.")
+                .formatted(value),
+            value,
+            half,
+            commit);
+      }
+    }
+
+    CheckResult result(String check, DeliveryHistory history) throws IOException {
+      String doubt =
+          history.endHeldMessages((value, half) -> absent(history, value, half)).orElse(null);
+      if (!settled) {
+        doubt = "Nobody waited for the broker to ask after its open transactions.";
+      } else if (doubt == null && (committed.isEmpty() || rolledBack.isEmpty() || asked == 0)) {
         doubt =
-            gaveUp
-                ? "The broker had transactions open for longer than was waited for."
-                : "Nobody waited for the broker to ask after its open transactions.";
-      } else if (history.undrained().isPresent()) {
-        doubt = history.undrained().get();
+            "No transaction was committed, or none rolled back, or the broker asked about none.";
       }
       return history.result(
           check,
           doubt,
           "%d transactions were acknowledged; %d messages were seen, all of them committed; no committed one is missing; the broker asked %d times."
-              .formatted(acknowledged.size(), visible, asked),
+              .formatted(acknowledged.size(), seen.size(), asked),
           acknowledged.size(),
           Map.of("asked", asked));
     }

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
@@ -22,6 +24,8 @@ import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
@@ -202,7 +206,25 @@ public class LinearizabilityCheck implements HistoryCheck {
         details,
         explanations(history, failures, limits),
         times.list(),
-        verdict == Verdict.FAIL && !unknown.isEmpty() ? "undecided: " + unknown : null);
+        verdict == Verdict.FAIL && !unknown.isEmpty() ? "undecided: " + unknown : null,
+        unknown.isEmpty() ? writes(timed) : null);
+  }
+
+  /** Ends the obligations of writes: those in front of the counterexample of their object held. */
+  private static Endings writes(List<Anomaly> failures) {
+    Map<@Nullable String, List<Operation>> witnesses = new HashMap<>();
+    failures.forEach(failure -> witnesses.put(failure.key(), failure.operations()));
+    return new Endings(
+        write -> {
+          List<Operation> against = witnesses.getOrDefault(write.key(), List.of());
+          if (!write.f().equals("write") && !write.f().equals("cas")) {
+            return Optional.empty();
+          }
+          return against.stream().anyMatch(witness -> witness.index() == write.index())
+              ? Optional.of(Ending.broken(AnomalyKind.NOT_LINEARIZABLE))
+              : Optional.of(Ending.MET)
+                  .filter(met -> against.isEmpty() || write.index() < against.get(0).index());
+        });
   }
 
   /** Explains failures by the faults of the history. */

@@ -28,9 +28,8 @@ import org.ordeal.history.format.HistorySource;
  *   <li>{@code poll-skip}: a poll that found messages leaves out offsets, from the one asked for to
  *       the last that it returned;
  *   <li>{@code group-offset-regression}: the committed offset is one that nobody ever tried to
- *       commit, or it is gone although it had been stored. (Going back to an earlier commit is
- *       at-least-once delivery: RocketMQ keeps group offsets in memory for some seconds. See {@link
- *       GroupOffsets}.)
+ *       commit, or it went back: without a fault, or behind one that had been stored (see {@link
+ *       GroupOffsets}).
  * </ul>
  *
  * <p>A poll asks for offsets of its own choice, so a consumer that starts afresh where the group
@@ -96,7 +95,7 @@ public final class ConsumptionCheck extends DescribedCheck {
     private final LogAnomalies findings = new LogAnomalies();
     private final Map<Integer, Open> open = new HashMap<>();
 
-    private final GroupOffsets offsets = new GroupOffsets();
+    private final GroupOffsets offsets = new GroupOffsets(findings);
     private long received;
     private int position;
     private long polls;
@@ -144,9 +143,14 @@ public final class ConsumptionCheck extends DescribedCheck {
       } else if (operation.f().equals(LogOperations.COMMITTED)) {
         answers++;
         long offset = operation.value() == null ? 0 : whole(operation.value(), operation);
-        offsets.answered(findings, invoked.key, offset, invoked.position, position);
+        offsets.answered(invoked.key, offset, invoked.position, position);
       } else if (operation.f().equals(LogOperations.COMMIT)) {
-        offsets.acknowledged(invoked.key, invoked.position, position, operation.time());
+        offsets.acknowledged(
+            invoked.key,
+            whole(invoked.asked, operation),
+            invoked.position,
+            position,
+            operation.index());
       }
     }
   }
@@ -236,6 +240,7 @@ public final class ConsumptionCheck extends DescribedCheck {
         Map.of(),
         findings.explanations(pass.offsets.faults()),
         findings.occurrences(),
-        undecided.orElse(null));
+        undecided.orElse(null),
+        findings.endings);
   }
 }

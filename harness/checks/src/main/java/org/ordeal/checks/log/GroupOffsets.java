@@ -1,54 +1,94 @@
 package org.ordeal.checks.log;
 
 import java.time.Duration;
-import java.util.BitSet;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 
 /**
- * Committed offsets of one consumer group, by queue.
+ * Committed offsets of one consumer group, by queue. A commit is met when a broker names its offset
+ * or a later one.
  *
- * <p>A broker keeps them in memory and writes and copies them every few seconds, so a fault may
- * take the newest. One that had stood for {@link #STORED_AFTER} without a fault has been written:
- * from then on the group has an offset for good. Not thread-safe.
+ * <p>A broker keeps offsets in memory and writes and copies them every few seconds, so a fault may
+ * take the newest. One that had stood for {@link #STORED_AFTER} without a fault has been written,
+ * and without a fault no offset goes back at all. Not thread-safe.
  */
 final class GroupOffsets {
 
   /** Twice RocketMQ's {@code flushConsumerOffsetInterval}. */
   static final Duration STORED_AFTER = Duration.ofSeconds(10);
 
-  private static final long NONE = Long.MIN_VALUE;
+  private static final Ending NOT_STORED_YET =
+      Ending.of(State.WAIVED, "a fault came before the offset had stood for 10 s");
+
+  private record Commit(long offset, int invokedAt, int position, long index, long nanos) {}
 
   private static final class Committed {
     final Set<Long> tried = new HashSet<>();
 
-    /** Events that show the first commit: its invocation and its acknowledgement. */
-    long invokedAt = -1;
+    /** Offsets of commits without an acknowledgement: they may take effect at any later time. */
+    final Set<Long> unanswered = new HashSet<>();
 
-    long acknowledgedAt = -1;
+    /** The acknowledged commits that nothing has undone, with rising offsets. */
+    final List<Commit> standing = new ArrayList<>();
 
-    /** Position of the last answer that named an offset, or of the last acknowledgement. */
+    /** How many of them a broker has written, and how many it has confirmed. */
+    int stored;
+
+    int confirmed;
+
+    /** Position of the last answer that undid nothing, or of the last acknowledgement. */
     long presentAt = -1;
 
-    /** Time of the first acknowledgement since the last event of a fault. */
-    long sinceNanos = NONE;
-
-    boolean stored;
+    /**
+     * Removes and returns the commits beyond an offset that were acknowledged before a position.
+     */
+    List<Commit> beyond(long offset, int before) {
+      int to = standing.size();
+      while (to > 0 && standing.get(to - 1).position > before) {
+        to--;
+      }
+      int from = to;
+      while (from > 0 && standing.get(from - 1).offset > offset) {
+        from--;
+      }
+      List<Commit> removed = List.copyOf(standing.subList(from, to));
+      standing.subList(from, to).clear();
+      stored = Math.min(stored, standing.size());
+      confirmed = Math.min(confirmed, from);
+      return removed;
+    }
   }
 
+  private final LogAnomalies findings;
   private final Map<String, Committed> queues = new HashMap<>();
   private final FaultTimeline faults = new FaultTimeline();
+  private final Set<String> inForce = new HashSet<>();
+  private final Set<String> brokers = new HashSet<>();
+
+  /** Time of the last event of a fault, or of the last change of a role. */
+  private long disturbedNanos = Long.MIN_VALUE;
+
+  private long nowNanos;
   private long size;
 
   /** Queues whose offset a fault took when it may have been in a broker's memory only. */
   private final Set<String> goneEarly = new HashSet<>();
+
+  GroupOffsets(LogAnomalies findings) {
+    this.findings = findings;
+  }
 
   /** Returns a sentence where offsets are gone that were too young to prove anything. */
   Optional<String> doubt() {
@@ -76,12 +116,30 @@ final class GroupOffsets {
   /** Takes every event of the history in order. */
   void take(Operation operation, int position) {
     faults.take(operation, position);
-    if (operation.byNemesis()) {
-      for (Committed committed : queues.values()) {
-        committed.stored |=
-            committed.sinceNanos != NONE
-                && operation.time() - committed.sinceNanos >= STORED_AFTER.toNanos();
-        committed.sinceNanos = NONE;
+    nowNanos = operation.time();
+    ClusterEvent event = operation.byNemesis() ? ClusterEvent.of(operation) : null;
+    if (event instanceof ClusterEvent.FaultChanged change) {
+      disturbed();
+      inForce.remove(change.fault().id());
+      if (!change.stage().over()) {
+        inForce.add(change.fault().id());
+      }
+    } else if (event instanceof ClusterEvent.RoleChanged change && !brokers.add(change.node())) {
+      disturbed();
+    }
+  }
+
+  private void disturbed() {
+    queues.values().forEach(this::store);
+    disturbedNanos = nowNanos;
+  }
+
+  /** Counts as written what has stood long enough since the last disturbance. */
+  private void store(Committed committed) {
+    for (int i = committed.stored; inForce.isEmpty() && i < committed.standing.size(); i++) {
+      long nanos = committed.standing.get(i).nanos;
+      if (nanos >= disturbedNanos && nowNanos - nanos >= STORED_AFTER.toNanos()) {
+        committed.stored = i + 1;
       }
     }
   }
@@ -92,16 +150,17 @@ final class GroupOffsets {
 
   void tried(String key, long offset) {
     size += queue(key).tried.add(offset) ? 1 : 0;
+    queue(key).unanswered.add(offset);
   }
 
-  void acknowledged(String key, int invokedAt, int position, long nanos) {
+  void acknowledged(String key, long offset, int invokedAt, int position, long index) {
     Committed committed = queue(key);
-    if (committed.acknowledgedAt < 0) {
-      committed.invokedAt = invokedAt;
-      committed.acknowledgedAt = position;
-    }
+    committed.unanswered.remove(offset);
+    committed
+        .beyond(offset, position)
+        .forEach(later -> end(later, Ending.of(State.EXPIRED, "the group itself went back")));
+    committed.standing.add(new Commit(offset, invokedAt, position, index, nowNanos));
     committed.presentAt = position;
-    committed.sinceNanos = committed.sinceNanos == NONE ? nanos : committed.sinceNanos;
   }
 
   /**
@@ -110,11 +169,9 @@ final class GroupOffsets {
    * @param offset 0 where the broker knows none
    * @param invokedAt position of the question, which names the commits that count
    */
-  void answered(LogAnomalies findings, String key, long offset, int invokedAt, int position) {
+  void answered(String key, long offset, int invokedAt, int position) {
     Committed committed = queue(key);
-    if (committed.tried.contains(offset)) {
-      committed.presentAt = position;
-    } else if (offset != 0) {
+    if (offset != 0 && !committed.tried.contains(offset)) {
       findings.add(
           AnomalyKind.GROUP_OFFSET_REGRESSION,
           key,
@@ -122,30 +179,61 @@ final class GroupOffsets {
           () -> "The group's offset is said to be %d, which nobody committed.".formatted(offset),
           invokedAt,
           position);
-    } else if (committed.acknowledgedAt >= 0 && committed.acknowledgedAt < invokedAt) {
-      BitSet explaining =
-          faults.explain(
-              AnomalyKind.GROUP_OFFSET_REGRESSION,
-              key,
-              new Disappearance(
-                  committed.invokedAt,
-                  committed.stored ? committed.acknowledgedAt : committed.presentAt,
-                  committed.presentAt,
-                  position));
-      if (!committed.stored && !explaining.isEmpty()) {
-        goneEarly.add(key);
-        return;
-      }
-      findings.add(
-          AnomalyKind.GROUP_OFFSET_REGRESSION,
-          key,
-          Map.of("offset", 0L),
-          () -> "The group has no offset any more, though one had been committed.",
-          (int) committed.invokedAt,
-          (int) committed.acknowledgedAt,
-          invokedAt,
-          position);
-      findings.explain(AnomalyKind.GROUP_OFFSET_REGRESSION, explaining);
+      return;
     }
+    store(committed);
+    int stored = committed.stored;
+    List<Commit> undone = committed.beyond(offset, invokedAt);
+    for (; committed.confirmed < committed.standing.size(); committed.confirmed++) {
+      Commit kept = committed.standing.get(committed.confirmed);
+      if (kept.offset > offset) {
+        break;
+      }
+      end(kept, Ending.MET);
+    }
+    if (undone.isEmpty()) {
+      committed.presentAt = position;
+    } else if (committed.unanswered.contains(offset)) {
+      undone.forEach(commit -> end(commit, Ending.of(State.EXPIRED, "an older commit came late")));
+    } else {
+      wentBack(key, offset, undone, committed.stored < stored, invokedAt, position);
+    }
+  }
+
+  private void wentBack(
+      String key, long offset, List<Commit> undone, boolean stored, int invokedAt, int position) {
+    AnomalyKind kind = AnomalyKind.GROUP_OFFSET_REGRESSION;
+    Commit first = undone.get(0);
+    var explaining =
+        faults.explain(
+            kind,
+            key,
+            new Disappearance(first.invokedAt, first.position, queue(key).presentAt, position));
+    if (!stored && !explaining.isEmpty()) {
+      undone.forEach(commit -> end(commit, NOT_STORED_YET));
+      if (offset == 0) {
+        goneEarly.add(key);
+      }
+      return;
+    }
+    findings.add(
+        kind,
+        key,
+        Map.of("offset", offset),
+        () ->
+            offset == 0
+                ? "The group has no offset any more, though one had been committed."
+                : "The group's offset in %s went back to %d, though %d had been committed."
+                    .formatted(key, offset, undone.get(undone.size() - 1).offset),
+        first.invokedAt,
+        first.position,
+        invokedAt,
+        position);
+    undone.forEach(commit -> end(commit, Ending.broken(kind)));
+    findings.explain(kind, explaining, undone.stream().mapToLong(Commit::index).toArray());
+  }
+
+  private void end(Commit commit, Ending ending) {
+    findings.endings.end(commit.index, ending);
   }
 }

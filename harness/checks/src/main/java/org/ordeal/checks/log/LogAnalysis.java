@@ -84,7 +84,8 @@ final class LogAnalysis {
         details(pass, judge),
         findings.explanations(pass.faults),
         findings.occurrences(),
-        verdict == Verdict.FAIL ? doubt(pass, undrained, coverage, whole, budget) : null);
+        verdict == Verdict.FAIL ? doubt(pass, undrained, coverage, whole, budget) : null,
+        findings.endings);
   }
 
   /** Returns why there may be more anomalies than were found; null where everything was judged. */

@@ -18,6 +18,7 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.OccurrenceTimes;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Endings;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Occurrences;
 import org.ordeal.history.Operation;
@@ -37,6 +38,7 @@ final class LogAnomalies {
   private final Map<AnomalyKind, List<Kept>> kept = new LinkedHashMap<>();
   private final Explanations explanations = new Explanations();
   private final OccurrenceTimes times = new OccurrenceTimes();
+  final Endings endings = new Endings();
 
   /** Positions of the last witnesses of all occurrences whose time counts. */
   private final Map<AnomalyKind, LongList> shown = new EnumMap<>(AnomalyKind.class);
@@ -87,14 +89,15 @@ final class LogAnomalies {
    * Notes the faults that explain the anomaly just added.
    *
    * @param faults of {@link FaultTimeline#explain}; an empty set explains nothing
+   * @param acknowledgements indexes of those whose obligations it breaks
    */
-  void explain(AnomalyKind name, BitSet faults) {
-    explanations.add(name, faults);
+  void explain(AnomalyKind name, BitSet faults, long... acknowledgements) {
+    explanations.add(name, faults, acknowledgements);
   }
 
   /** Returns the explanations of all anomalies. */
   List<Explanation> explanations(FaultTimeline faults) {
-    return explanations.list(faults);
+    return explanations.list(faults, endings);
   }
 
   /** Counts an anomaly that is only a consequence of a loss, which is reported by itself. */

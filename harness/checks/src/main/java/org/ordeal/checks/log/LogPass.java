@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -40,6 +41,10 @@ final class LogPass {
   private final OffsetAssignments places;
   private final DrainReader drains;
   private final Map<Integer, Open> open = new HashMap<>();
+
+  /** By position at which it changes: the index of an event less its position. */
+  private final TreeMap<Integer, Long> skipped = new TreeMap<>(Map.of(0, 0L));
+
   private int position = -1;
   private long judged;
 
@@ -52,6 +57,11 @@ final class LogPass {
   /** Events taken so far. */
   int positions() {
     return position + 1;
+  }
+
+  /** Returns the index of the event at a position. */
+  long index(int at) {
+    return at + skipped.floorEntry(at).getValue();
   }
 
   /** Operations on queues. */
@@ -74,6 +84,9 @@ final class LogPass {
   /** Takes the next event. */
   void take(Operation operation) {
     position = Math.addExact(position, 1);
+    if (operation.index() != index(position)) {
+      skipped.put(position, operation.index() - position);
+    }
     faults.take(operation, position);
     if (operation.byNemesis() || !known(operation.f())) {
       return;

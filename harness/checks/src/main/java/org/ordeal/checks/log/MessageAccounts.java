@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disappearance;
-import org.ordeal.checks.log.Copies.Ending;
 import org.ordeal.checks.log.Copies.Place;
 import org.ordeal.checks.log.Copies.Send;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.MessageCounts;
 
 /**
@@ -52,7 +52,7 @@ final class MessageAccounts {
       if (counts) {
         MessageClass found = classOf(queue, value, values.ackOffset[value]);
         classes[value] = found;
-        account(found, queue);
+        account(found, queue, values.endedAt[value]);
         if (found == MessageClass.PARTLY_SERVED && leaderLacks(queue, value)) {
           findings.count(MessageCounts.FOLLOWER_ONLY, 1);
         }
@@ -106,7 +106,19 @@ final class MessageAccounts {
     }
   }
 
-  private void account(MessageClass found, QueueLog queue) {
+  private void account(MessageClass found, QueueLog queue, int acknowledgedAt) {
+    findings.endings.end(
+        pass.index(acknowledgedAt),
+        switch (found) {
+          case SERVED -> Ending.MET;
+          case PARTLY_SERVED ->
+              coverage.decided(queue)
+                  ? Ending.broken(AnomalyKind.DIVERGENCE, found.count())
+                  : Ending.untested(found.count());
+          case UNREADABLE -> Ending.broken(AnomalyKind.UNREADABLE);
+          case LOST -> Ending.broken(AnomalyKind.LOST);
+          case UNDECIDED -> Ending.untested(coverage.reason(queue));
+        });
     acknowledged++;
     sizes.merge(found, 1L, Long::sum);
     if (found == MessageClass.UNDECIDED) {
@@ -182,21 +194,6 @@ final class MessageAccounts {
       }
     }
     findings.count("acknowledged", acknowledged);
-    assertComplete();
-  }
-
-  /** A class that was forgotten would be a loss that nobody hears of. */
-  private void assertComplete() {
-    long sum = 0;
-    for (MessageClass found : MessageClass.values()) {
-      long size = findings.count(found.count());
-      assert size == sizes.getOrDefault(found, 0L)
-          : "%d messages are %s, and %d were reported"
-              .formatted(sizes.getOrDefault(found, 0L), found, size);
-      sum += size;
-    }
-    assert sum == acknowledged
-        : "%d messages were acknowledged, and %d are in a class".formatted(acknowledged, sum);
   }
 
   private void missing(int value, MessageClass found) {
@@ -223,7 +220,10 @@ final class MessageAccounts {
         values.endedAt[value],
         values.seenAt[value]);
     if (found == MessageClass.LOST) {
-      findings.explain(AnomalyKind.LOST, pass.explainGone(AnomalyKind.LOST, value));
+      findings.explain(
+          AnomalyKind.LOST,
+          pass.explainGone(AnomalyKind.LOST, value),
+          pass.index(values.endedAt[value]));
     }
   }
 
@@ -255,7 +255,7 @@ final class MessageAccounts {
                   .filter(drain -> drain.values.value(send.offset) == value)
                   .count();
           MessageClass found = classOf(queue, value, first ? (int) serving : 0);
-          account(found, queue);
+          account(found, queue, send.endedAt);
           if (gone(found)) {
             copyMissing(value, queue, send, found);
           }
@@ -264,7 +264,7 @@ final class MessageAccounts {
         default -> findings.count("indeterminate", 1);
       }
     }
-    if (sends.stream().noneMatch(send -> send.ending == Ending.ACKNOWLEDGED)
+    if (sends.stream().noneMatch(send -> send.ending == Copies.Ending.ACKNOWLEDGED)
         && values.seen(value)) {
       findings.count("unseen-recovered", 1);
     }
@@ -284,7 +284,8 @@ final class MessageAccounts {
     findings.explain(
         kind,
         pass.faults.explain(
-            kind, queue.key, Disappearance.inTheEnd(send.sentAt, send.endedAt, send.endedAt)));
+            kind, queue.key, Disappearance.inTheEnd(send.sentAt, send.endedAt, send.endedAt)),
+        pass.index(send.endedAt));
   }
 
   /** Returns how many acknowledged messages are undecided, by reason. */

@@ -125,8 +125,8 @@ final class ReplicaComparison {
         queue.key,
         Map.of("offset", offset, "node", drain.node),
         () ->
-            "No node returned a message at offset %d, though one was returned beyond it."
-                .formatted(offset),
+            "No node returned a message at offset %d of %s, though one was returned beyond it."
+                .formatted(offset, queue.key),
         queue.told.position(offset),
         drain.endedAt);
   }
@@ -138,8 +138,8 @@ final class ReplicaComparison {
         queue.key,
         Map.of("offset", served, "node", drain.node, "end", drain.named),
         () ->
-            "Every node names an end of %d or more, and none returned a message from offset %d on."
-                .formatted(drain.named, served),
+            "Every node names an end of %d or more, and none returned a message from offset %d of %s on."
+                .formatted(drain.named, served, queue.key),
         queue.told.position(served),
         drain.endedAt);
   }
@@ -159,8 +159,9 @@ final class ReplicaComparison {
         queue.key,
         details,
         () ->
-            "At offset %d node %s serves %s and node %s serves %s."
-                .formatted(offset, one.node, values.value(first), other.node, otherServes),
+            "At offset %d node %s serves %s and node %s serves %s, in %s."
+                .formatted(
+                    offset, one.node, values.value(first), other.node, otherServes, queue.key),
         one.values.position(offset),
         second == OffsetTable.NOTHING ? other.endedAt : other.values.position(offset));
   }

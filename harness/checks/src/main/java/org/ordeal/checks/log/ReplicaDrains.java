@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.Operation;
@@ -35,23 +37,35 @@ public final class ReplicaDrains {
 
   /** Returns why not every replica was read to its end; empty where each was. */
   public Optional<String> incomplete() {
-    if (pass.queueList.isEmpty()) {
-      return Optional.of("no drain");
-    }
-    DrainCoverage coverage = new DrainCoverage(pass.queueList);
-    return pass.queueList.stream()
-        .filter(queue -> !coverage.complete(queue))
-        .findFirst()
-        .map(coverage::reason);
+    return lacking(queue -> true, DrainCoverage::complete);
   }
 
   /**
-   * Returns whether it is known of every message if any replica serves it. Replicas that end a
-   * queue before others do are not whole, but say so much.
+   * Returns why it is not known of every message of some queues if any replica serves it. Replicas
+   * that end a queue before others do are not whole, but say so much.
    */
-  public boolean decided() {
+  public Optional<String> undecided(Predicate<String> queues) {
+    return lacking(queues, DrainCoverage::decided);
+  }
+
+  private Optional<String> lacking(
+      Predicate<String> keys, BiPredicate<DrainCoverage, QueueLog> enough) {
     DrainCoverage coverage = new DrainCoverage(pass.queueList);
-    return !pass.queueList.isEmpty() && pass.queueList.stream().allMatch(coverage::decided);
+    List<QueueLog> queues = pass.queueList.stream().filter(queue -> keys.test(queue.key)).toList();
+    return queues.isEmpty()
+        ? Optional.of("no drain")
+        : queues.stream()
+            .filter(queue -> !enough.test(coverage, queue))
+            .findFirst()
+            .map(coverage::reason);
+  }
+
+  /** Returns whether each replica of a queue returned a value at an offset in its last drain. */
+  public boolean onEveryReplica(String queue, long offset, Object value) {
+    QueueLog log = pass.queues.get(queue);
+    int number = pass.values.number(value);
+    return log != null
+        && log.drains.values().stream().allMatch(drain -> drain.values.value(offset) == number);
   }
 
   /**

@@ -17,6 +17,8 @@ import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -71,8 +73,8 @@ public final class ExistenceCheck extends DescribedCheck {
     /** Names that somebody began to delete. */
     private final Set<String> doomed = new HashSet<>();
 
-    /** By broker group: the acknowledgement of the last creation or deletion. */
-    private final Map<String, Long> changedAt = new TreeMap<>();
+    /** By broker group: the acknowledged changes that no listing has followed yet. */
+    private final Map<String, List<Operation>> unlisted = new TreeMap<>();
 
     private long created;
     private long listings;
@@ -99,7 +101,7 @@ public final class ExistenceCheck extends DescribedCheck {
       }
       if (operation.f().equals(MetadataOperations.CREATE)
           || operation.f().equals(MetadataOperations.DELETE)) {
-        changedAt.put(group(operation), operation.index());
+        unlisted.computeIfAbsent(group(operation), group -> new ArrayList<>()).add(operation);
       }
       switch (operation.f()) {
         case MetadataOperations.CREATE -> {
@@ -138,6 +140,13 @@ public final class ExistenceCheck extends DescribedCheck {
           add(AnomalyKind.RESURRECTED, "was deleted, and is among them", deletion, listing, told);
         }
       }
+      List<Operation> changes = unlisted.getOrDefault(group(listing), new ArrayList<>());
+      while (!changes.isEmpty() && changes.get(0).index() < invoked.index()) {
+        Operation change = changes.remove(0);
+        boolean undone =
+            change.f().equals(MetadataOperations.CREATE) && doomed.contains(name(change));
+        anomalies.end(change, undone ? Ending.of(State.EXPIRED, "deleted again") : Ending.MET);
+      }
       listedAt.put(group(listing), invoked.index());
     }
 
@@ -160,14 +169,22 @@ public final class ExistenceCheck extends DescribedCheck {
           faults.explain(
               kind,
               listing.key(),
-              new Disappearance(change.invoked.index(), stored, present, listing.index())));
+              new Disappearance(change.invoked.index(), stored, present, listing.index())),
+          acknowledged);
     }
 
     CheckResult result(String check, @Nullable String cut, long start) {
+      unlisted.forEach(
+          (group, changes) -> {
+            String why = "no leader of %s told what exists after them".formatted(group);
+            changes.forEach(change -> anomalies.end(change, Ending.untested(why)));
+          });
       String doubt =
           cut != null
               ? "Nothing is wrong as far as the history goes, but it was cut short: " + cut
-              : created == 0 ? "Nothing was created, so nothing was tested." : unasked();
+              : created == 0
+                  ? "Nothing was created, so nothing was tested."
+                  : anomalies.untested().orElse(null);
       return anomalies.result(
           check,
           doubt,
@@ -177,18 +194,6 @@ public final class ExistenceCheck extends DescribedCheck {
           start,
           Map.of("created", created, "listings", listings),
           faults);
-    }
-
-    /** Returns a sentence where a leader told nothing after the last change. */
-    private @Nullable String unasked() {
-      return changedAt.entrySet().stream()
-          .filter(changed -> listedAt.getOrDefault(changed.getKey(), -1L) < changed.getValue())
-          .findFirst()
-          .map(
-              changed ->
-                  "No leader of %s told what exists after the last creation or deletion."
-                      .formatted(changed.getKey()))
-          .orElse(null);
     }
 
     private static Map<String, Change> names(

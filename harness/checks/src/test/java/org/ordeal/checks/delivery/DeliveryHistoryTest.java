@@ -29,8 +29,8 @@ class DeliveryHistoryTest {
       {"process":1,"type":"ok","f":"send","value":[0,"0ms-a"],"key":"q"}
       {"process":2,"type":"invoke","f":"end","value":["0ms-a","commit"],"key":"q"}
       {"process":2,"type":"ok","f":"end","value":["0ms-a","commit"],"key":"q"}
-      {"process":2,"type":"invoke","f":"end","value":["b","rollback"],"key":"q"}
-      {"process":2,"type":"ok","f":"end","value":["b","rollback"],"key":"q"}
+      {"process":2,"type":"invoke","f":"answer","value":["b","rollback"],"key":"q"}
+      {"process":2,"type":"ok","f":"answer","value":["b","rollback"],"key":"q"}
       {"process":3,"type":"invoke","f":"consume","value":[0,"0ms-a"],"key":"q"}
       {"process":3,"type":"ok","f":"consume","value":[0,"0ms-a"],"key":"q"}
       {"process":4,"type":"invoke","f":"settle"}
@@ -133,7 +133,8 @@ class DeliveryHistoryTest {
         """;
     String drained = drained("n0", "[]", 0);
     TransactionCheck check = new TransactionCheck();
-    assertThat(check(check, directory, LINES + fault + drained).explanations())
+    String unconsumed = LINES.replaceAll(".*consume.*\n", "");
+    assertThat(check(check, directory, unconsumed + fault + drained).explanations())
         .extracting(Explanation::anomaly)
         .contains(AnomalyKind.COMMITTED_MISSING);
     assertThat(check(check, directory, fault.replace("power-loss", "latency") + LINES + drained))

@@ -74,7 +74,7 @@ class ReadAvailabilityCheckTest {
 
   @Test
   void shouldAskNothingOfAGroupThatIsDownAltogether() {
-    assertThat(masterBack(role(masterDown(), "n1", "down")).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(masterBack(role(masterDown(), "n1", "down")).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test

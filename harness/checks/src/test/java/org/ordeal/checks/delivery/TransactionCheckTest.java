@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Verdict;
 
@@ -81,6 +82,25 @@ class TransactionCheckTest {
     assertThat(three().drained("a").check(check).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, FAIL", "false, UNKNOWN"})
+  void shouldFindAnOpenTransactionThatNobodyAskedAbout(boolean waited, Verdict verdict) {
+    Script script = told(half(three(), "d"), "end", "d", "unknown");
+
+    CheckResult result = (waited ? settled(script) : script).drained("a", "c").check(check);
+
+    assertThat(result.verdict()).isEqualTo(verdict);
+    assertThat(result.count(AnomalyKind.NEVER_ASKED)).isEqualTo(waited ? 1 : 0);
+  }
+
+  @Test
+  void shouldNotPassABrokerThatNeverHadToAsk() {
+    Script script = told(half(new Script(), "a"), "end", "a", "commit");
+    told(half(script, "b"), "end", "b", "rollback");
+
+    assertThat(settled(script).drained("a").check(check).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
   @Test
   void shouldNotMissWhatWasNeverAcknowledged() {
     Script script = three().invoke(1, "send", "e").info(1, "e", "time-out");
@@ -93,7 +113,7 @@ class TransactionCheckTest {
   void shouldFindWhatIsCommittedToAnotherTopic(String queue, Verdict verdict) {
     Script script = new Script().on("t1");
     told(half(script, "a"), "end", "a", "commit");
-    told(half(script, "b"), "end", "b", "rollback");
+    told(half(script, "b"), "answer", "b", "rollback");
 
     assertThat(settled(script).on(queue).drained("a").check(check).verdict()).isEqualTo(verdict);
   }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.checks.availability.Availability;
 import org.ordeal.checks.availability.AvailabilityCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Unavailability;
+import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 
 class AvailabilityTest {

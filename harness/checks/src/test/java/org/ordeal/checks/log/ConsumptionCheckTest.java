@@ -7,6 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.CheckResult;
@@ -28,9 +29,25 @@ class ConsumptionCheckTest {
     LogHistory history = new LogHistory().poll(0, "1.0", "1.1").poll(2);
     commit(history, 1);
     commit(history, 2);
-    history.invoke(9, "committed", null, "n0").ok(9, 1L);
+    history.invoke(9, "committed", null, "n0").ok(9, 2L);
 
     assertThat(check(history).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 5000, FAIL", "true, 5000, PASS", "true, 30000, FAIL"})
+  void shouldLetAnOffsetGoBackOnlyAcrossAFaultAndWhileItIsYoung(
+      boolean fault, long millis, Verdict verdict) {
+    LogHistory history = commit(commit(new LogHistory().poll(0, "1.0", "1.1"), 1), 2).at(millis);
+
+    assertThat(check(asked(fault ? killed(history) : history, 1L)).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void shouldLetACommitWithoutAnAnswerTakeEffectLate() {
+    LogHistory history = new LogHistory().poll(0, "1.0", "1.1").invoke(8, "commit", 1L, "n0");
+
+    assertThat(check(asked(commit(history, 2), 1L)).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test

@@ -47,7 +47,8 @@ class PlantedAnomaliesTest {
   private static final Map<String, HistoryCheck> CHECKS = HistoryChecks.byName();
 
   /** Kinds that no check of ours reports. */
-  private static final Set<AnomalyKind> OF_PLUG_INS = EnumSet.of(AnomalyKind.OTHER);
+  private static final Set<AnomalyKind> OF_PLUG_INS =
+      EnumSet.of(AnomalyKind.OTHER, AnomalyKind.NOT_SERVING);
 
   /** Reported, and no failure. */
   private static final Set<AnomalyKind> HARMLESS = EnumSet.of(AnomalyKind.DUPLICATE_BY_CLIENT);
@@ -90,7 +91,10 @@ class PlantedAnomaliesTest {
       }
     }
     // In a few nothing succeeds that a check could judge.
-    assertThat(undecided).isLessThanOrEqualTo(EXHAUSTIVE ? 20 : 3);
+    assertThat(undecided)
+        .isLessThanOrEqualTo(
+            // In half of these the master is never down for long.
+            checks.contains("read-availability") ? SOUND_HISTORIES * 3 / 4 : EXHAUSTIVE ? 20 : 3);
   }
 
   @ParameterizedTest

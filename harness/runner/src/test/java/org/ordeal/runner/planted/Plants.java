@@ -334,6 +334,11 @@ final class Plants {
         inQueue(
             "transactions",
             "transactions",
+            AnomalyKind.NEVER_ASKED,
+            (cluster, _, _) -> transaction(cluster, DeliveryOperations.LATER)),
+        inQueue(
+            "transactions",
+            "transactions",
             AnomalyKind.ROLLED_BACK_VISIBLE,
             (cluster, log, _) -> {
               transaction(cluster, DeliveryOperations.ROLLBACK);
