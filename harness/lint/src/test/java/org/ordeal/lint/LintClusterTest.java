@@ -165,7 +165,10 @@ class LintClusterTest {
   void shouldFindTwoMastersOfOneName() throws IOException {
     String broker = "brokerName=a\nbrokerId=%d\nbrokerIP1=10.0.0.%d\nnamesrvAddr=10.0.0.9:9876\n%s";
     Path master = write("a.conf", broker.formatted(0, 1, "brokerIP2=10.0.0.1"));
-    assertThat(check(master, write("b.conf", broker.formatted(1, 2, "brokerRole=SLAVE"))))
+    assertThat(
+            check(
+                master,
+                write("b.conf", broker.formatted(1, 2, "brokerRole=SLAVE\nslaveReadEnable=true"))))
         .isEmpty();
     // Without the role the second is a master too, whatever its id.
     assertThat(check(master, write("b.conf", broker.formatted(1, 2, ""))))

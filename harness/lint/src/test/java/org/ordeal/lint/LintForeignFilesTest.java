@@ -123,7 +123,7 @@ class LintForeignFilesTest {
       strings = {
         "namesrvAddr=ns:9876\n",
         "namesrvAddr=ns:9876\nlistenPort=10811\nbrokerConfigPaths=/a.conf\n",
-        "brokerName=b\nbrokerRole=SLAVE\nbrokerId=1\n"
+        "brokerName=b\nbrokerRole=SLAVE\nbrokerId=1\nslaveReadEnable=true\n"
       })
   void shouldInventNoGroupFromAFileThatIsNoMasters(String other) throws IOException {
     write("a.conf", "brokerName=a\nflushDiskType=SYNC_FLUSH\n");
@@ -155,7 +155,7 @@ class LintForeignFilesTest {
       strings = {
         "dLegerPeers=\ndLegerSelfId=\n",
         "flushDiskType=${FLUSH}\nbrokerRole=${ROLE}\n",
-        "brokerRole=SLAVE\nbrokerId=${ID}\n",
+        "brokerRole=SLAVE\nbrokerId=${ID}\nslaveReadEnable=${READ}\n",
         "enableDLegerCommitLog=true\ndLegerGroup=a\ndLegerPeers=${PEERS}\ndLegerSelfId=${ID}\n",
         "storePathRootDir=D:\\\\store\n",
         "storePathRootDir=D:/store\n"

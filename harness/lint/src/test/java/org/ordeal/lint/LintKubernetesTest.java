@@ -173,7 +173,7 @@ class LintKubernetesTest {
     write(
         "all.yaml",
         map("m.conf", "brokerName=m\nbrokerRole=SYNC_MASTER\n")
-            + entry("s.conf", "brokerName=s\nbrokerRole=SLAVE\nbrokerId=1\n")
+            + entry("s.conf", "brokerName=s\nbrokerRole=SLAVE\nbrokerId=1\nslaveReadEnable=true\n")
             + pods("all", 2, ""));
 
     assertThat(problems()).singleElement().asString().contains("a slave copies from no other");

@@ -118,8 +118,58 @@ class LintTest {
     assertThat(new Lint("5.2.0").check(List.of(file)).getFirst().findings()).isEmpty();
     assertThat(new Lint("5.1.0").check(List.of(file)).getFirst().findings())
         .singleElement()
-        .satisfies(f -> assertThat(f.what()).contains("known to RocketMQ 5.2.0 to 5.5.0 only"));
+        .satisfies(f -> assertThat(f.what()).contains("known to RocketMQ 5.2.0 to 5.5.1 only"));
     assertThatThrownBy(() -> new Lint("latest")).isInstanceOf(UsageException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5.5.1, popRocksdbBlockCacheSize=1, ''",
+    "5.5.0, popRocksdbBlockCacheSize=1, WARNING",
+    "5.5.1, enableLiteEventMode=true,   WARNING",
+    "5.5.1, keyOfTomorrow=1,            WARNING",
+    "'',    keyOfTomorrow=1,            WARNING",
+    "5.5.2, keyOfTomorrow=1,            NOTE",
+    "6.0.0, listenPorts=1,              NOTE",
+  })
+  void shouldClaimOfAKeyOnlyWhatTheTableKnows(String version, String line, String severity)
+      throws IOException {
+    List<Finding> findings =
+        findings(version, "brokerName=a\nbrokerId=0\n" + line, line.split("=")[0]);
+    assertThat(findings.stream().map(finding -> finding.severity().name()).findAny().orElse(""))
+        .isEqualTo(severity);
+    assertThat(findings)
+        .filteredOn(finding -> !finding.what().startsWith("is known"))
+        .noneMatch(finding -> finding.advice().contains("Remove"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5.5.0, brokerRole=SLAVE,          '',                    WARNING",
+    "'',    brokerRole=SLAVE,          '',                    WARNING",
+    "5.5.0, brokerRole=SLAVE,          slaveReadEnable=false, NOTE",
+    "5.5.0, brokerRole=SLAVE,          slaveReadEnable=true,  ''",
+    "4.9.7, brokerRole=SLAVE,          '',                    ''",
+    "5.5.0, brokerRole=ASYNC_MASTER,   '',                    ''",
+    "5.5.0, enableControllerMode=true, brokerRole=SLAVE,      ''",
+  })
+  void shouldWarnOfASlaveThatServesNobody(String version, String role, String line, String severity)
+      throws IOException {
+    String file = "brokerName=a\nbrokerId=1\n%s\n%s\n".formatted(role, line);
+    assertThat(
+            findings(version, file, "slaveReadEnable").stream()
+                .map(finding -> finding.severity().name())
+                .findAny()
+                .orElse(""))
+        .isEqualTo(severity);
+  }
+
+  private List<Finding> findings(String version, String content, String key) throws IOException {
+    Path file = Files.writeString(directory.resolve("broker.conf"), content);
+    return new Lint(version)
+        .check(List.of(file)).getFirst().findings().stream()
+            .filter(finding -> finding.key().equals(key))
+            .toList();
   }
 
   private List<Finding> errors(String version, String content) throws IOException {

@@ -8,6 +8,7 @@ import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.lint.deployment.Release;
 import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 import org.ordeal.model.configuration.SystemTraits.Defect;
 import org.ordeal.model.configuration.Topology;
@@ -26,6 +27,7 @@ record DurabilityRules(Release release) implements Rule {
         names(file, report);
         flushMode(file, configuration, report);
         replication(file, configuration, report);
+        slaveReads(file, configuration, report);
         brokerId(file, report);
         controller(file, report);
         memoryPool(file, configuration, report);
@@ -87,6 +89,24 @@ record DurabilityRules(Release release) implements Rule {
           "Set inSyncReplicas=2 (and know that sends then time out while no slave is there).");
     } else if (!configuration.degradesToOneCopy()) {
       report.warning(role, "waits for no slave with duplicationEnable.", "Set that to false.");
+    }
+  }
+
+  /** Finds a slave that rejects every pull, as it does since 5.0; see rocketmq#9879. */
+  private void slaveReads(PropertyLines file, Configuration configuration, Reporter report) {
+    String key = HarnessSetting.SLAVE_READS.key();
+    if (!configuration.mayLead()
+        && !file.isTrue(key)
+        && !PropertyValues.isPlaceholder(file.value(key, ""))
+        && !release.version().startsWith("4.")
+        && file.pods().stream()
+            .noneMatch(pods -> pods.launch().image().version().startsWith("4."))) {
+      report.add(
+          // Whoever wrote false has chosen it.
+          file.get(key) == null ? Severity.WARNING : Severity.NOTE,
+          file.at(key),
+          "is not true, so in 5.x this slave rejects every pull: it serves nobody while its master is down.",
+          "Set it to true if consumers must go on, or to false if the slave is only a copy.");
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
@@ -199,7 +200,17 @@ final class ValueRules implements Rule {
             ? "It is a key of the %s; move it there.".formatted(other.words())
             : keys.nearest(file.kind(), entry.key(), version)
                 .map(near -> "Did you mean %s?".formatted(near))
-                .orElse("Remove it, unless your build has it.");
+                .orElse("Look it up in your build, which may be newer or a fork.");
+    if (Stream.concat(
+            Stream.of(version), file.pods().stream().map(pods -> pods.launch().image().version()))
+        .anyMatch(reader -> !reader.isEmpty() && keys.isBefore(keys.newest(), reader))) {
+      report.note(
+          entry,
+          "is not checked: the table of keys ends with RocketMQ %s, and your release is newer."
+              .formatted(keys.newest()),
+          "Look it up in your release.");
+      return;
+    }
     report.add(
         // A plug-in of the store has keys of its own.
         file.get("messageStorePlugIn") == null ? Severity.WARNING : Severity.NOTE,

@@ -130,7 +130,7 @@ public final class KnownKeys {
    * @param version empty for the newest
    */
   public Optional<String> nearest(Kind kind, String name, String version) {
-    String wanted = version.isEmpty() ? newest() : version;
+    String wanted = version.isEmpty() || isBefore(newest(), version) ? newest() : version;
     List<String> names =
         table(kind).entrySet().stream()
             .filter(key -> !isBefore(wanted, key.getValue().since()))
