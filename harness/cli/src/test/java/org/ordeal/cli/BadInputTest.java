@@ -392,7 +392,8 @@ class BadInputTest {
         "sync-master, brokerRole=ASYNC_MASTER,           --topology sync-master decides",
         "controller,  inSyncReplicas=x,                  at least 1",
         "controller,  controllerStorePath=/data,         controllerStorePath",
-        "single,      slaveReadEnable=false,             compared by reading",
+        "sync-master, enableSlaveActingMaster=true,      cannot test this mode",
+        "sync-master, duplicationEnable=true,            cannot test this mode",
         "single,      fileReservedTime=0,                delete messages",
       })
   void shouldRefusePropertiesThatWouldMakeTheVerdictWorthless(

@@ -48,6 +48,12 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
    */
   default void copyToSlaves(Collection<String> topics) {}
 
+  /**
+   * Lets slaves serve reads although {@code slaveReadEnable} is false, or withdraws that. Does
+   * nothing in other clusters, and passes over a broker that does not answer.
+   */
+  default void openSlaves(boolean open) {}
+
   /** Makes {@link #nanos} count from another {@link System#nanoTime}, for the next run. */
   void restartClock(long originNanos);
 

@@ -18,9 +18,11 @@ import org.ordeal.runner.plan.GivenProperties;
  * The properties of an operator's own files, as far as a run on one machine can take them over.
  *
  * @param properties what brokers and controllers get
- * @param changes what is different from the files, a sentence each
+ * @param changes differences from the files on which no check rests, a sentence each
+ * @param caveats the other differences, a sentence each
  */
-public record AdoptedProperties(Map<String, String> properties, List<String> changes) {
+public record AdoptedProperties(
+    Map<String, String> properties, List<String> changes, List<String> caveats) {
 
   /** Sizes that the harness sets, so that several brokers fit on one machine. */
   private static final Set<String> SIZES =
@@ -31,8 +33,6 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
           "mappedFileSizeConsumeQueue",
           "mappedFileSizeTimerLog",
           "diskMaxUsedSpaceRatio",
-          "diskSpaceWarningLevelRatio",
-          "diskSpaceCleanForciblyRatio",
           "transientStorePoolSize",
           "warmMapedFileEnable",
           "warmMappedFileEnable");
@@ -46,14 +46,13 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
           "tlsTestModeEnable",
           "brokerPermission");
 
-  /** Keys that name the operator's own services, ports or members, or bypass the proxies. */
+  /** Keys that tell where to send metrics. */
+  private static final Pattern METRICS = Pattern.compile("metrics.*");
+
+  /** Keys that name the operator's own services, members or disks, or bypass the proxies. */
   private static final Pattern FOREIGN =
       Pattern.compile(
-          "messageStorePlugIn|tiered.*|objectStore.*|metrics.*|preferredLeaderId|useEpollNativeSelector");
-
-  /** Modes that no topology has, and in which a master may acknowledge alone. */
-  private static final Set<String> WEAKENING =
-      Set.of("enableSlaveActingMaster", "duplicationEnable");
+          "messageStorePlugIn|tiered.*|objectStore.*|preferredLeaderId|useEpollNativeSelector|diskSpace.*Ratio");
 
   private static final Pattern CONTROLLER_KEY =
       Pattern.compile("controller.*|jRaft.*|enableElectUncleanMaster|enableControllerInNamesrv");
@@ -65,6 +64,7 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
   public AdoptedProperties {
     properties = Map.copyOf(properties);
     changes = List.copyOf(changes);
+    caveats = List.copyOf(caveats);
   }
 
   /**
@@ -75,33 +75,34 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
    */
   public static AdoptedProperties of(
       Deployment files, Map<String, String> workload, Duration time) {
-    // A key counts only in the file of the process that reads it.
-    Map<String, String> given =
-        new TreeMap<>(GivenProperties.ofNameServers(files.master().controllers()));
-    given.putAll(GivenProperties.ofBrokers(files.master().configuration().properties()));
-    given.entrySet().removeIf(key -> weakens(key.getKey(), key.getValue())); // see assumptions
     Map<String, String> kept = new TreeMap<>();
     Set<String> laidOut = new TreeSet<>();
     List<String> changes = new ArrayList<>();
-    given.forEach(
-        (name, value) -> {
-          if (Secrets.isSecret(name)) {
-            changes.add(
-                "%s is left out: it may hold a secret, and a run stores its settings."
-                    .formatted(name));
-          } else if (GivenProperties.decided(name) || name.equals("flushDiskType")) {
-            laidOut.add(name);
-          } else {
-            unfit(name)
-                .or(
-                    () ->
-                        GivenProperties.refusal(
-                            name, value, files.topology(), files.flush(), workload, time))
-                .ifPresentOrElse(
-                    why -> changes.add("%s=%s is left out: %s".formatted(name, value, why)),
-                    () -> kept.put(name, value));
-          }
-        });
+    List<String> caveats = new ArrayList<>();
+    said(files)
+        .forEach(
+            (name, value) -> {
+              if (Secrets.isSecret(name)) {
+                changes.add(
+                    "%s is left out: it may hold a secret, and a run stores its settings."
+                        .formatted(name));
+              } else if (GivenProperties.decided(name) || name.equals("flushDiskType")) {
+                laidOut.add(name);
+              } else if (SIZES.contains(name) || METRICS.matcher(name).matches()) {
+                changes.add(
+                    "%s=%s is left out: it does not fit a test on one machine."
+                        .formatted(name, value));
+              } else if (!workload.containsKey(name)) { // Likeness tells what a workload changes
+                unfit(name)
+                    .or(
+                        () ->
+                            GivenProperties.refusal(
+                                name, value, files.topology(), files.flush(), workload, time))
+                    .ifPresentOrElse(
+                        why -> caveats.add("%s=%s is left out: %s".formatted(name, value, why)),
+                        () -> kept.put(name, value));
+              }
+            });
     Set<String> misplaced =
         new TreeSet<>(GivenProperties.ofBrokers(files.master().controllers()).keySet());
     misplaced.addAll(
@@ -120,14 +121,21 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
       changes.addFirst(
           "Laid out anew, with the same roles: %s.".formatted(String.join(", ", laidOut)));
     }
-    return new AdoptedProperties(kept, changes);
+    return new AdoptedProperties(kept, changes, caveats);
+  }
+
+  /**
+   * Returns the properties of the files. A key counts only in the file of a process that reads it.
+   */
+  static Map<String, String> said(Deployment files) {
+    Map<String, String> said =
+        new TreeMap<>(GivenProperties.ofNameServers(files.master().controllers()));
+    said.putAll(GivenProperties.ofBrokers(files.master().configuration().properties()));
+    return said;
   }
 
   /** Returns why a property does not fit a cluster on one machine; empty where it does. */
   private static Optional<String> unfit(String name) {
-    if (SIZES.contains(name)) {
-      return Optional.of("sizes are those of a test on one machine.");
-    }
     if (FOREIGN.matcher(name).matches()) {
       return Optional.of("it belongs to your machines and services.");
     }
@@ -136,26 +144,17 @@ public record AdoptedProperties(Map<String, String> properties, List<String> cha
         : Optional.empty();
   }
 
-  private static boolean weakens(String name, String value) {
-    return WEAKENING.contains(name) && Boolean.parseBoolean(value);
-  }
-
   /** Returns what a run assumes because the files do not say it, a sentence each. */
   public static List<String> assumptions(Deployment files) {
     List<String> assumed = new ArrayList<>(files.assumptions());
-    if (files.losesStore()) {
+    if (files.features().contains(Deployment.Feature.PASSING_STORE)) {
       assumed.add(
           "Your stores are deleted with their pods; here a killed broker keeps its own. The fault disk-loss is like that.");
     }
-    new TreeMap<>(files.master().configuration().properties())
-        .forEach(
-            (name, value) -> {
-              if (weakens(name, value)) {
-                assumed.add(
-                    "%s=%s is left out, since Ordeal cannot test it: your cluster may lose messages that this one keeps."
-                        .formatted(name, value));
-              }
-            });
+    if (files.features().contains(Deployment.Feature.PROXY)) {
+      assumed.add(
+          "Your proxy is left out: clients dial the brokers here, with the remoting protocol. Nothing is shown of the proxy or of gRPC clients.");
+    }
     if (!files.alike()) {
       assumed.add(
           "Your groups differ in topology or promise; here all are like %s, which promises least. Test the files of the others too."

@@ -6,26 +6,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Systems;
 import org.ordeal.lint.Lint;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.rules.Finding;
+import org.ordeal.model.configuration.HarnessSetting;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.plan.RunPlan;
 import picocli.CommandLine.ParseResult;
 
 /**
  * The likeness of a run's cluster to the files of {@code --like}.
  *
  * @param properties the settings that brokers and controllers take over
- * @param sentences what the cluster has in common with the files, and what not
+ * @param sentences what the cluster has in common with the files, and differences on which no check
+ *     rests
  * @param caveats the reasons why a verdict may not hold for the cluster of the files
+ * @param said the properties of the files
  */
-record Likeness(Map<String, String> properties, List<String> sentences, List<String> caveats) {
-
-  static final Likeness NONE = new Likeness(Map.of(), List.of(), List.of());
+record Likeness(
+    Map<String, String> properties,
+    List<String> sentences,
+    List<String> caveats,
+    Map<String, String> said) {
 
   /** Most groups of a run: more show nothing new on one machine, and need more memory. */
   private static final int MOST_GROUPS = 2;
@@ -87,10 +94,68 @@ record Likeness(Map<String, String> properties, List<String> sentences, List<Str
                 files.groups(),
                 files.nodes(),
                 servers == 0 ? "" : ", %d NameServers".formatted(size.nameServers));
-    return new Likeness(
-        adopted.properties(),
-        Stream.of(List.of(summary), caveats, adopted.changes()).flatMap(List::stream).toList(),
-        List.copyOf(caveats));
+    caveats.addAll(adopted.caveats());
+    List<String> sentences = new ArrayList<>(List.of(summary));
+    sentences.addAll(adopted.changes());
+    Map<String, String> properties = new TreeMap<>(adopted.properties());
+    for (HarnessSetting setting : HarnessSetting.values()) {
+      if (properties.containsKey(setting.key()) || workload.containsKey(setting.key())) {
+        continue;
+      }
+      if (setting.need() == HarnessSetting.Need.MACHINE) {
+        sentences.add(
+            "%s=%s here: %s.".formatted(setting.key(), setting.value(), setting.reason()));
+      } else if (system.lineage() == SystemTraits.Lineage.APACHE) {
+        properties.put(setting.key(), setting.apacheDefault());
+      }
+    }
+    return new Likeness(properties, sentences, caveats, AdoptedProperties.said(files));
+  }
+
+  /**
+   * Returns the caveats, and one more for each setting that is neither the files' nor harmless. It
+   * compares what the servers are told, so nobody can add a setting in silence.
+   *
+   * @param settings what the servers are told beside names, addresses, paths and roles
+   */
+  List<String> caveats(RunPlan plan, Map<String, String> settings) {
+    List<String> all = new ArrayList<>(caveats);
+    Map<String, String> shown = Secrets.hidden(settings);
+    new TreeMap<>(settings)
+        .forEach(
+            (name, value) -> {
+              boolean harmless =
+                  name.equals("flushDiskType")
+                      || HarnessSetting.of(name)
+                          .filter(own -> own.need() == HarnessSetting.Need.MACHINE)
+                          .filter(own -> own.value().equals(value))
+                          .isPresent();
+              if (!harmless
+                  && !value.equals(properties.get(name))
+                  && !value.equals(said.get(name))) {
+                all.add(
+                    "%s=%s here, and your files %s: %s."
+                        .formatted(
+                            name,
+                            shown.get(name),
+                            said.containsKey(name)
+                                ? "say " + Secrets.hidden(said).get(name)
+                                : "leave the default",
+                            reason(plan, name)));
+              }
+            });
+    return all;
+  }
+
+  private static String reason(RunPlan plan, String name) {
+    if (plan.workload().brokerProperties().containsKey(name)) {
+      return "the checks of the workload %s rest on it".formatted(plan.workload().name());
+    }
+    return plan.request().cluster().properties().containsKey(name)
+        ? "your command line sets it"
+        : HarnessSetting.of(name)
+            .map(HarnessSetting::reason)
+            .orElse("the system's provider sets it");
   }
 
   private static List<String> otherSizes(Deployment files, int servers) {

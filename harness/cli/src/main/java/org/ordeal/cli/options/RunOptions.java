@@ -34,7 +34,7 @@ public final class RunOptions {
 
   @Mixin private SizeOptions size;
 
-  private Likeness likeness = Likeness.NONE;
+  private @Nullable Likeness likeness;
 
   @Option(
       names = "--faults",
@@ -217,13 +217,19 @@ public final class RunOptions {
 
   /** Returns what the cluster of {@code --like} has in common with the files, and what not. */
   public List<String> likeness() {
-    return likeness.sentences();
+    return likeness == null ? List.of() : likeness.sentences();
   }
 
-  /** Returns the reasons why a verdict may not hold for the cluster of {@code --like}. */
-  public List<Note> caveats() {
-    return likeness.caveats().stream()
-        .map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence))
-        .toList();
+  /**
+   * Returns the reasons why a verdict may not hold for the cluster of {@code --like}.
+   *
+   * @param settings what the servers of the run are told
+   */
+  public List<Note> caveats(RunPlan plan, Map<String, String> settings) {
+    return likeness == null
+        ? List.of()
+        : likeness.caveats(plan, settings).stream()
+            .map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence))
+            .toList();
   }
 }

@@ -8,6 +8,7 @@ import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.RunOptions;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Invocation;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -89,6 +90,10 @@ public final class CompareCommand extends Subcommand {
     PairedRuns runs = new PairedRuns(request(before), request(after), pairs, margin);
     Console console = Console.of(spec, false);
     options.likeness().forEach(console::say);
+    RunPlan last = Trials.plan(runs.after());
+    options
+        .caveats(last, last.configuration().properties())
+        .forEach(note -> console.say(note.sentence()));
     Trials trials = console.trials();
     // Downloads come first: Ctrl-C ends them at once, and no run is made in vain.
     List.of(runs.before(), runs.after()).forEach(trials::system);

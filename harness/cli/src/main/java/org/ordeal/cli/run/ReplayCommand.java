@@ -74,10 +74,9 @@ public final class ReplayCommand extends Subcommand {
     }
     RunPlan plan = Trials.plan(secrets.repeat(stored, executed));
     Console console = Console.of(spec, json || dryRun);
-    List<Note> caveats = caveats(stored);
-    caveats.forEach(note -> console.say(note.sentence()));
+
     Invocation invocation = new Invocation(commandLine(), store);
-    SingleRun replay = new SingleRun(console, plan, invocation, caveats);
+    SingleRun replay = new SingleRun(console, plan, invocation, _ -> caveats(stored));
     return dryRun ? replay.dryRun() : replay.run(console.progress());
   }
 

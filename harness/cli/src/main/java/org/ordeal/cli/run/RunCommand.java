@@ -57,7 +57,8 @@ public final class RunCommand extends Subcommand {
     Console console = Console.of(spec, json || dryRun);
     options.likeness().forEach(console::say);
     Invocation invocation = new Invocation(commandLine(), options.store);
-    SingleRun run = new SingleRun(console, plan, invocation, options.caveats());
+    SingleRun run =
+        new SingleRun(console, plan, invocation, settings -> options.caveats(plan, settings));
     if (dryRun) {
       return run.dryRun();
     }

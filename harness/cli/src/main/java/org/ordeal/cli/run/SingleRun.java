@@ -2,6 +2,8 @@ package org.ordeal.cli.run;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.console.Console;
@@ -18,12 +20,17 @@ import org.ordeal.runner.run.Progress;
 /**
  * One run from the command line, with its progress and its last lines.
  *
- * @param notes for its results
+ * @param notes for its results, given the settings of its servers
  */
-record SingleRun(Console console, RunPlan plan, Invocation invocation, List<Note> notes) {
+record SingleRun(
+    Console console,
+    RunPlan plan,
+    Invocation invocation,
+    Function<Map<String, String>, List<Note>> notes) {
 
   /** Prints the schedule in the format that {@code --schedule} reads, and returns the exit code. */
   int dryRun() {
+    sayNotes(plan.configuration().properties());
     console.seed(plan.request().seed(), plan.traits());
     console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
     return ExitCode.PASS.number();
@@ -41,9 +48,18 @@ record SingleRun(Console console, RunPlan plan, Invocation invocation, List<Note
           "Settings of NameServers and controllers: " + words(plan.spec().nameServerProperties()));
     }
     GivenProperties.unknown(plan.request().cluster().properties()).forEach(console::say);
+    Map<String, String> settings = new TreeMap<>(plan.spec().nameServerProperties());
+    settings.putAll(system.settings(plan.spec()));
+    List<Note> noted = sayNotes(settings);
     return console.interruptible(
         "The run was interrupted.",
-        () -> console.outcome(trials.prepare(plan, progress).noting(notes).execute(invocation)));
+        () -> console.outcome(trials.prepare(plan, progress).noting(noted).execute(invocation)));
+  }
+
+  private List<Note> sayNotes(Map<String, String> settings) {
+    List<Note> noted = notes.apply(settings);
+    noted.forEach(note -> console.say(note.sentence()));
+    return noted;
   }
 
   private static String words(Map<String, String> settings) {

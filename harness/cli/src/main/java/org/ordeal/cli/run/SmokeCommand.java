@@ -66,7 +66,7 @@ public final class SmokeCommand extends Subcommand {
     }
     Schedule schedule = SmokeSchedule.of(seed, tested.topology != Topology.SINGLE, !withoutDisks);
     Invocation invocation = new Invocation(commandLine(), store);
-    return new SingleRun(console, Trials.plan(request(schedule)), invocation, List.of())
+    return new SingleRun(console, Trials.plan(request(schedule)), invocation, _ -> List.of())
         .run(console.progress());
   }
 

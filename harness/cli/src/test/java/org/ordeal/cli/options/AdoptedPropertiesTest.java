@@ -53,7 +53,9 @@ class AdoptedPropertiesTest {
             laidOut ->
                 assertThat(laidOut)
                     .endsWith(
-                        "brokerName, brokerRole, flushDiskType, listenPort, storePathRootDir."),
+                        "brokerName, brokerRole, flushDiskType, listenPort, storePathRootDir."));
+    assertThat(adopted.caveats())
+        .satisfiesExactly(
             access -> assertThat(access).startsWith("aclEnable=true is left out"),
             expiry -> assertThat(expiry).startsWith("fileReservedTime=1 is left out"));
     GivenProperties.check(
@@ -175,10 +177,10 @@ class AdoptedPropertiesTest {
   }
 
   @Test
-  void shouldCountAModeThatItCannotTestAmongTheAssumptions() throws IOException {
+  void shouldCountAModeThatItCannotTestAmongTheCaveats() throws IOException {
     Deployment files = read("brokerName=a\nenableSlaveActingMaster=true\n");
     assertThat(adopt(files).properties()).isEmpty();
-    assertThat(AdoptedProperties.assumptions(files)).anyMatch(said -> said.contains("may lose"));
+    assertThat(adopt(files).caveats()).anyMatch(said -> said.contains("may lose"));
   }
 
   @ParameterizedTest

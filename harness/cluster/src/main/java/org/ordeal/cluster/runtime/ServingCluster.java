@@ -1,7 +1,9 @@
 package org.ordeal.cluster.runtime;
 
 import eu.rekawek.toxiproxy.Proxy;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +32,7 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.wire.BrokerTopics;
 import org.ordeal.cluster.wire.RoleObserver;
+import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.Link;
@@ -41,11 +44,14 @@ import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
+import org.ordeal.model.configuration.HarnessSetting;
 
 /** A running cluster of either runtime, which asks its nodes over the wire. */
 public final class ServingCluster implements RunningCluster {
 
   private static final Duration ROLE_BOUND = Duration.ofSeconds(1);
+  private static final Duration CHANGE_BOUND = Duration.ofSeconds(10);
+  private static final int UPDATE_BROKER_CONFIG = 25;
 
   private final Launch launch;
   private final Addresses addresses;
@@ -237,6 +243,23 @@ public final class ServingCluster implements RunningCluster {
               .map(this::dialled)
               .toList();
       BrokerTopics.copy(brokers.getFirst(), brokers.subList(1, brokers.size()), topics, ROLE_BOUND);
+    }
+  }
+
+  @Override
+  public void openSlaves(boolean open) {
+    String key = HarnessSetting.SLAVE_READS.key();
+    if (spec().nodes() == 1
+        || Boolean.parseBoolean(spec().brokerProperties().getOrDefault(key, "true"))) {
+      return;
+    }
+    byte[] line = (key + "=" + open).getBytes(StandardCharsets.US_ASCII);
+    for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
+      try {
+        WireConnection.call(dialled(broker), UPDATE_BROKER_CONFIG, Map.of(), line, CHANGE_BOUND);
+      } catch (IOException silent) {
+        // Whoever reads this broker will find that it does not answer.
+      }
     }
   }
 

@@ -25,6 +25,9 @@ public record Container(
   /** Matches the script, but not a host such as {@code rmqbroker} or {@code mqbroker:10911}. */
   private static final Pattern MQBROKER = Pattern.compile("(?<![\\w.-])mqbroker(?![\\w:.-])");
 
+  private static final Pattern PROXY =
+      Pattern.compile("(?<![\\w.-])(mqproxy|--enable-proxy)(?![\\w:.-])|^proxy$");
+
   private static final Pattern OTHER_PROGRAM =
       Pattern.compile(
           "\\b(mq(admin|proxy|namesrv|controller)|chown|chmod)\\b|^(nameserver|controller)$");
@@ -44,6 +47,11 @@ public record Container(
   public boolean runsBroker() {
     return command().anyMatch(MQBROKER.asPredicate())
         || (image.isApaches() && command().limit(1).anyMatch("broker"::equals));
+  }
+
+  /** Returns whether its command starts a proxy, alone or in a broker. */
+  public boolean runsProxy() {
+    return command().anyMatch(PROXY.asPredicate());
   }
 
   /** Returns whether one of some mounted files is a script that its image may call. */

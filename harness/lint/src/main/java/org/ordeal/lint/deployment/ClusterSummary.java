@@ -22,7 +22,7 @@ public final class ClusterSummary {
     if (cluster.master().has(Defect.WRONG_MESSAGES_AFTER_KILL)) {
       sentences.add("From 5.2.0 on, a leader that was killed may serve wrong messages.");
     }
-    if (cluster.losesStore()) {
+    if (cluster.features().contains(Deployment.Feature.PASSING_STORE)) {
       sentences.add(
           "That holds only on persistent volumes: here a broker loses all its messages when its container is replaced.");
     }

@@ -21,7 +21,7 @@ public final class Clusters {
    *
    * @param unread a sentence for each thing that could not be read, with what to give instead
    */
-  public record Cluster(List<PropertyLines> files, List<String> unread) {}
+  public record Cluster(List<PropertyLines> files, List<String> unread, boolean hasProxy) {}
 
   /**
    * Reads files and folders as a release does.
@@ -32,7 +32,7 @@ public final class Clusters {
   public static List<Cluster> read(List<Path> paths, Release release) {
     ConfigurationFiles reader = new ConfigurationFiles(release.keys());
     return sort(reader.read(paths).stream().map(release::trimmed).toList(), paths).stream()
-        .map(files -> new Cluster(files, reader.unread(files)))
+        .map(files -> new Cluster(files, reader.unread(files), reader.hasProxy(files)))
         .toList();
   }
 

@@ -68,6 +68,7 @@ final class ComposeServices {
 
   private void service(String name, YamlValue service) {
     Container container = container(service);
+    manifest.containers().add(container);
     boolean ofRocketmq = container.image().name().contains("rocketmq");
     // A file that overrides or extends another declares only a part of a service.
     boolean whole =

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines.Entry;
 import org.ordeal.model.configuration.KnownKeys;
@@ -187,6 +188,15 @@ final class ConfigurationFiles {
       }
     }
     return unread;
+  }
+
+  /** Returns whether the cluster of some files has a proxy. */
+  boolean hasProxy(List<PropertyLines> files) {
+    return files.stream().anyMatch(file -> file.kind() == Kind.PROXY)
+        || manifests
+            .of(files)
+            .flatMap(one -> one.containers().stream())
+            .anyMatch(Container::runsProxy);
   }
 
   private void refuseForeign(PropertyLines file) {

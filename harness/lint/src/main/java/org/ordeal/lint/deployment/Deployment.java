@@ -3,6 +3,7 @@ package org.ordeal.lint.deployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.Kind;
 import org.ordeal.model.configuration.Topology;
@@ -34,7 +36,7 @@ import org.ordeal.model.failure.UsageException;
  * @param nameServers number of name servers; 0 where no file tells it
  * @param differing the keys in which the file of some other broker differs from the master's
  * @param assumptions what is assumed because the files do not say it, a sentence each
- * @param losesStore whether the store of some broker is deleted with its pod
+ * @param features what it has beside brokers, NameServers and controllers with lasting stores
  */
 public record Deployment(
     Master master,
@@ -43,7 +45,15 @@ public record Deployment(
     int nameServers,
     Set<String> differing,
     List<String> assumptions,
-    boolean losesStore) {
+    Set<Feature> features) {
+
+  /** Something that a deployment may have, and that the cluster of a run lacks. */
+  public enum Feature {
+    /** The store of some broker is deleted with its pod. */
+    PASSING_STORE,
+    /** Clients may come through a proxy. */
+    PROXY
+  }
 
   /** Keys that decide topology and flush mode. */
   private static final List<String> DECIDING =
@@ -53,6 +63,7 @@ public record Deployment(
     sizes = List.copyOf(sizes);
     differing = Set.copyOf(differing);
     assumptions = List.copyOf(assumptions);
+    features = Set.copyOf(features);
   }
 
   public Topology topology() {
@@ -191,16 +202,29 @@ public record Deployment(
     assumed.addAll(Assumptions.ofModes(groups.values()));
     assumed.addAll(Assumptions.ofPlaceholders(files));
     assumed.addAll(cluster.unread());
-    return Optional.of(
-        new Deployment(
-            weakest,
-            alike,
-            sizes,
-            nameServers(files, weakest.file()),
-            differing(files, weakest.file()),
-            assumed,
-            written.stream()
-                .anyMatch(file -> file.pods().stream().anyMatch(pods -> pods.loseStore(file)))));
+    Set<Feature> features = EnumSet.noneOf(Feature.class);
+    if (written.stream().anyMatch(f -> f.pods().stream().anyMatch(pods -> pods.loseStore(f)))) {
+      features.add(Feature.PASSING_STORE);
+    }
+    if (cluster.hasProxy()) {
+      features.add(Feature.PROXY);
+    }
+    Set<String> differing = differing(files, weakest.file());
+    // A slave refuses reads by its own file, not by its master's.
+    String reads = HarnessSetting.SLAVE_READS.key();
+    Set<Boolean> served =
+        groups.values().stream()
+            .flatMap(List::stream)
+            .filter(broker -> topology.elects() || !broker.mayLead())
+            .map(slave -> slave.isTrue(reads))
+            .collect(Collectors.toSet());
+    Master master = weakest;
+    if (differing.contains(reads) && !served.isEmpty()) {
+      master = weakest.with(reads, Boolean.toString(!served.contains(false)));
+      differing.removeIf(key -> key.equals(reads) && served.size() == 1);
+    }
+    int servers = nameServers(files, weakest.file());
+    return Optional.of(new Deployment(master, alike, sizes, servers, differing, assumed, features));
   }
 
   /** Returns the name that a broker shares with those that have the same log. */

@@ -102,6 +102,7 @@ final class KubernetesObjects {
         .flatMap(part -> pod.at(part).items().stream())
         .forEach(one -> manifest.mention(container(one, pod)));
     List<YamlValue> containers = pod.at("containers").items();
+    containers.forEach(one -> manifest.containers().add(container(one, pod)));
     Stream.concat(
             containers.stream().filter(one -> runsBroker(one, pod)),
             containers.stream()

@@ -92,6 +92,7 @@ final class Manifest {
   private final KubernetesObjects objects;
   private final Set<String> partialServices = new HashSet<>();
   private final Set<String> companionFiles = new TreeSet<>();
+  private final List<Container> containers = new ArrayList<>();
 
   /**
    * Reads objects, also in lists of them.
@@ -190,6 +191,11 @@ final class Manifest {
   /** Returns the sources of what NameServers, controllers and the like mount. */
   Set<String> companionFiles() {
     return companionFiles;
+  }
+
+  /** Returns the containers of all services and pods. */
+  List<Container> containers() {
+    return containers;
   }
 
   /** Records the keys that the command or the environment of a container names. */

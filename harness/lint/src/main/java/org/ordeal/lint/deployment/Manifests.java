@@ -52,19 +52,23 @@ final class Manifests {
     return manifests.stream().flatMap(manifest -> manifest.readers().stream());
   }
 
+  /** Returns the manifests that may belong to the cluster of some files. */
+  Stream<Manifest> of(List<PropertyLines> files) {
+    List<String> own =
+        files.stream().flatMap(file -> file.pods().stream()).map(BrokerPods::manifest).toList();
+    return manifests.stream()
+        .filter(
+            manifest ->
+                manifest.readers().isEmpty() || own.isEmpty() || own.contains(manifest.name()));
+  }
+
   /**
    * Returns a sentence for each manifest and script of a cluster that could not be read in full.
    */
   List<String> unread(List<PropertyLines> files) {
     List<BrokerPods> pods = files.stream().flatMap(file -> file.pods().stream()).toList();
     List<String> unread = new ArrayList<>();
-    for (Manifest manifest : manifests) {
-      if (manifest.readers().isEmpty()
-          || pods.isEmpty()
-          || pods.stream().anyMatch(one -> one.manifest().equals(manifest.name()))) {
-        manifest.unread().ifPresent(unread::add);
-      }
-    }
+    of(files).forEach(manifest -> manifest.unread().ifPresent(unread::add));
     pods.stream()
         .filter(one -> one.launch().start() == Start.SCRIPT)
         .map(BrokerPods::name)

@@ -41,6 +41,14 @@ public record Master(
           .thenComparingLong(
               master -> Stream.of(FaultImpact.values()).filter(master::promises).count());
 
+  /** Returns this master with another value of one property. */
+  Master with(String key, String value) {
+    Map<String, String> properties = new TreeMap<>(configuration.properties());
+    properties.put(key, value);
+    return new Master(
+        file, Configuration.of(configuration.topology(), properties), system, controllers);
+  }
+
   boolean has(Defect defect) {
     return system.has(defect, configuration.topology());
   }

@@ -67,12 +67,11 @@ public final class GivenProperties {
           "controllerDLegerSelfId");
 
   private static final Set<String> TOPOLOGY =
-      Set.of(
-          "brokerRole",
-          "duplicationEnable",
-          "enableControllerMode",
-          "enableDLegerCommitLog",
-          "enableSlaveActingMaster");
+      Set.of("brokerRole", "enableControllerMode", "enableDLegerCommitLog");
+
+  /** Modes that no topology has, and in which a master may acknowledge alone. */
+  private static final Set<String> UNTESTED_MODES =
+      Set.of("duplicationEnable", "enableSlaveActingMaster");
 
   private GivenProperties() {}
 
@@ -175,6 +174,10 @@ public final class GivenProperties {
     if (TOPOLOGY.contains(name)) {
       return Optional.of("--topology %s decides this.".formatted(topology.label()));
     }
+    if (UNTESTED_MODES.contains(name) && Boolean.parseBoolean(value)) {
+      return Optional.of(
+          "Ordeal cannot test this mode, in which a cluster may lose messages that it keeps otherwise.");
+    }
     if (rest != null && !rest.equals(value)) {
       return Optional.of("the checks of this workload rest on '%s'.".formatted(rest));
     }
@@ -198,10 +201,6 @@ public final class GivenProperties {
               ? Optional.empty()
               : Optional.of(
                   "the checks take a group's offset for written after 10 s; give at most 5000.");
-      case "slaveReadEnable" ->
-          Boolean.parseBoolean(value)
-              ? Optional.empty()
-              : Optional.of("the replicas are compared by reading each of them.");
       case "inSyncReplicas", "minInSyncReplicas" ->
           value.matches("[1-9]\\d?")
               ? Optional.empty()

@@ -99,12 +99,15 @@ record DrainStage(
         nodes.add(new ServingNode(node.name(), node.member().group(), address));
       }
     }
+    cluster.openSlaves(true); // replicas are compared by reading each of them
     try {
       findings.toDrain(nodes.stream().map(ServingNode::node).toList());
       return fleet.drain(plan.workload().name(), layout, nodes, plan.request().faults().recovery());
     } catch (IOException ours) {
       findings.doubt("The drain broke off: %s".formatted(ours.getMessage()));
       return null;
+    } finally {
+      cluster.openSlaves(false);
     }
   }
 }
