@@ -79,7 +79,7 @@ class GivenPropertiesTest {
     assertThat(GivenProperties.unknown(given))
         .satisfiesExactly(
             near -> assertThat(near).endsWith("Did you mean inSyncReplicas?"),
-            fork -> assertThat(fork).startsWith("zzzForkFlag is no property").endsWith("5.5.0."));
+            fork -> assertThat(fork).startsWith("zzzForkFlag is no property").endsWith("5.5.1."));
   }
 
   @Test
