@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.ordeal.faults.disk.DiskControl;
+import org.ordeal.faults.disk.StoreLayout;
 
 /**
  * A running cluster as faults see it.
@@ -64,6 +65,11 @@ public interface FaultEnvironment {
    */
   default Optional<DiskControl> disks() {
     return Optional.empty();
+  }
+
+  /** Returns the classes of the files on the brokers' disks. */
+  default StoreLayout layout() {
+    return StoreLayout.ROCKETMQ;
   }
 
   /**

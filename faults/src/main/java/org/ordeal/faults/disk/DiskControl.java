@@ -1,5 +1,6 @@
 package org.ordeal.faults.disk;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -17,6 +18,7 @@ import java.util.List;
  * GET    /disks/D/statistics             GET    /disks/D/evidence (removed toxics too)
  * POST   /disks/D/sync                   POST   /disks/D/heal
  * POST   /disks/D/snapshots              POST   /disks/D/corruptions
+ * POST   /disks/D/record                 POST   /disks/D/marks    DELETE /disks/D/record
  * POST   /power-loss                     POST   /reset            POST   /shutdown
  * </pre>
  *
@@ -75,6 +77,22 @@ public interface DiskControl extends AutoCloseable {
    * kernel.
    */
   void sync(String disk) throws DiskException;
+
+  /**
+   * Makes the store durable, copies it into a new file, and records every later operation there,
+   * for {@code DiskRecord}. Operations then run one at a time, and each sync first fetches the
+   * dirty pages of other files' memory maps. A power loss, damage and unmounting end the record.
+   */
+  void record(String disk, Path file) throws DiskException;
+
+  /**
+   * Adds a mark to the record, such as an acknowledgement. All that programs have stored into
+   * memory maps is recorded before it, but does not become durable.
+   */
+  void mark(String disk, String label) throws DiskException;
+
+  /** Ends the record, if there is one; it can be read when this returns. */
+  void endRecord(String disk) throws DiskException;
 
   /** Heals, makes everything durable, unmounts; lazily if processes still hold files open. */
   void unmount(String disk) throws DiskException;

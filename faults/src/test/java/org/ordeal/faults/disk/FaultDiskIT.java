@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -32,6 +33,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.faults.disk.crash.CrashPoint;
+import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
 import org.ordeal.faults.disk.daemon.StaleMounts;
 
@@ -98,6 +102,50 @@ class FaultDiskIT {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     }
+  }
+
+  @Test
+  void shouldRecordStoresIntoAMapAtMarksAndSyncsWithoutMakingThemDurable() throws IOException {
+    DiskOptions options = options();
+    Path root = mount(options);
+    Path file = directory.resolve(options.name() + ".record");
+    control.record(options.name(), file);
+    try (Arena arena = Arena.ofConfined();
+        FileChannel channel =
+            FileChannel.open(
+                root.resolve("map"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE)) {
+      MemorySegment map = channel.map(MapMode.READ_WRITE, 0, 1L << 30, arena);
+      map.force();
+      for (byte i = 1; i <= 100; i++) {
+        map.set(JAVA_BYTE, PAGE, i);
+        if (i % 2 == 0) {
+          control.mark(options.name(), "stored");
+        } else {
+          write(root.resolve("other"), "x", true);
+        }
+      }
+      control.endRecord(options.name());
+    }
+
+    DiskRecord record = DiskRecord.read(file);
+    int stores = -1;
+    for (int at = 1; at <= record.events().size(); at++) {
+      DiskEvent.Kind kind = record.events().get(at - 1).kind();
+      if (kind == DiskEvent.Kind.MARK || kind == DiskEvent.Kind.SYNC) {
+        assertThat(record.at(at).writes()).filteredOn(w -> w.page() == 1).hasSize(++stores);
+      }
+    }
+    assertThat(stores).isEqualTo(100);
+    CrashPoint end = record.at(record.events().size());
+    Path image = directory.resolve(options.name() + ".image");
+    end.store(end.losing(List.of())).writeTo(image);
+    try (InputStream in = Files.newInputStream(image.resolve("map"))) {
+      assertThat(in.readNBytes(PAGE + 1)[PAGE]).isEqualTo((byte) 100);
+    }
+    assertThat(image.resolve("map")).hasSize(1L << 30);
   }
 
   @Test

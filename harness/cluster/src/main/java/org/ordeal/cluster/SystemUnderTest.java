@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.disk.StoreLayout;
 
 /** One build of one piece of broker software, ready to be started. Immutable. */
 public interface SystemUnderTest {
@@ -29,6 +30,11 @@ public interface SystemUnderTest {
   /** Returns what every broker is told beside its role, names, addresses and paths. */
   default Map<String, String> settings(ClusterSpec spec) {
     return spec.brokerProperties();
+  }
+
+  /** Returns the classes of the files in a broker's store. */
+  default StoreLayout layout() {
+    return StoreLayout.ROCKETMQ;
   }
 
   /**

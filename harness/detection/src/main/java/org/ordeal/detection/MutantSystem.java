@@ -20,6 +20,7 @@ import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.model.store.RunDirectory;
 
 /**
@@ -56,6 +57,11 @@ record MutantSystem(
   @Override
   public Optional<String> refusal(ClusterSpec spec) {
     return sound.refusal(spec);
+  }
+
+  @Override
+  public StoreLayout layout() {
+    return sound.layout();
   }
 
   @Override

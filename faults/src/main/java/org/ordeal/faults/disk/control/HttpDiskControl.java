@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -133,6 +134,21 @@ public final class HttpDiskControl implements DiskControl {
   @Override
   public void sync(String disk) throws DiskException {
     call("POST", at(disk) + "/sync", null);
+  }
+
+  @Override
+  public void record(String disk, Path file) throws DiskException {
+    call("POST", at(disk) + "/record", Map.of("file", file.toAbsolutePath().toString()));
+  }
+
+  @Override
+  public void mark(String disk, String label) throws DiskException {
+    call("POST", at(disk) + "/marks", Map.of("label", label));
+  }
+
+  @Override
+  public void endRecord(String disk) throws DiskException {
+    call("DELETE", at(disk) + "/record", null);
   }
 
   @Override

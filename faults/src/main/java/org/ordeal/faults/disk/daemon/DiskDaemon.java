@@ -83,6 +83,8 @@ public final class DiskDaemon implements AutoCloseable {
             "-XX:+UseSerialGC",
             "-XX:-UsePerfData",
             "-XX:TieredStopAtLevel=4",
+            // Or each answer waits 40 ms for the acknowledgement of its header.
+            "-Dsun.net.httpserver.nodelay=true",
             "--enable-native-access=ALL-UNNAMED",
             "-cp",
             classPath(),

@@ -163,7 +163,8 @@ public final class DiskServer implements AutoCloseable {
         service.unmount(path[1]);
         yield DONE;
       }
-      case "GET disks/3", "POST disks/3" -> ofDisk(method, path[1], path[2], exchange);
+      case "GET disks/3", "POST disks/3", "DELETE disks/3" ->
+          ofDisk(method, path[1], path[2], exchange);
       case "GET disks/4", "DELETE disks/4" -> {
         if (!path[2].equals("toxics")) {
           yield null;
@@ -192,6 +193,23 @@ public final class DiskServer implements AutoCloseable {
       case "POST heal" -> disk.toxics().heal();
       case "POST sync" -> {
         disk.syncAll();
+        yield DONE;
+      }
+      case "POST record" -> {
+        Path file = Path.of(body(exchange).path("file").asText());
+        if (!file.isAbsolute() || file.normalize().startsWith(disk.options().mountPoint())) {
+          throw new IllegalArgumentException("A record needs an absolute path outside its disk.");
+        }
+        disk.drawFromKernel();
+        disk.volume().record(file);
+        yield DONE;
+      }
+      case "POST marks" -> {
+        disk.mark(body(exchange).path("label").asText());
+        yield DONE;
+      }
+      case "DELETE record" -> {
+        disk.endRecord();
         yield DONE;
       }
       case "POST snapshots" ->

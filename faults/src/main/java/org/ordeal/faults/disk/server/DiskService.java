@@ -82,6 +82,9 @@ final class DiskService {
     }
     List<MountedDisk> hit = new TreeSet<>(spec.disks()).stream().map(this::disk).toList();
     long began = System.nanoTime();
+    for (MountedDisk disk : hit) {
+      disk.endRecord();
+    }
     if (spec.keepData() > 0) {
       hit.forEach(MountedDisk::drawFromKernel);
     }
@@ -113,6 +116,7 @@ final class DiskService {
 
   CorruptionReport corrupt(String name, Corruption corruption) throws IOException {
     MountedDisk disk = disk(name);
+    disk.endRecord();
     Damage.Outcome outcome = disk.damage().inflict(corruption);
     disk.forgetContents(outcome.inodes());
     return outcome.report();

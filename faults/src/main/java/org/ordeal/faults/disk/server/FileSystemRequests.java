@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.fuse.FuseHandler;
 import org.ordeal.faults.disk.fuse.FuseRequest;
@@ -40,7 +41,14 @@ final class FileSystemRequests implements FuseHandler {
   private final FileRequests files;
   private final Map<Kind, LongAdder> counts = new EnumMap<>(Kind.class);
 
-  FileSystemRequests(Volume volume, Toxics toxics, DataPath data) {
+  private final Consumer<@Nullable Inode> drawFromKernel;
+
+  /**
+   * @param drawFromKernel fetches the dirty pages of the memory maps of all files but one
+   */
+  FileSystemRequests(
+      Volume volume, Toxics toxics, DataPath data, Consumer<@Nullable Inode> drawFromKernel) {
+    this.drawFromKernel = drawFromKernel;
     this.volume = volume;
     this.toxics = toxics;
     this.data = data;
@@ -92,6 +100,10 @@ final class FileSystemRequests implements FuseHandler {
           return -outcome.errno();
         }
       }
+    }
+    if ((kind == Kind.FSYNC || kind == Kind.FSYNC_DIRECTORY) && volume.isRecording()) {
+      request.mayTakeLong();
+      drawFromKernel.accept(volume.find(request.node()));
     }
     try {
       if (opcode == READ || opcode == WRITE || opcode == FSYNC) {

@@ -16,9 +16,9 @@ import org.ordeal.faults.disk.DiskStatistics;
 import org.ordeal.faults.disk.Unmounting;
 import org.ordeal.faults.disk.fuse.FuseMount;
 import org.ordeal.faults.disk.fuse.FuseSession;
-import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.toxic.Toxics;
+import org.ordeal.faults.disk.trace.Operation;
 import org.ordeal.faults.disk.volume.Counters;
 import org.ordeal.faults.disk.volume.Damage;
 import org.ordeal.faults.disk.volume.Inode;
@@ -29,12 +29,12 @@ import org.ordeal.faults.disk.volume.WriteBackPause;
 /** One disk: its volume, its faults, its mount. Thread-safe. */
 final class MountedDisk {
   private static final long NOTIFY_MILLIS = 3_000;
-  private static final int SYNC_ALL_OF_RANGE = 7;
 
   private final DiskOptions options;
   private final Volume volume;
   private final Toxics toxics;
   private final Damage damage;
+  private final KernelPages kernel;
   private final @Nullable LinkedPath link;
   private final FileSystemRequests requests;
   private final FuseSession session;
@@ -59,6 +59,7 @@ final class MountedDisk {
     List<AutoCloseable> made = new ArrayList<>(List.of(volume));
     this.toxics = new Toxics(options.name());
     this.damage = new Damage(volume, PathBytes.bytesOf(sibling(backing, "snapshots")));
+    this.kernel = new KernelPages(volume, options.mountPoint());
     volume.setSpace(new ToxicSpace());
     volume.setStandstill(new ToxicStandstill());
     try {
@@ -68,7 +69,11 @@ final class MountedDisk {
         made.add(link);
       }
       this.requests =
-          new FileSystemRequests(volume, toxics, link == null ? new DirectPath(volume) : link);
+          new FileSystemRequests(
+              volume,
+              toxics,
+              link == null ? new DirectPath(volume) : link,
+              file -> inBackground(() -> kernel.draw(file)));
       String source =
           DiskOptions.MOUNT_SOURCE_PREFIX + ProcessHandle.current().pid() + ":" + options.name();
       this.session =
@@ -190,19 +195,37 @@ final class MountedDisk {
    * Makes the kernel hand over the dirty pages of memory maps; gives up after a while if a fault
    * holds them back.
    */
-  void drawFromKernel() {
-    List<String> paths = volume.openPaths();
-    String mountPoint = PathBytes.bytesOf(options.mountPoint().toString());
-    inBackground(
-        () -> {
-          for (String path : paths) {
-            int fd = Libc.open(mountPoint + "/" + path, Libc.O_RDONLY | Libc.O_CLOEXEC, 0);
-            if (fd >= 0) {
-              Libc.syncFileRange(fd, 0, 0, SYNC_ALL_OF_RANGE);
-              Libc.close(fd);
-            }
-          }
-        });
+  boolean drawFromKernel() {
+    return inBackground(() -> kernel.draw(null));
+  }
+
+  /** Adds a mark to the record, after all that programs have stored into memory maps. */
+  void mark(String label) throws IOException {
+    if (!volume.isRecording()) {
+      throw new IllegalArgumentException("Disk " + options.name() + " is not being recorded.");
+    }
+    if (!drawFromKernel()) {
+      throw new IOException(
+          "The kernel did not hand over the dirty pages of " + options.name() + ".");
+    }
+    volume.enter(volume.epoch());
+    try {
+      volume.note(new Operation.Mark(label));
+    } finally {
+      volume.exit();
+    }
+  }
+
+  /** Ends the record, if there is one, with what is in memory maps. */
+  void endRecord() throws IOException {
+    if (volume.isRecording()) {
+      drawFromKernel();
+      try {
+        volume.endRecord();
+      } finally {
+        drawFromKernel(); // closes the files
+      }
+    }
   }
 
   /** After a cut: makes the kernel look every name up anew. */
@@ -222,15 +245,16 @@ final class MountedDisk {
 
   /**
    * The kernel may make these wait for requests that a fault holds back: never in the thread that
-   * could heal it.
+   * could heal it. Returns whether the work was done in time.
    */
-  private static void inBackground(Runnable work) {
+  private static boolean inBackground(Runnable work) {
     Thread thread = Thread.ofPlatform().daemon().name("kernel-notices").start(work);
     try {
       thread.join(NOTIFY_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return !thread.isAlive();
   }
 
   /** Makes everything that the disk holds durable. */
@@ -246,6 +270,11 @@ final class MountedDisk {
   /** Heals, makes durable, unmounts. */
   void unmount() throws IOException {
     toxics.heal();
+    try {
+      endRecord();
+    } catch (IOException e) {
+      System.err.println(e.getMessage());
+    }
     drawFromKernel();
     boolean gone = Unmounting.gently(options.mountPoint());
     if (!gone) {

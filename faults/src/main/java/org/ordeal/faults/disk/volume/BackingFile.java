@@ -4,11 +4,13 @@ import static org.ordeal.faults.disk.volume.PagePool.PAGE;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.libc.PathCalls;
+import org.ordeal.faults.disk.trace.Content;
 
 /**
  * Durable content of one regular file.
@@ -32,9 +34,25 @@ final class BackingFile {
 
   private record Times(long access, long modification) {}
 
-  BackingFile(long size, Counters counters) {
+  /** The content of a replayed file, whose file on the host stays empty; else null. */
+  private @Nullable Content memory;
+
+  BackingFile(long size, Counters counters, @Nullable Content memory) {
     this.size = size;
     this.counters = counters;
+    this.memory = memory;
+  }
+
+  /** Returns a copy of a replayed file, on which a commit can be tried. */
+  BackingFile copy() {
+    BackingFile copy = new BackingFile(size, counters, content());
+    copy.floor = floor;
+    return copy;
+  }
+
+  /** Returns the content of a replayed file. */
+  Content content() {
+    return Objects.requireNonNull(memory);
   }
 
   /** Of the file on the host, a truncation that waits not counted. */
@@ -108,7 +126,10 @@ final class BackingFile {
   /** Returns whether a page within the durable size has been written, and so has its block. */
   boolean isWritten(long page) {
     long offset = page * PAGE;
-    return offset < sizeAfterCut() && fd >= 0 && isData(offset);
+    return offset < sizeAfterCut()
+        && (memory != null
+            ? memory.pages().get(page) != null
+            : fd >= 0 && nextData(offset) == offset);
   }
 
   /** The durable size, as soon as a truncation that waits has taken effect. */
@@ -116,15 +137,20 @@ final class BackingFile {
     return Math.min(size, floor);
   }
 
-  private boolean isData(long offset) {
+  /** Returns the start of the first page from an offset on that is no hole, or -1. */
+  long nextData(long offset) {
     long data = Libc.lseek(fd, offset, Libc.SEEK_DATA);
-    return data >= 0 && data < offset + PAGE;
+    return data < 0 ? -1 : data / PAGE * PAGE;
   }
 
   /** Reads; what lies beyond the end, or above the floor, is zeros. */
   void read(long offset, int count, MemorySegment into) throws IOException {
     int have = Math.clamp(sizeAfterCut() - offset, 0, count);
     int done = 0;
+    if (memory != null) {
+      memory.read(offset, into.asSlice(0, have));
+      done = have;
+    }
     while (done < have) {
       long r = Libc.pread(fd, into.asSlice(done), have - done, offset + done);
       if (r < 0) {
@@ -144,6 +170,10 @@ final class BackingFile {
   void write(long offset, MemorySegment source, int length) throws IOException {
     dropTimes();
     int done = 0;
+    if (memory != null) {
+      memory = memory.written(offset, source.asSlice(0, length));
+      done = length;
+    }
     while (done < length) {
       long r = Libc.pwrite(fd, source.asSlice(done), length - done, offset + done);
       if (r <= 0) {
@@ -158,9 +188,7 @@ final class BackingFile {
   /** Lets a truncation that waits take effect. */
   void cutToFloor() throws IOException {
     if (floor < size) {
-      dropTimes();
-      check(Libc.ftruncate(fd, floor), "truncate the backing file");
-      size = floor;
+      resize(floor, "truncate the backing file");
     }
     floor = NO_FLOOR;
   }
@@ -168,15 +196,25 @@ final class BackingFile {
   /** Makes it at least that long. */
   void extend(long to) throws IOException {
     if (to > size) {
-      dropTimes();
-      check(Libc.ftruncate(fd, to), "extend the backing file");
-      size = to;
+      resize(to, "extend the backing file");
     }
+  }
+
+  private void resize(long to, String what) throws IOException {
+    dropTimes();
+    if (memory != null) {
+      memory = memory.resized(to);
+    } else {
+      check(Libc.ftruncate(fd, to), what);
+    }
+    size = to;
   }
 
   /** Makes pages {@code [first, last)} a hole. */
   void punch(long first, long last) throws IOException {
-    if (fd >= 0) {
+    if (memory != null) {
+      memory = memory.punched(first, last);
+    } else if (fd >= 0) {
       dropTimes();
       check(
           Libc.fallocate(

@@ -1,12 +1,13 @@
 package org.ordeal.faults.disk.volume;
 
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.faults.disk.MetadataMode;
+import org.ordeal.faults.disk.trace.Operation;
+import org.ordeal.faults.disk.volume.PendingMetadata.Span;
 
 /**
  * Decides when data becomes durable: on {@code fsync}, by age ({@link WriteBack}), or with other
@@ -16,9 +17,6 @@ public final class Durability {
   private static final int FEW_PAGES = 16;
 
   private final Volume volume;
-
-  /** Numbers of the first and last change of names before which an inode was changed. */
-  private record Span(long first, long last) {}
 
   private final Map<Inode, Span> metadataPending = new ConcurrentHashMap<>();
 
@@ -76,34 +74,11 @@ public final class Durability {
         inode, new Span(changes, changes), (old, now) -> new Span(old.first(), now.last()));
   }
 
-  /**
-   * With how many changes of names a commit ends that holds at least so many. What is pending of an
-   * inode is committed as a whole, so a commit with its first change reaches to its last.
-   */
-  long endOfCommit(long changes) {
-    long end = changes;
-    long before;
-    do {
-      before = end;
-      for (Span span : metadataPending.values()) {
-        if (span.first() <= end) {
-          end = Math.max(end, span.last());
-        }
-      }
-    } while (end > before);
-    return end;
-  }
-
-  /**
-   * The inodes whose size or attributes were first changed when no more than so many changes of
-   * names had been made, by number of the inode.
-   */
-  List<Inode> pendingUpTo(long changes) {
-    return metadataPending.entrySet().stream()
-        .filter(entry -> entry.getValue().first() <= changes)
-        .map(Map.Entry::getKey)
-        .sorted(Comparator.comparingLong(Inode::id))
-        .toList();
+  /** Returns a copy of what is pending; under the name-space lock. */
+  PendingMetadata pending() {
+    Journal journal = volume.journal;
+    return new PendingMetadata(
+        journal.added() - journal.size(), journal.changes(), Map.copyOf(metadataPending));
   }
 
   /** Returns whether nothing is pending but sizes that writes have given to files. */
@@ -173,6 +148,7 @@ public final class Durability {
       }
     }
     volume.counters.syncs.increment();
+    volume.note(new Operation.Sync(inode.id(), dataOnly));
   }
 
   /**
@@ -262,6 +238,7 @@ public final class Durability {
    * @throws IOException if the host refused any; the others are committed
    */
   public void commitMetadata() throws IOException {
+    volume.note(new Operation.AgedCommit());
     commit().throwAny();
   }
 
@@ -338,6 +315,7 @@ public final class Durability {
 
   /** An {@code fsync} that fails and drops what it should have written; returns how many pages. */
   public int forsake(Inode inode) {
+    volume.note(new Operation.FailedSync(inode.id()));
     return inode.isRegular() ? inode.file().forsake() : 0;
   }
 
@@ -358,6 +336,7 @@ public final class Durability {
       }
     }
     refusals.throwAny();
+    volume.note(new Operation.SyncAll());
   }
 
   private void flush(Inode inode) throws IOException {

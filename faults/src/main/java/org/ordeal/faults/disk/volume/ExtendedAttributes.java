@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
+import org.ordeal.faults.disk.trace.Operation;
 
 /** Extended attributes of inodes. Thread-safe by the volume's name-space lock. */
 public final class ExtendedAttributes {
@@ -69,6 +70,7 @@ public final class ExtendedAttributes {
         inode.ctime = Volume.now();
       }
       volume.durability().pending(inode);
+      volume.note(new Operation.SetAttributes(inode.id(), null));
     } finally {
       volume.names.unlock();
     }

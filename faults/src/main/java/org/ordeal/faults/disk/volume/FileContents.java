@@ -6,6 +6,8 @@ import java.lang.foreign.MemorySegment;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
+import org.ordeal.faults.disk.trace.Operation;
+import org.ordeal.faults.disk.trace.Recorder;
 
 /**
  * Contents and attributes of files as their users see them: nothing here is durable before {@link
@@ -87,6 +89,7 @@ public final class FileContents {
   public void released(Inode inode) {
     if (inode.isRegular() && inode.file().closeRewritten() && volume.settings.flushOnReplace()) {
       volume.durability().flushWithMetadata(inode);
+      volume.note(new Operation.Close(inode.id()));
     }
     closed(inode);
   }
@@ -114,6 +117,15 @@ public final class FileContents {
 
   /** Writes all of it or fails. */
   public void write(Inode inode, long offset, int length, MemorySegment from, boolean dropSetId)
+      throws IOException {
+    put(inode, offset, length, from, dropSetId);
+    Recorder recorder = volume.recorder;
+    if (recorder != null && length > 0) {
+      recorder.write(inode.id(), offset, from.asSlice(0, length));
+    }
+  }
+
+  private void put(Inode inode, long offset, int length, MemorySegment from, boolean dropSetId)
       throws IOException {
     if (length == 0) {
       return;
@@ -182,6 +194,7 @@ public final class FileContents {
       volume.durability().pending(inode);
     }
     touch(inode);
+    volume.note(new Operation.Allocate(inode.id(), mode, offset, length));
   }
 
   private void zero(Inode inode, long offset, long end) throws IOException {
@@ -195,19 +208,19 @@ public final class FileContents {
       if (firstWhole >= lastWhole) {
         for (long at = offset; at < end; ) {
           int part = (int) Math.min(end - at, PagePool.PAGE - at % PagePool.PAGE);
-          write(inode, at, part, zeros, false);
+          put(inode, at, part, zeros, false);
           at += part;
         }
         return;
       }
-      write(inode, offset, (int) (firstWhole - offset), zeros, false);
+      put(inode, offset, (int) (firstWhole - offset), zeros, false);
       if (inode.file().fd() >= 0) {
         volume.durability().commitEarlier();
       }
       if (inode.file().punch(firstWhole, lastWhole)) {
         volume.durability().pending(inode);
       }
-      write(inode, lastWhole, (int) (end - lastWhole), zeros, false);
+      put(inode, lastWhole, (int) (end - lastWhole), zeros, false);
     }
   }
 
@@ -270,6 +283,7 @@ public final class FileContents {
       inode.attributesPending = true;
     }
     volume.durability().pending(inode);
+    volume.note(new Operation.SetAttributes(inode.id(), size));
   }
 
   private static void dropSetId(Inode inode) {

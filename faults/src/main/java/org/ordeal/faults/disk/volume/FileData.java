@@ -4,6 +4,11 @@ import static org.ordeal.faults.disk.volume.PagePool.PAGE;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.ordeal.faults.disk.trace.DiskState;
+import org.ordeal.faults.disk.trace.Page;
 
 /**
  * The content of one regular file: what is in the {@link BackingFile}, and the unsynced pages above
@@ -30,14 +35,14 @@ final class FileData {
   /**
    * @param ext4 whether sizes are committed as on ext4
    */
-  FileData(PagePool pool, Counters counters, long durableSize, boolean ext4) {
+  FileData(PagePool pool, Counters counters, BackingFile backing, boolean ext4) {
     this.pendingSize = new PendingSize(ext4);
     this.pool = pool;
     this.pages = new DirtyPages(pool, counters.dirtyPages);
     this.started = new StartedFlush(pool);
     this.counters = counters;
-    this.size = durableSize;
-    this.backing = new BackingFile(durableSize, counters);
+    this.size = backing.size();
+    this.backing = backing;
   }
 
   synchronized long size() {
@@ -256,20 +261,65 @@ final class FileData {
    * flush that was started, and partial blocks. The backing file must be open.
    */
   synchronized void commitSize() throws IOException {
-    backing.cutToFloor();
-    started.complete(pages, backing);
-    long end = Math.max(backing.size(), pendingSize.size());
+    writeCommit(backing);
+    started.complete(pages);
+    pendingSize.clear();
+  }
+
+  private void writeCommit(BackingFile into) throws IOException {
+    into.cutToFloor();
+    started.write(pages, into);
+    long end = Math.max(into.size(), pendingSize.size());
     pages.forEach(
         pendingSize.firstOrdered(),
         pendingSize.lastOrdered(),
         (page, slot, dirty) -> {
           int length = (int) Math.min(PAGE, end - page * PAGE);
-          if (dirty && length > 0 && backing.isWritten(page)) {
-            backing.write(page * PAGE, pool.memory().asSlice((long) slot * PAGE), length);
+          if (dirty && length > 0 && into.isWritten(page)) {
+            into.write(page * PAGE, pool.memory().asSlice((long) slot * PAGE), length);
           }
         });
-    backing.extend(end);
-    pendingSize.clear();
+    into.extend(end);
+  }
+
+  /** Returns what is durable of a replayed file, or would be after {@link #commitSize}. */
+  synchronized DiskState.Durable durable(boolean committed) throws IOException {
+    BackingFile copy = backing.copy();
+    Set<Long> flushed = Set.of();
+    if (committed) {
+      writeCommit(copy);
+      if (started.exists()) {
+        flushed = Set.copyOf(dirtyNumbers().stream().filter(started::isCurrent).toList());
+      }
+    }
+    return new DiskState.Durable(copy.content(), reach(copy, false), reach(copy, true), flushed);
+  }
+
+  /** Returns the numbers of the dirty pages. */
+  synchronized Set<Long> dirtyNumbers() throws IOException {
+    Set<Long> numbers = new HashSet<>();
+    pages.forEach(
+        (page, _, dirty) -> {
+          if (dirty) {
+            numbers.add(page);
+          }
+        });
+    return numbers;
+  }
+
+  /** Returns a page that is in memory; {@code known} if it has not changed. */
+  synchronized Page page(long number, Page known) {
+    return known.with(0, pool.memory().asSlice((long) pages.slot(number) * PAGE, PAGE));
+  }
+
+  /** Reads each durable page that is no hole into a buffer. The backing file must be open. */
+  synchronized void readDurable(MemorySegment buffer, BiConsumer<Long, MemorySegment> reader)
+      throws IOException {
+    for (long at = backing.nextData(0); at >= 0; at = backing.nextData(at + PAGE)) {
+      int length = (int) Math.min(PAGE, backing.size() - at);
+      backing.read(at, length, buffer);
+      reader.accept(at, buffer.asSlice(0, length));
+    }
   }
 
   /**
@@ -373,23 +423,32 @@ final class FileData {
     return pages.removeIf(page -> true);
   }
 
+  /** Returns the offset up to which dirty pages can survive a cut. */
+  private long reach(BackingFile durable, boolean growth) {
+    if (durable.isCutPending()) {
+      return 0;
+    }
+    return growth ? size : Math.min(size, durable.size());
+  }
+
   /**
    * Writes what survives a cut of each dirty page.
    *
    * @param growth whether bytes beyond the durable size may: their size is metadata
    */
   synchronized void cut(PowerCut.Survivors survivors, boolean growth) throws IOException {
+    long limit = reach(backing, growth);
     if (!backing.isOpen() || backing.isCutPending()) {
       return;
     }
-    long limit = growth ? size : Math.min(size, backing.size());
     pages.forEach(
         (page, slot, dirty) -> {
           if (!dirty) {
             return;
           }
-          int from = survivors.from(page);
-          int to = (int) Math.min(survivors.to(page), limit - page * PAGE);
+          PowerCut.Part part = survivors.draw();
+          int from = part.from();
+          int to = (int) Math.min(part.to(), limit - page * PAGE);
           if (from < to) {
             backing.write(
                 page * PAGE + from, pool.memory().asSlice((long) slot * PAGE + from), to - from);

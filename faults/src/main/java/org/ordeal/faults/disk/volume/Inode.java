@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Inode {
   static final int S_IFMT = 0xf000;
+  static final int S_IFIFO = 0x1000;
   static final int S_IFDIR = 0x4000;
   static final int S_IFREG = 0x8000;
   static final int S_IFLNK = 0xa000;
@@ -87,6 +88,11 @@ public final class Inode {
   /** Returns whether it is a regular file. */
   public boolean isRegular() {
     return type == S_IFREG;
+  }
+
+  /** Returns how often it is open. */
+  public int opens() {
+    return opens.get();
   }
 
   /** The type as {@code d_type} tells it. */

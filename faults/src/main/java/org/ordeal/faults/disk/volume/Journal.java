@@ -125,8 +125,13 @@ final class Journal {
     }
   }
 
-  /** Commits what touches a directory, and what that needs to have happened before. */
-  void commitDirectory(Inode directory, Commit commit) throws IOException {
+  /** Returns a copy of the changes. */
+  List<Change> changes() {
+    return List.copyOf(changes);
+  }
+
+  /** Returns the changes that touch a directory, and those that must have happened before. */
+  static List<Change> committedWith(Inode directory, List<Change> changes) {
     Set<Inode> needed = new HashSet<>();
     needed.add(directory);
     List<Change> selected = new ArrayList<>();
@@ -139,10 +144,14 @@ final class Journal {
         moves |= change.movesDirectory();
       }
     }
-    List<Change> inOrder = selected.reversed();
+    return selected.reversed();
+  }
+
+  /** Commits what is {@linkplain #committedWith committed with} a directory. */
+  void commitDirectory(Inode directory, Commit commit) throws IOException {
     Set<Change> done = Collections.newSetFromMap(new IdentityHashMap<>());
     try {
-      for (Change change : inOrder) {
+      for (Change change : committedWith(directory, changes)) {
         commit.apply(change);
         done.add(change);
         committed(change);
@@ -173,6 +182,10 @@ final class Journal {
 
   /** Directories that a change touches, in the order of their first change. */
   List<Inode> directories() {
+    return directories(changes);
+  }
+
+  static List<Inode> directories(List<Change> changes) {
     Set<Inode> all = new LinkedHashSet<>();
     for (Change change : changes) {
       all.addAll(change.directories());

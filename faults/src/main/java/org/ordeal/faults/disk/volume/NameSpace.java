@@ -10,6 +10,7 @@ import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.PathCalls;
+import org.ordeal.faults.disk.trace.Operation;
 
 /**
  * Operations on names: what processes see changes at once, and a {@link Change} for the backing
@@ -102,7 +103,7 @@ public final class NameSpace {
     return make(directory, name, Inode.S_IFLNK | 0777, 0, uid, gid, target);
   }
 
-  private Inode make(
+  Inode make(
       Inode directory, String name, int mode, int rdev, int uid, int gid, @Nullable String target)
       throws IOException {
     checkName(name);
@@ -131,6 +132,7 @@ public final class NameSpace {
       place(inode, directory, name, children);
       inode.lookups.incrementAndGet();
       volume.journal.add(new Change.Create(directory, name, inode));
+      volume.note(new Operation.Make(directory.id(), name, inode.id(), mode, target));
       return inode;
     } finally {
       volume.names.unlock();
@@ -160,6 +162,7 @@ public final class NameSpace {
       inode.lookups.incrementAndGet();
       changed(inode);
       volume.journal.add(new Change.Link(directory, name, inode));
+      volume.note(new Operation.Link(directory.id(), name, inode.id()));
     } finally {
       volume.names.unlock();
     }
@@ -185,6 +188,7 @@ public final class NameSpace {
       volume.contents().touch(directory);
       dropLink(directory, inode);
       volume.journal.add(new Change.Unlink(directory, name, inode));
+      volume.note(new Operation.Remove(directory.id(), name, isDirectory));
       idle(inode);
     } finally {
       volume.names.unlock();
@@ -229,6 +233,7 @@ public final class NameSpace {
       } else {
         move(from, fromName, to, toName, inode, other);
       }
+      volume.note(new Operation.Rename(from.id(), fromName, to.id(), toName, flags));
     } finally {
       volume.names.unlock();
     }
@@ -341,7 +346,9 @@ public final class NameSpace {
         data.detach();
         volume.dirtyFiles.remove(inode);
       }
-      volume.inodes.remove(inode.id(), inode);
+      if (volume.inodes.remove(inode.id(), inode)) {
+        volume.note(new Operation.Forget(inode.id()));
+      }
       BackingPaths.release(inode);
       volume.durability().forget(inode);
       if (inode.orphanPath != null && !inode.isDirectory()) {

@@ -3,10 +3,10 @@ package org.ordeal.faults.disk.volume;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport.FileLoss;
 import org.ordeal.faults.disk.PowerLossReport.Loss;
@@ -73,10 +73,9 @@ public final class PowerCut {
       if (random.nextDouble() < spec.keepMetadata()) {
         keepMetadata(volume);
       }
-      // On ext4 a file grows in a transaction: not without all that was journaled before.
-      boolean growth =
-          !volume.settings.metadata().journaled() || volume.durability().onlyGrowthPending();
-      if (growth && spec.keepData() > 0 && volume.settings.metadata().journaled()) {
+      MetadataMode mode = volume.settings.metadata();
+      boolean growth = mayGrow(mode, volume.durability().onlyGrowthPending());
+      if (growth && spec.keepData() > 0 && mode.journaled()) {
         volume.durability().commit();
       }
       long lostMetadata = volume.pendingMetadata();
@@ -110,6 +109,14 @@ public final class PowerCut {
     }
   }
 
+  /**
+   * Returns whether unsynced pages can survive beyond the durable size of their file. With a
+   * journal a file grows in a transaction: not without all that was journaled before.
+   */
+  public static boolean mayGrow(MetadataMode mode, boolean allMetadataSurvives) {
+    return allMetadataSurvives || !mode.journaled();
+  }
+
   private static final class Tally {
     long lost;
     long kept;
@@ -119,14 +126,11 @@ public final class PowerCut {
 
   /** A commit that happened to run before the lights went out. */
   private void keepMetadata(Volume volume) throws IOException {
+    PendingMetadata pending = volume.durability().pending();
     if (volume.settings.metadata().journaled()) {
-      long before = volume.journal.added() - volume.journal.size();
-      long drawn = before + random.nextInt(volume.journal.size() + 1);
-      // A size, and content that goes with a name, was journaled in its turn among the names.
-      long end = volume.durability().endOfCommit(drawn);
-      List<Inode> pending = volume.durability().pendingUpTo(end);
-      volume.journal.commitFirst((int) (end - before), volume.tree);
-      for (Inode inode : pending) {
+      PendingMetadata.Commit drawn = pending.upTo(random.nextInt(pending.changes().size() + 1));
+      volume.journal.commitFirst(drawn.changes().size(), volume.tree);
+      for (Inode inode : drawn.inodes()) {
         commit(volume, inode);
       }
     } else {
@@ -135,7 +139,7 @@ public final class PowerCut {
           volume.journal.commitDirectory(directory, volume.tree);
         }
       }
-      for (Inode inode : volume.durability().pendingUpTo(Long.MAX_VALUE)) {
+      for (Inode inode : volume.durability().pending().inodesUpTo(Long.MAX_VALUE)) {
         if (random.nextBoolean()) {
           commit(volume, inode);
         }
@@ -172,37 +176,29 @@ public final class PowerCut {
     }
   }
 
-  /**
-   * Draws, page by page, what reaches the platter; a torn page keeps its first or its last sectors.
-   */
+  /** The bytes {@code [from, to)} of a page that reach the platter. */
+  public record Part(int from, int to) {
+
+    /** Draws nothing, the whole page, or its first or its last sectors; see {@link PowerLoss}. */
+    public static Part draw(RandomGenerator random, double keep, double torn) {
+      if (random.nextDouble() >= keep) {
+        return new Part(0, 0);
+      }
+      if (random.nextDouble() >= torn) {
+        return new Part(0, PagePool.PAGE);
+      }
+      int sector = random.nextInt(1, SECTORS) * SECTOR;
+      return random.nextBoolean() ? new Part(0, sector) : new Part(sector, PagePool.PAGE);
+    }
+  }
+
+  /** Draws and counts what survives of the pages of one file. */
   final class Survivors {
-    private final Map<Long, int[]> drawn = new HashMap<>();
     private long kept;
     private long torn;
 
-    private int[] draw(long page) {
-      return drawn.computeIfAbsent(
-          page,
-          p -> {
-            if (random.nextDouble() >= spec.keepData()) {
-              return new int[] {0, 0};
-            }
-            if (random.nextDouble() >= spec.torn()) {
-              return new int[] {0, PagePool.PAGE};
-            }
-            int sector = random.nextInt(1, SECTORS) * SECTOR;
-            return random.nextBoolean() ? new int[] {0, sector} : new int[] {sector, PagePool.PAGE};
-          });
-    }
-
-    /** The first byte of a page that survives. */
-    int from(long page) {
-      return draw(page)[0];
-    }
-
-    /** The end of what survives of a page; not behind the first byte if that is nothing. */
-    int to(long page) {
-      return draw(page)[1];
+    Part draw() {
+      return Part.draw(random, spec.keepData(), spec.torn());
     }
 
     /** Notes that some of a page survived. */

@@ -73,8 +73,8 @@ final class StartedFlush {
     return fresh;
   }
 
-  /** Writes what the file held at the start, and forgets the pages that still hold it. */
-  void complete(DirtyPages pages, BackingFile backing) throws IOException {
+  /** Writes what the file held at the start. */
+  void write(DirtyPages pages, BackingFile backing) throws IOException {
     if (size == 0) {
       return;
     }
@@ -90,7 +90,13 @@ final class StartedFlush {
         });
     run.write();
     backing.extend(size);
-    pages.removeIf(page -> isCurrent(page) && !pages.isForsaken(page));
+  }
+
+  /** Forgets the pages that still hold what {@link #write} has written. */
+  void complete(DirtyPages pages) {
+    if (exists()) {
+      pages.removeIf(page -> isCurrent(page) && !pages.isForsaken(page));
+    }
     clear();
   }
 

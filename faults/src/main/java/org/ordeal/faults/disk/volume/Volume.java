@@ -1,7 +1,9 @@
 package org.ordeal.faults.disk.volume;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +19,9 @@ import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.FileStat;
 import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.libc.PathCalls;
+import org.ordeal.faults.disk.trace.Content;
+import org.ordeal.faults.disk.trace.Operation;
+import org.ordeal.faults.disk.trace.Recorder;
 import org.ordeal.faults.disk.volume.Inode.DurableName;
 
 /**
@@ -70,6 +75,13 @@ public final class Volume implements AutoCloseable {
   private volatile boolean closed;
   private volatile SpaceCheck space = SpaceCheck.UNLIMITED;
   private volatile WriteBackPause standstill = WriteBackPause.NEVER;
+  private final boolean replayed;
+
+  /** Changed only under the exclusive epoch lock. */
+  volatile @Nullable Recorder recorder;
+
+  /** Held by each operation while they are recorded, so that their order is that of the record. */
+  private final ReentrantLock recordLock = new ReentrantLock();
 
   /**
    * Opens the volume whose durable state is a directory.
@@ -79,6 +91,12 @@ public final class Volume implements AutoCloseable {
    *     now
    */
   public Volume(String root, String orphans, Settings settings) throws IOException {
+    this(root, orphans, settings, false);
+  }
+
+  /** With {@code replayed}, the durable content of new files is kept in memory. */
+  Volume(String root, String orphans, Settings settings, boolean replayed) throws IOException {
+    this.replayed = replayed;
     this.root = root;
     this.settings = settings;
     this.pool = new PagePool(settings.dirtyBytes());
@@ -169,16 +187,79 @@ public final class Volume implements AutoCloseable {
    * @throws ErrnoException ESTALE if the power has been cut since
    */
   public void enter(long expected) throws ErrnoException {
-    epochLock.readLock().lock();
+    enterAnyEpoch();
     if (epoch.get() != expected || closed) {
-      epochLock.readLock().unlock();
+      exit();
       throw new ErrnoException(Errno.ESTALE, "the disk lost power");
+    }
+  }
+
+  void enterAnyEpoch() {
+    epochLock.readLock().lock();
+    if (recorder != null) {
+      recordLock.lock();
     }
   }
 
   /** Ends an operation. */
   public void exit() {
+    if (recorder != null) {
+      recordLock.unlock();
+    }
     epochLock.readLock().unlock();
+  }
+
+  /**
+   * Makes everything durable, copies it into a new file, and records all operations there until
+   * {@link #endRecord}, which must come before a power loss, damage or {@link #close}.
+   */
+  public void record(Path file) throws IOException {
+    epochLock.writeLock().lock();
+    try {
+      if (recorder != null) {
+        throw new IllegalArgumentException("The disk is being recorded already.");
+      }
+      durability.syncAll();
+      Recorder begun = new Recorder(file);
+      try {
+        begun.add(new Operation.Mount(settings.metadata(), settings.flushOnReplace()));
+        Replay.recordStore(this, begun);
+        recorder = begun;
+      } finally {
+        if (recorder == null) {
+          begun.end();
+        }
+      }
+    } finally {
+      epochLock.writeLock().unlock();
+    }
+  }
+
+  /** Returns whether operations are recorded. */
+  public boolean isRecording() {
+    return recorder != null;
+  }
+
+  /** Adds an operation to the record, if there is one; between {@link #enter} and {@link #exit}. */
+  public void note(Operation operation) {
+    Recorder present = recorder;
+    if (present != null) {
+      present.add(operation);
+    }
+  }
+
+  /** Ends the record, if there is one. */
+  public void endRecord() throws IOException {
+    epochLock.writeLock().lock();
+    try {
+      Recorder ended = recorder;
+      recorder = null;
+      if (ended != null) {
+        ended.end();
+      }
+    } finally {
+      epochLock.writeLock().unlock();
+    }
   }
 
   /**
@@ -243,19 +324,11 @@ public final class Volume implements AutoCloseable {
     return namesBeforeCut;
   }
 
-  /**
-   * Paths of the files that somebody has open, for making the kernel write their memory maps back.
-   */
-  public List<String> openPaths() {
-    names.lock();
-    try {
-      return inodes.values().stream()
-          .filter(i -> i.isRegular() && i.opens.get() > 0 && i.links > 0)
-          .map(i -> PathBytes.bytesOf(path(i)))
-          .toList();
-    } finally {
-      names.unlock();
-    }
+  /** Returns a new list of the files with a name that somebody has open. */
+  public List<Inode> openFiles() {
+    List<Inode> open = new ArrayList<>(inodes.values());
+    open.removeIf(i -> !i.isRegular() || i.opens.get() == 0 || i.links == 0);
+    return open;
   }
 
   // ---- loading ----
@@ -277,8 +350,7 @@ public final class Volume implements AutoCloseable {
       return known;
     }
     int type = stat.mode() & Inode.S_IFMT;
-    FileData data =
-        type == Inode.S_IFREG ? new FileData(pool, counters, stat.size(), ext4()) : null;
+    FileData data = type == Inode.S_IFREG ? fileData(stat.size()) : null;
     String target = type == Inode.S_IFLNK ? PathCalls.readlink(path) : null;
     Inode inode = new Inode(ids.incrementAndGet(), stat.mode(), stat.rdev(), data, target);
     fill(inode, stat);
@@ -293,8 +365,9 @@ public final class Volume implements AutoCloseable {
     return inode;
   }
 
-  private boolean ext4() {
-    return settings.metadata() == MetadataMode.EXT4;
+  private FileData fileData(long size) {
+    BackingFile backing = new BackingFile(size, counters, replayed ? Content.EMPTY : null);
+    return new FileData(pool, counters, backing, settings.metadata() == MetadataMode.EXT4);
   }
 
   private static void fill(Inode inode, FileStat stat) {
@@ -311,8 +384,7 @@ public final class Volume implements AutoCloseable {
 
   /** A new object that is not in the backing tree yet. */
   Inode create(int mode, int rdev, int uid, int gid, @Nullable String target) {
-    FileData data =
-        (mode & Inode.S_IFMT) == Inode.S_IFREG ? new FileData(pool, counters, 0, ext4()) : null;
+    FileData data = (mode & Inode.S_IFMT) == Inode.S_IFREG ? fileData(0) : null;
     Inode inode = new Inode(ids.incrementAndGet(), mode, rdev, data, target);
     inode.uid = uid;
     inode.gid = gid;

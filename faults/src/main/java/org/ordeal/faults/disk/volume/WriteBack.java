@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
+import org.ordeal.faults.disk.trace.Operation;
 
 /**
  * Writes dirty pages back by age and under pressure, and commits metadata by age, as a kernel's
@@ -66,7 +67,7 @@ final class WriteBack implements AutoCloseable {
 
   /** One look at what is to be written back; also made by tests. */
   void tick() throws IOException {
-    volume.epochLock.readLock().lock();
+    volume.enterAnyEpoch();
     try {
       // Read first: what comes after the disk has come to a standstill is younger than that.
       long now = System.nanoTime();
@@ -79,7 +80,7 @@ final class WriteBack implements AutoCloseable {
         Thread.onSpinWait();
       }
     } finally {
-      volume.epochLock.readLock().unlock();
+      volume.exit();
     }
   }
 
@@ -95,7 +96,7 @@ final class WriteBack implements AutoCloseable {
       boolean goes = !volume.standstill().of(inode) && (committing || inode.materialized);
       if (goes && candidate.since() - old <= 0) {
         try {
-          write(candidate);
+          write(inode, candidate.chunk());
         } catch (IOException e) {
           complain(e);
         }
@@ -183,7 +184,7 @@ final class WriteBack implements AutoCloseable {
     IOException refused = null;
     for (int i = 0; i < all.size() && taken < BATCH; i++) {
       try {
-        written += write(all.get(i));
+        written += write(all.get(i).inode(), all.get(i).chunk());
         taken++;
       } catch (IOException e) {
         refused = e;
@@ -211,8 +212,9 @@ final class WriteBack implements AutoCloseable {
     return all;
   }
 
-  private int write(Candidate candidate) throws IOException {
-    Inode inode = candidate.inode();
+  /** Writes one chunk of a file back; returns how many pages that were. */
+  int write(Inode inode, long chunk) throws IOException {
+    volume.note(new Operation.WriteBack(inode.id(), chunk));
     volume.durability().commitEarlier();
     if (!inode.materialized) {
       volume.durability().materialize(inode);
@@ -222,7 +224,7 @@ final class WriteBack implements AutoCloseable {
       if (inode.file().fd() < 0) {
         return inode.file().dropAll();
       }
-      int written = inode.file().writeBack(candidate.chunk());
+      int written = inode.file().writeBack(chunk);
       // Again: the chunk may hold bytes, or have let a truncation take effect, that came since.
       volume.durability().commitEarlier();
       volume.counters.writtenBack.add(written);

@@ -57,7 +57,7 @@ class OpenDirectoryTest {
             PathBytes.bytesOf(directory.resolve("orphans").toString()),
             new Volume.Settings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false, null))) {
       FileSystemRequests requests =
-          new FileSystemRequests(volume, new Toxics("d"), new DirectPath(volume));
+          new FileSystemRequests(volume, new Toxics("d"), new DirectPath(volume), _ -> {});
       Inode lost = volume.names().make(volume.inode(Volume.ROOT), "lost", DIRECTORY, 0, 0, 0);
       volume.names().make(lost, "inside", REGULAR, 0, 0, 0);
       assertThat(serve(requests, Opcode.OPENDIR, lost.id(), 0, 0)).isPositive();

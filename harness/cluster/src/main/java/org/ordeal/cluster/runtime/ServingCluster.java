@@ -41,6 +41,7 @@ import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
@@ -152,6 +153,11 @@ public final class ServingCluster implements RunningCluster {
   @Override
   public Optional<GroupCommands> commands() {
     return system().commands(spec(), addresses::real);
+  }
+
+  @Override
+  public StoreLayout layout() {
+    return launch.system().layout();
   }
 
   @Override

@@ -17,6 +17,8 @@ import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.disk.FileClass;
+import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.Topology;
 
@@ -55,6 +57,17 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
             .formatted(
                 spec.topology().label(),
                 TOPOLOGIES.stream().map(Topology::label).collect(Collectors.joining(" and "))));
+  }
+
+  @Override
+  public StoreLayout layout() {
+    return new StoreLayout(
+        Map.of(
+            FileClass.COMMIT_LOG, "commitlog/**",
+            FileClass.QUEUE, "consumequeue/**",
+            FileClass.INDEX, "index/**",
+            FileClass.CHECKPOINT, "state/**",
+            FileClass.EPOCH, "{vote,identity}*"));
   }
 
   @Override

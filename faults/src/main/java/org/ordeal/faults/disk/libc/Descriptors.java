@@ -1,4 +1,4 @@
-package org.ordeal.faults.disk.volume;
+package org.ordeal.faults.disk.libc;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,12 +10,12 @@ import java.nio.file.Path;
  *
  * @param limit descriptors from this number on are the reserve
  */
-record Descriptors(int limit) {
+public record Descriptors(int limit) {
   private static final int RESERVE = 128;
   private static final String OPEN_FILES = "Max open files";
 
   /** Reads the limit of this process as it is now. */
-  static Descriptors ofThisProcess() throws IOException {
+  public static Descriptors ofThisProcess() throws IOException {
     for (String line : Files.readAllLines(Path.of("/proc/self/limits"))) {
       if (line.startsWith(OPEN_FILES)) {
         String soft = line.substring(OPEN_FILES.length()).strip().split("\\s+", 2)[0];
@@ -29,7 +29,7 @@ record Descriptors(int limit) {
   }
 
   /** Returns whether a descriptor belongs to the reserve. */
-  boolean reserved(int descriptor) {
+  public boolean reserved(int descriptor) {
     return descriptor >= limit;
   }
 }
