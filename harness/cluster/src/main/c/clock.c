@@ -10,14 +10,20 @@
  *   3  readings of the clock that were shifted so far (written here)
  *   4  1 once this library has mapped the file (written here)
  *
+ * The variable ORDEAL_BIND gives the process an IPv4 address of its own: a server that would listen on
+ * every address of the machine listens on that one, as it would in a container of its own.
+ *
  * Monotonic clocks are never touched. Only functions that every C library has are called, none by a
- * version of glibc, so that one file serves all distributions. After a change, write the copy in the
- * resources again with the script 'compile': builds without a C compiler use it.
+ * version of glibc, so that one file serves all distributions. After a change, write the copies in the
+ * resources again with the script 'compile': builds without a C compiler use them.
  */
 #define _GNU_SOURCE
+#include <arpa/inet.h>
 #include <fcntl.h>
+#include <netinet/in.h>
 #include <stddef.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
@@ -98,4 +104,28 @@ time_t time(time_t *seconds) {
     *seconds = now.tv_sec;
   }
   return now.tv_sec;
+}
+
+/* Has a name of its own in C, since C libraries declare bind with different types. */
+int bind_own(int socket, const struct sockaddr *address, socklen_t length) __asm__("bind");
+
+int bind_own(int socket, const struct sockaddr *address, socklen_t length) {
+  const char *own = address == NULL ? NULL : getenv("ORDEAL_BIND");
+  struct sockaddr_in v4;
+  struct sockaddr_in6 v6;
+  if (own != NULL && length == sizeof v4 && address->sa_family == AF_INET) {
+    v4 = *(const struct sockaddr_in *)address;
+    if (v4.sin_port != 0 && v4.sin_addr.s_addr == INADDR_ANY) {
+      v4.sin_addr.s_addr = inet_addr(own);
+      address = (const struct sockaddr *)&v4;
+    }
+  } else if (own != NULL && length == sizeof v6 && address->sa_family == AF_INET6) {
+    v6 = *(const struct sockaddr_in6 *)address;
+    if (v6.sin6_port != 0 && IN6_IS_ADDR_UNSPECIFIED(&v6.sin6_addr)) {
+      v6.sin6_addr.s6_addr16[5] = 0xffff; /* ::ffff:a.b.c.d */
+      v6.sin6_addr.s6_addr32[3] = inet_addr(own);
+      address = (const struct sockaddr *)&v6;
+    }
+  }
+  return (int)syscall(SYS_bind, socket, address, length);
 }

@@ -36,4 +36,9 @@ abstract class DescribedWorkload implements Workload {
   public final List<String> checks() {
     return checks;
   }
+
+  @Override
+  public boolean needsTimers() {
+    return false;
+  }
 }

@@ -40,6 +40,11 @@ public final class PopWorkload extends DescribedWorkload {
   }
 
   @Override
+  public boolean needsTimers() {
+    return true;
+  }
+
+  @Override
   public ClientProgram program(ClientEnvironment environment) {
     return new ClientProgram() {
       @Override

@@ -20,6 +20,11 @@ public final class TimersWorkload extends DescribedWorkload {
   }
 
   @Override
+  public boolean needsTimers() {
+    return true;
+  }
+
+  @Override
   public ClientProgram program(ClientEnvironment environment) {
     return new DelayedProgram(
         environment,

@@ -35,6 +35,14 @@ public interface Workload {
   }
 
   /**
+   * Returns whether it needs the brokers' timer wheel, as messages with a delivery time and pop
+   * consumers do. A run saves time where it does not.
+   */
+  default boolean needsTimers() {
+    return true;
+  }
+
+  /**
    * Returns the load that its checks need before the first fault; a run that is too short has less.
    */
   default Duration beforeFaults() {

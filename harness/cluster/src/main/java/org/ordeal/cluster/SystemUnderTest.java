@@ -1,5 +1,6 @@
 package org.ordeal.cluster;
 
+import java.util.function.Consumer;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,16 @@ public interface SystemUnderTest {
 
   /** Returns the program of a broker or NameServer of such a cluster. */
   NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses);
+
+  /**
+   * Returns the same system, prepared to start fast as processes of this machine. The first call
+   * for a build may take many seconds; a failure only costs time.
+   *
+   * @param progress takes a line for whoever waits
+   */
+  default SystemUnderTest trained(Consumer<String> progress) throws InterruptedException {
+    return this;
+  }
 
   /** Returns what every broker is told beside its role, names, addresses and paths. */
   default Map<String, String> settings(ClusterSpec spec) {

@@ -27,8 +27,11 @@ final class PackedRelease {
   /** Returns the folder in which Ordeal keeps what it can make again. */
   static Path cache() {
     String told = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+    String home = System.getenv().getOrDefault("HOME", "");
     Path caches =
-        told.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(told);
+        told.isBlank()
+            ? Path.of(home.isBlank() ? System.getProperty("user.home") : home, ".cache")
+            : Path.of(told);
     return caches.resolve("ordeal");
   }
 

@@ -70,7 +70,7 @@ final class NodeImages {
 
   /** Finds Toxiproxy's server on this machine. */
   static Optional<Path> server() {
-    String go = System.getenv().getOrDefault("GOPATH", System.getProperty("user.home") + "/go");
+    String go = System.getenv().getOrDefault("GOPATH", Machine.home() + "/go");
     return Optional.ofNullable(System.getenv("ORDEAL_TOXIPROXY_SERVER"))
         .map(Path::of)
         .filter(Files::isExecutable)

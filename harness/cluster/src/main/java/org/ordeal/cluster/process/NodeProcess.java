@@ -348,10 +348,10 @@ final class NodeProcess implements ServerNode {
         new ProcessBuilder(program.isForeign() ? program.arguments() : javaCommand());
     builder.directory(directory.toFile());
     builder.environment().keySet().retainAll(INHERITED);
-    builder.environment().putAll(program.environment());
     if (clock != null) {
       builder.environment().putAll(NodeClock.environment(directory));
     }
+    builder.environment().putAll(program.environment());
     builder.redirectErrorStream(true);
     builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
     builder.redirectOutput(

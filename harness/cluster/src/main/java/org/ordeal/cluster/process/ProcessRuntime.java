@@ -1,5 +1,6 @@
 package org.ordeal.cluster.process;
 
+import org.jspecify.annotations.Nullable;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,6 +79,9 @@ public final class ProcessRuntime implements ClusterRuntime {
   @Override
   public RunningCluster launch(Launch launch) throws ClusterException, InterruptedException {
     check(launch);
+    SystemUnderTest system = launch.system().trained(launch.progress());
+    SystemUnderTest upgrade = launch.provisions().upgrade();
+    upgrade = upgrade == null ? null : upgrade.trained(launch.progress());
     Slot.sweep(slots, launch.progress());
     Slot slot = Slot.reserve(slots, launch.progress());
     Teardown teardown = new Teardown();
@@ -98,7 +102,7 @@ public final class ProcessRuntime implements ClusterRuntime {
       teardown.add(spawner::close);
       List<ClusterNode> nodes = new ArrayList<>();
       for (PlannedNode member : launch.spec().members()) {
-        nodes.add(node(launch, member, addresses, spawner, slot.register()));
+        nodes.add(node(launch, system, upgrade, member, addresses, spawner, slot.register()));
       }
       Proxies proxies = new Proxies(toxiproxy, addresses);
       return new ServingCluster(launch, addresses, proxies, disks, nodes, teardown).start();
@@ -116,6 +120,8 @@ public final class ProcessRuntime implements ClusterRuntime {
   /** Creates a node and writes its directory. */
   private static ClusterNode node(
       Launch launch,
+      SystemUnderTest system,
+      @Nullable SystemUnderTest upgrade,
       PlannedNode member,
       SlotAddresses addresses,
       Spawner spawner,
@@ -127,9 +133,8 @@ public final class ProcessRuntime implements ClusterRuntime {
     if (client && launch.clients().outside()) {
       return new OutsideClient(member, directory);
     }
-    NodeProgram program = launch.program(member, addresses);
+    NodeProgram program = client ? launch.program(member, addresses) : system.program(launch.spec(), member, addresses);
     program.writeFiles(directory);
-    SystemUnderTest upgrade = launch.provisions().upgrade();
     return new NodeProcess(
         member,
         new NodeProcess.Software(launch.system().name(), program),

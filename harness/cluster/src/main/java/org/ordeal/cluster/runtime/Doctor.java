@@ -1,5 +1,7 @@
 package org.ordeal.cluster.runtime;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -54,6 +56,7 @@ public final class Doctor {
         linux(),
         addresses(),
         memory(),
+        cache(Machine.cache("slots")),
         helper("setsid", "Ctrl-C reaches the harness only"),
         helper("setpriv", "nodes end with the harness, even when it is killed"),
         reference(),
@@ -114,6 +117,20 @@ public final class Doctor {
         false,
         "%,d MiB available; a cluster of 3 brokers, 3 NameServers and 2 clients takes about %,d MiB."
             .formatted(available, COMFORTABLE_MEBIBYTES));
+  }
+
+  static Finding cache(Path directory) {
+    try {
+      Files.delete(Files.createTempFile(Files.createDirectories(directory), "doctor", null));
+      return new Finding("cache", State.OK, false, directory.getParent() + " can be written.");
+    } catch (IOException e) {
+      return new Finding(
+          "cache",
+          State.MISSING,
+          true,
+          "%s cannot be written (%s). Set XDG_CACHE_HOME to a folder that you can write to."
+              .formatted(directory, e));
+    }
   }
 
   private static Finding helper(String program, String use) {

@@ -17,9 +17,14 @@ public final class Machine {
   /** Returns one of Ordeal's directories in the user's cache; it need not exist. */
   public static Path cache(String name) {
     String told = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-    return told.isBlank()
-        ? Path.of(System.getProperty("user.home"), ".cache", "ordeal", name)
-        : Path.of(told, "ordeal", name);
+    Path caches = told.isBlank() ? home().resolve(".cache") : Path.of(told);
+    return caches.toAbsolutePath().resolve("ordeal", name);
+  }
+
+  /** Returns the user's home as a shell has it: Java's own is from the list of accounts. */
+  public static Path home() {
+    String told = System.getenv().getOrDefault("HOME", "");
+    return Path.of(told.isBlank() ? System.getProperty("user.home") : told);
   }
 
   /** Finds a program on the path. */

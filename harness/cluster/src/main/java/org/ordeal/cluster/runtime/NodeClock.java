@@ -57,12 +57,8 @@ public final class NodeClock implements WallClock {
     if (!launch.provisions().clocks() || member.kind() == NodeKind.CLIENT) {
       return null;
     }
-    try (InputStream library = NodeClock.class.getResourceAsStream(resource())) {
-      if (library == null) {
-        throw new IOException("there is no %s in this build".formatted(resource()));
-      }
-      Files.createDirectories(directory);
-      Files.write(directory.resolve(LIBRARY), library.readAllBytes());
+    try {
+      install(directory);
       Path control = directory.resolve(CONTROL);
       Files.write(control, new byte[LENGTH]);
       return new NodeClock(control);
@@ -71,6 +67,28 @@ public final class NodeClock implements WallClock {
           "%s could not be given a clock of its own: %s.".formatted(member.name(), e.getMessage()),
           e);
     }
+  }
+
+  private static void install(Path directory) throws IOException {
+    try (InputStream library = NodeClock.class.getResourceAsStream(resource())) {
+      if (library == null) {
+        throw new IOException(
+            "there is no %s in this build; build Ordeal with a C compiler".formatted(resource()));
+      }
+      Files.write(Files.createDirectories(directory).resolve(LIBRARY), library.readAllBytes());
+    }
+  }
+
+  /**
+   * Writes the library into the working directory of a process, and returns the variables with
+   * which its servers listen on one address in place of all.
+   *
+   * @param address of IPv4, as numbers
+   */
+  public static Map<String, String> binding(Path directory, String address) throws IOException {
+    install(directory);
+    // LD_PRELOAD cannot name a path with spaces or colons.
+    return Map.of("LD_PRELOAD", "./" + LIBRARY, "ORDEAL_BIND", address);
   }
 
   /**

@@ -1,5 +1,11 @@
 package org.ordeal.cluster.systems;
 
+import org.ordeal.model.configuration.HarnessSetting;
+import org.ordeal.history.NodeKind;
+import org.ordeal.cluster.runtime.NodeClock;
+import org.ordeal.cluster.runtime.Machine;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -27,29 +33,31 @@ import org.ordeal.model.failure.EnvironmentException;
  * @param digest SHA-256 over its jars
  * @param jars its class path; empty where only the name is known yet
  * @param homeFiles text of the files that it reads below {@code ROCKETMQ_HOME}, by relative path
+ * @param cache with which its nodes start; null for none
  */
-record ApacheSystem(String name, String digest, List<Path> jars, Map<String, String> homeFiles)
+record ApacheSystem(String name, String digest, List<Path> jars, Map<String, String> homeFiles, @Nullable AotCache cache)
     implements SystemUnderTest {
 
   /** DLedger's peers are told each other's ports in files, which can name proxies. */
   private static final ApachePorts SHARED = new ApachePorts(true, Port.Protocol.REMOTING);
 
-  /** HA ports are announced, so proxies must have their numbers: see {@link BindAgent}. */
+  /**
+   * Brokers announce the HA port that they listen on, so proxies must have the same numbers. HA and
+   * controller servers ignore {@code bindAddress}: {@link NodeClock#binding} keeps them apart.
+   */
   private static final ApachePorts ANNOUNCED = new ApachePorts(false, Port.Protocol.REMOTING);
 
-  /** JVM flags without which 5.1.0 on JDK 17 and newer dies at the restart after a kill. */
-  private static final List<String> ACCESS =
+  private static final List<String> FLAGS =
       List.of(
+          // Without these, 5.1.0 on JDK 17 and newer dies at the restart after a kill.
           "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
           "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
           "--add-opens=java.base/java.nio=ALL-UNNAMED",
-          "--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED");
-
-  /**
-   * Turns TLS off: runs do not use it, and generating keys takes more than half of the processor
-   * time of a broker's start.
-   */
-  private static final String PLAIN = "-Dtls.server.mode=disabled";
+          "--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED",
+          // Runs use no TLS, and generating keys takes half of the processor time of a start.
+          "-Dtls.server.mode=disabled",
+          // JRaft gets the transport that the brokers have.
+          "-Dbolt.netty.epoll.switch=false");
 
   /** 4.x does not start without such a file, and its jars have none. */
   private static final String LOGBACK =
@@ -69,7 +77,7 @@ record ApacheSystem(String name, String digest, List<Path> jars, Map<String, Str
   }
 
   ApacheSystem(String name, String digest, List<Path> jars) {
-    this(name, digest, jars, Map.of());
+    this(name, digest, jars, Map.of(), null);
   }
 
   private boolean hasJar(String prefix) {
@@ -147,43 +155,63 @@ record ApacheSystem(String name, String digest, List<Path> jars, Map<String, Str
           case CLIENT -> throw new IllegalArgumentException(node.name() + " is no server.");
         };
     String file = startup.module() + ".conf";
-    Map<String, String> files = new HashMap<>(homeFiles);
+    Map<String, String> files = files();
     files.put(file, BrokerProperties.text(startup.properties()));
-    if (version4()) {
-      files.putIfAbsent("conf/logback_%s.xml".formatted(startup.module()), LOGBACK);
-    }
     Path home = addresses.directory(node);
+    List<String> flags = new ArrayList<>(FLAGS);
+    // Its logs go below the user's home.
+    flags.add("-Duser.home=" + home);
+    if (cache != null) {
+      flags.addAll(JvmFlags.SHARED_CACHE);
+    }
+    if ("false".equals(startup.properties().get(HarnessSetting.TIMER_WHEEL.key()))) {
+      flags.add(JvmFlags.QUICK_COMPILER);
+    }
+    Map<String, String> environment = new HashMap<>(binding(spec, node, addresses));
+    environment.put("ROCKETMQ_HOME", home.toString());
     return new NodeProgram(
         "org.apache.rocketmq.%s.%s".formatted(startup.module(), startup.mainClass()),
-        jars,
-        JvmFlags.of(node.kind(), flags(spec, node, addresses)),
+        cache == null ? jars : cache.classPath(jars),
+        JvmFlags.of(node.kind(), flags),
         List.of("-c", home.resolve(file).toString()),
-        Map.of("ROCKETMQ_HOME", home.toString()),
+        environment,
         files,
-        null);
+        cache == null ? null : cache.file());
   }
 
   private record Startup(String module, String mainClass, Map<String, String> properties) {}
 
-  private List<String> flags(ClusterSpec spec, PlannedNode node, Addresses addresses) {
-    Path home = addresses.directory(node);
-    List<String> flags = new ArrayList<>(ACCESS);
-    flags.add(PLAIN);
-    // Its logs go below the user's home.
-    flags.add("-Duser.home=" + home);
-    String address = addresses.bindAddress(node);
-    // Netty's native transport would bind without the JDK, and so past the agent.
-    flags.add("-Dbolt.netty.epoll.switch=false");
-    if ((announced(spec) || version4()) && address.startsWith("127.")) {
-      try {
-        flags.add(BindAgent.flag(home.resolve("bind-agent.jar"), address));
-      } catch (IOException e) {
-        throw new EnvironmentException(
-            "The agent that gives %s an address of its own could not be written to %s: %s."
-                .formatted(node.name(), home, e),
-            e);
-      }
+  private Map<String, String> files() {
+    Map<String, String> files = new HashMap<>(homeFiles);
+    if (version4()) {
+      files.putIfAbsent("conf/logback_broker.xml", LOGBACK);
+      files.putIfAbsent("conf/logback_namesrv.xml", LOGBACK);
     }
-    return flags;
+    return files;
+  }
+
+  /** Returns the variables that keep a node on its own address, where nodes share a machine. */
+  private Map<String, String> binding(ClusterSpec spec, PlannedNode node, Addresses addresses) {
+    String address = addresses.bindAddress(node);
+    if (!address.startsWith("127.") || !(NodeClock.available() || announced(spec) || version4())) {
+      return Map.of();
+    }
+    try {
+      return NodeClock.binding(addresses.directory(node), address);
+    } catch (IOException e) {
+      throw new EnvironmentException(
+          "%s could not be given an address of its own: %s.".formatted(node.name(), e), e);
+    }
+  }
+
+  @Override
+  public SystemUnderTest trained(Consumer<String> progress) throws InterruptedException {
+    List<String> flags = new ArrayList<>(JvmFlags.of(NodeKind.BROKER, FLAGS));
+    flags.addAll(List.of("-Xmx1g", JvmFlags.QUICK_COMPILER));
+    NodeProgram training =
+        new NodeProgram(
+            ApacheTraining.class.getName(), jars, flags, List.of(), Map.of(), files(), null);
+    AotCache made = AotCache.of(Machine.cache("aot"), this, training, progress).orElse(null);
+    return new ApacheSystem(name, digest, jars, homeFiles, made);
   }
 }

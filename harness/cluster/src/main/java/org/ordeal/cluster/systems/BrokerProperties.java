@@ -68,7 +68,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
     Map<String, String> settings = new TreeMap<>();
     settings.put("flushDiskType", spec.flush().property());
     for (HarnessSetting setting : HarnessSetting.values()) {
-      if (apache || setting.need() == HarnessSetting.Need.MACHINE) {
+      if (setting.inEveryCluster() && (apache || setting.need() == HarnessSetting.Need.MACHINE)) {
         settings.put(setting.key(), setting.value());
       }
     }

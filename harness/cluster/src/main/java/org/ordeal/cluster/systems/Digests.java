@@ -43,7 +43,7 @@ public final class Digests {
   /**
    * Returns the SHA-256 over the SHA-256 and the name of each file, in order of name; files of one
    * name in order of the class path. A directory on a class path counts with all files below it,
-   * also behind links.
+   * also behind links. Files are read again only after one of them has changed.
    */
   public static String of(List<Path> classPath) {
     return of(classPath, "");
@@ -64,21 +64,23 @@ public final class Digests {
           add(files, entry.getFileName(), entry);
         }
       }
-      MessageDigest whole = MessageDigest.getInstance("SHA-256");
-      whole.update(text.getBytes(StandardCharsets.UTF_8));
-      for (var named : files.entrySet()) {
-        for (Path file : named.getValue()) {
-          whole.update(
-              (HexFormat.of().formatHex(digest(file)) + "  " + named.getKey() + "\n")
-                  .getBytes(StandardCharsets.UTF_8));
-        }
-      }
-      return HexFormat.of().formatHex(whole.digest());
     } catch (IOException e) {
-      throw new UncheckedIOException("The files of a class path could not be read.", e);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every Java platform has SHA-256.", e);
+      throw unreadable(e);
     }
+    List<Path> all = files.values().stream().flatMap(List::stream).toList();
+    String question = "digest " + text + classPath.stream().map(Path::toAbsolutePath).toList();
+    return Remembered.ofUser().answer(question, _ -> all, () -> ofFiles(files, text));
+  }
+
+  private static String ofFiles(Map<String, List<Path>> files, String text) {
+    StringBuilder lines = new StringBuilder(text);
+    files.forEach(
+        (name, named) -> named.forEach(file -> lines.append(digest(file) + "  " + name + "\n")));
+    return ofText(lines.toString());
+  }
+
+  static String ofText(String text) {
+    return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   /**
@@ -98,14 +100,28 @@ public final class Digests {
     files.computeIfAbsent(String.valueOf(name), _ -> new ArrayList<>()).add(file);
   }
 
-  private static byte[] digest(Path file) throws IOException, NoSuchAlgorithmException {
-    MessageDigest digest = MessageDigest.getInstance("SHA-256");
+  private static String digest(Path file) {
+    MessageDigest digest = sha256();
     byte[] buffer = new byte[1 << 16];
     try (InputStream in = Files.newInputStream(file)) {
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
         digest.update(buffer, 0, read);
       }
+    } catch (IOException e) {
+      throw unreadable(e);
     }
-    return digest.digest();
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  private static UncheckedIOException unreadable(IOException cause) {
+    return new UncheckedIOException("The files of a class path could not be read.", cause);
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("Every Java platform has SHA-256.", e);
+    }
   }
 }

@@ -74,7 +74,7 @@ public final class DistributionProvider implements SystemProvider {
     Map<String, String> configuration = configuration(directory);
     Stream<Path> files =
         Stream.concat(jars.stream(), configuration.keySet().stream().map(directory::resolve));
-    return new ApacheSystem(name, Digests.of(files.toList()), jars, configuration);
+    return new ApacheSystem(name, Digests.of(files.toList()), jars, configuration, null);
   }
 
   /**

@@ -10,6 +10,16 @@ import org.ordeal.history.NodeKind;
  */
 final class JvmFlags {
 
+  /** Leaves the optimizing compiler out. */
+  static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
+  /**
+   * Maps an ahead-of-time cache at its original address: all JVMs share its pages, and none has to
+   * relocate 46 MB of pointers during an election.
+   */
+  static final List<String> SHARED_CACHE =
+      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+
   private static final List<String> ALWAYS =
       List.of(
           "-XX:+UseSerialGC",
@@ -21,7 +31,7 @@ final class JvmFlags {
 
   /**
    * The optimizing compiler waits four times as long as usual, since it would take a third of a
-   * start. It cannot be left out: Apache's timer wheel needs it even when idle.
+   * start. Apache's timer wheel needs it even when idle, and so does a measurement of speed.
    */
   private static final List<String> BROKER =
       List.of(
@@ -36,7 +46,7 @@ final class JvmFlags {
       List.of(
           "-Xmx64m",
           "-XX:MaxDirectMemorySize=64m",
-          "-XX:TieredStopAtLevel=1",
+          QUICK_COMPILER,
           "-XX:CompileThresholdScaling=8");
 
   private JvmFlags() {}

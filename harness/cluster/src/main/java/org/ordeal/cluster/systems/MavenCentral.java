@@ -1,5 +1,6 @@
 package org.ordeal.cluster.systems;
 
+import org.ordeal.cluster.runtime.Machine;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,8 +120,27 @@ final class MavenCentral implements AutoCloseable {
     system.close();
   }
 
+  /** Returns a text that changes with what decides where the local repository is. */
+  static String configuration() {
+    File user = userFolder().resolve("settings.xml").toFile();
+    File global = new File(System.getenv("MAVEN_HOME") + "/conf/settings.xml");
+    return "%s %d %s %d %s"
+        .formatted(
+            user,
+            user.lastModified(),
+            global,
+            global.lastModified(),
+            System.getProperty("maven.repo.local"));
+  }
+
+  /** Returns the folder that Maven uses, which ignores HOME; the one in HOME where there is none. */
+  private static Path userFolder() {
+    Path mavens = Path.of(System.getProperty("user.home"), ".m2");
+    return Files.isDirectory(mavens) ? mavens : Machine.home().resolve(".m2");
+  }
+
   private static Settings settings() {
-    Path user = Path.of(System.getProperty("user.home"), ".m2", "settings.xml");
+    Path user = userFolder().resolve("settings.xml");
     String mavenHome = System.getenv("MAVEN_HOME");
     DefaultSettingsBuildingRequest request = new DefaultSettingsBuildingRequest();
     request.setUserSettingsFile(user.toFile());
@@ -148,7 +168,7 @@ final class MavenCentral implements AutoCloseable {
     if (settings.getLocalRepository() != null && !settings.getLocalRepository().isBlank()) {
       return Path.of(settings.getLocalRepository());
     }
-    Path standard = Path.of(System.getProperty("user.home"), ".m2", "repository");
+    Path standard = userFolder().resolve("repository");
     return Files.isSymbolicLink(standard) ? standard : standard.toAbsolutePath();
   }
 

@@ -36,13 +36,6 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
   private static final ApachePorts PORTS = new ApachePorts(false, Port.Protocol.BOLT);
   private static final Set<Topology> TOPOLOGIES = EnumSet.of(Topology.SINGLE, Topology.DLEDGER);
 
-  /**
-   * Maps the ahead-of-time cache at its original address: all JVMs share its pages, and none has to
-   * relocate 46 MB of pointers during an election.
-   */
-  private static final List<String> SHARED_CACHE =
-      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
-
   ReferenceSystem {
     classPath = List.copyOf(classPath);
   }
@@ -99,7 +92,7 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
     boolean broker = node.kind() == NodeKind.BROKER;
     String file = broker ? "broker.conf" : "namesrv.conf";
     Path home = addresses.directory(node);
-    List<String> flags = new ArrayList<>(SHARED_CACHE);
+    List<String> flags = new ArrayList<>(JvmFlags.SHARED_CACHE);
     flags.add("-Duser.home=" + home);
     if (!broker) {
       flags.add("-Xms16m"); // as bin/mqnamesrv does

@@ -1,5 +1,6 @@
 package org.ordeal.cluster.systems;
 
+import java.util.stream.Collectors;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -68,20 +69,40 @@ public final class RocketmqProvider implements SystemProvider {
           "The system 'rocketmq:%s' has no version that could exist. Known: %s."
               .formatted(version, String.join(", ", known())));
     }
+    // A snapshot may have a newer build each time.
+    List<Path> jars =
+        paths(
+            version.endsWith("SNAPSHOT")
+                ? fetch(version, progress)
+                : Remembered.ofUser()
+                    .answer(
+                        "jars of %s with %s".formatted(version, MavenCentral.configuration()),
+                        RocketmqProvider::paths,
+                        () -> fetch(version, progress)));
+    return new ApacheSystem(nameOf(version), Digests.of(jars), jars);
+  }
+
+  private static List<Path> paths(String lines) {
+    return lines.lines().map(Path::of).toList();
+  }
+
+  /** Returns the jars of a release, one on each line. */
+  private String fetch(String version, Consumer<String> progress) {
     try (MavenCentral central = new MavenCentral(progress)) {
-      List<Path> jars;
       try {
-        jars =
-            central.resolve(
+        return central
+            .resolve(
                 Stream.of("rocketmq-namesrv", "rocketmq-broker", "rocketmq-controller")
                     .filter(
                         artifact -> !version.startsWith("4.") || !artifact.endsWith("controller"))
                     .map(artifact -> GROUP + artifact + ":" + version)
-                    .toList());
+                    .toList())
+            .stream()
+            .map(jar -> jar.toAbsolutePath().toString())
+            .collect(Collectors.joining("\n"));
       } catch (DependencyResolutionException e) {
         throw unresolved(central, version, e);
       }
-      return new ApacheSystem(scheme() + ":" + version, Digests.of(jars), jars);
     }
   }
 

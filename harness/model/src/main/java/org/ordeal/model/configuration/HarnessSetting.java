@@ -17,7 +17,16 @@ public enum HarnessSetting {
       "75",
       "the disk of this machine may be three quarters full"),
   SLAVE_READS(
-      Need.CONVENIENCE, "slaveReadEnable", "true", "false", "workloads may read every replica");
+      Need.CONVENIENCE, "slaveReadEnable", "true", "false", "workloads may read every replica"),
+  TRANSACTION_METRICS(
+      Need.CONVENIENCE,
+      "transactionMetricFlushInterval",
+      "500",
+      "3000",
+      "a thread spins for this long after every start"),
+  /** Only in runs that neither use timers nor measure speed; see {@link #inEveryCluster}. */
+  TIMER_WHEEL(
+      Need.CONVENIENCE, "timerWheelEnable", "false", "true", "an idle timer wheel costs time");
 
   /** The reasons for which a run has a setting. */
   public enum Need {
@@ -47,6 +56,11 @@ public enum HarnessSetting {
   /** Finds the setting of a property. */
   public static Optional<HarnessSetting> of(String key) {
     return Arrays.stream(values()).filter(setting -> setting.key.equals(key)).findAny();
+  }
+
+  /** Returns whether every cluster gets it, rather than the runs whose plan adds it. */
+  public boolean inEveryCluster() {
+    return this != TIMER_WHEEL;
   }
 
   public Need need() {

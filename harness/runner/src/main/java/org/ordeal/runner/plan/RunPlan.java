@@ -1,5 +1,6 @@
 package org.ordeal.runner.plan;
 
+import org.ordeal.model.configuration.HarnessSetting;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -274,7 +275,13 @@ public record RunPlan(
   private static ClusterSpec spec(RunSpec request, Workload workload) {
     LoadDefaults defaults = workload.defaults();
 
-    Map<String, String> properties = new LinkedHashMap<>(workload.brokerProperties());
+    Map<String, String> properties = new LinkedHashMap<>();
+    if (!workload.needsTimers()
+        && !request.load().full()
+        && Systems.traits(request.system()).lineage() == SystemTraits.Lineage.APACHE) {
+      properties.put(HarnessSetting.TIMER_WHEEL.key(), HarnessSetting.TIMER_WHEEL.value());
+    }
+    properties.putAll(workload.brokerProperties());
     properties.putAll(GivenProperties.ofBrokers(request.cluster().properties()));
     int clients =
         request.load().clients() == null ? defaults.clientNodes() : request.load().clients();
