@@ -1,5 +1,9 @@
 package org.ordeal.cli;
 
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.history.NodeKind;
+import org.ordeal.live.manual.ClusterFile;
+import java.time.Instant;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -56,6 +60,9 @@ public final class CacheTraining {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Main.execute(nowhere, nowhere, "cluster", "--help");
     Main.execute(nowhere, nowhere, "run", WORKLOAD, "--faults", "kill,partition", "--dry-run");
+    Main.execute(nowhere, nowhere, "--version");
+    Main.execute(nowhere, nowhere, "--help");
+    status(directory, nowhere);
     HttpClient.newHttpClient().close();
     try (EmbeddedToxiproxy proxies = EmbeddedToxiproxy.start(LOOPBACK, 0)) {
       // Nothing can listen on port 0, so the proxy accepts each connection and closes it.
@@ -65,6 +72,17 @@ public final class CacheTraining {
               .getListen();
       load(directory, address);
     }
+  }
+
+  /** Asks for the status of a cluster that this process claims to keep, and whose broker is gone. */
+  private static void status(Path directory, PrintWriter out) throws IOException {
+    ProcessHandle self = ProcessHandle.current();
+    long started = self.info().startInstant().orElse(Instant.EPOCH).toEpochMilli();
+    ClusterFile.Entry broker =
+        new ClusterFile.Entry("n0", NodeKind.BROKER.name(), "g0", LOOPBACK + ":0", 0, "");
+    new ClusterFile("reference", Topology.SINGLE, self.pid(), started, "", "", List.of(broker))
+        .write(directory);
+    Main.execute(out, out, "cluster", "status", "--dir", directory.toString());
   }
 
   private static void load(Path directory, String nameServer)

@@ -1,5 +1,6 @@
 package org.ordeal.cli;
 
+import java.util.ServiceLoader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -38,14 +39,14 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
   public int handleParseException(ParameterException failure, String[] args) {
     CommandLine command = failure.getCommandLine();
     if (failure.getCause() instanceof OrdealException known) {
-      return handle(known, command);
+      return handle(known);
     }
     String sentence = String.valueOf(failure.getMessage());
     if (failure instanceof UnmatchedArgumentException unmatched
         && !unmatched.getUnmatched().isEmpty()) {
       String word = unmatched.getUnmatched().getFirst();
-      if (command.getParent() == null && lacksDetection(word, command)) {
-        return handle(noDetection(word), command);
+      if (command.getParent() == null && lacksDetection(word)) {
+        return handle(noDetection(word));
       }
       boolean option = word.startsWith("-");
       List<String> known = new ArrayList<>();
@@ -71,17 +72,17 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
   public int handleExecutionException(
       Exception failure, CommandLine command, ParseResult parseResult) {
     if (failure instanceof OrdealException known) {
-      return handle(known, command);
+      return handle(known);
     }
     return internal(failure);
   }
 
-  private int handle(OrdealException failure, CommandLine command) {
+  private int handle(OrdealException failure) {
     OrdealException told = failure;
     for (String word : arguments) {
       if (failure instanceof UsageException
           && word.contains(":")
-          && lacksDetection(word, command)) {
+          && lacksDetection(word)) {
         told = noDetection(word);
       }
     }
@@ -89,9 +90,11 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     return told.exitCode().number();
   }
 
-  private static boolean lacksDetection(String word, CommandLine command) {
+  private static boolean lacksDetection(String word) {
     return DETECTION.matcher(word).matches()
-        && !command.getCommandSpec().root().subcommands().containsKey("detect");
+        && ServiceLoader.load(PluginCommand.class).stream()
+            .map(plugin -> plugin.type().getAnnotation(CommandLine.Command.class))
+            .noneMatch(command -> command != null && command.name().equals("detect"));
   }
 
   private static OrdealException noDetection(String word) {

@@ -56,8 +56,11 @@ import picocli.CommandLine.Spec;
       "",
       "Exit codes: 0 pass, 1 a promise was broken, 2 inconclusive, 64 wrong usage,",
       "70 internal error, 75 the environment lacks something."
-    },
-    subcommands = {
+    })
+public final class Main implements Runnable {
+
+  private static final List<Class<?>> COMMANDS =
+      List.of(
       RunCommand.class,
       AuditCommand.class,
       SmokeCommand.class,
@@ -77,8 +80,7 @@ import picocli.CommandLine.Spec;
       ListCommand.class,
       CompletionCommand.class,
       HelpCommand.class
-    })
-public final class Main implements Runnable {
+    );
 
   private static final String NO_MEMORY =
       "ordeal: The heap of the harness is exhausted. Give it more, as in"
@@ -138,13 +140,7 @@ public final class Main implements Runnable {
 
   static CommandLine commandLine(PrintWriter out, PrintWriter err, String... arguments) {
     CommandLine line = new CommandLine(new Main());
-    ServiceLoader.load(PluginCommand.class).forEach(line::addSubcommand);
-    List<String> words = List.of(arguments);
-    if (words.contains("cluster") || words.contains("completion")) {
-      ClusterFaultCommand.addAll(
-          Objects.requireNonNull(
-              line.getSubcommands().get("cluster"), "it is one of its commands"));
-    }
+    addCommands(line, List.of(arguments));
     line.registerConverter(
         Topology.class, name -> UsageException.parse("topology", Topology.class, name));
     line.registerConverter(
@@ -160,5 +156,33 @@ public final class Main implements Runnable {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setUsageHelpAutoWidth(true);
     return line;
+  }
+
+  /**
+   * Adds the command that is asked for, or all where they may be listed. Building them all takes
+   * several times as long as a short command.
+   */
+  private static void addCommands(CommandLine line, List<String> words) {
+    if (words.equals(List.of("--version")) || words.equals(List.of("-V"))) {
+      return;
+    }
+    String first = words.isEmpty() ? "" : words.getFirst();
+    List<Class<?>> asked =
+        COMMANDS.stream()
+            .filter(type -> type != HelpCommand.class && type != CompletionCommand.class)
+            .filter(type -> type.getAnnotation(Command.class).name().equals(first))
+            .toList();
+    for (Class<?> type : asked.isEmpty() ? COMMANDS : asked) {
+      line.addSubcommand(new CommandLine(type));
+    }
+    if (asked.isEmpty()) {
+      ServiceLoader.load(PluginCommand.class).forEach(line::addSubcommand);
+    }
+    CommandLine cluster = line.getSubcommands().get("cluster");
+    if (cluster != null
+        && (words.contains("cluster") || words.contains("completion"))
+        && (words.size() < 2 || !cluster.getSubcommands().containsKey(words.get(1)))) {
+      ClusterFaultCommand.addAll(cluster);
+    }
   }
 }
