@@ -1,9 +1,5 @@
 package org.ordeal.cli;
 
-import org.ordeal.model.configuration.Topology;
-import org.ordeal.history.NodeKind;
-import org.ordeal.live.manual.ClusterFile;
-import java.time.Instant;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,11 +8,15 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
+import org.ordeal.history.NodeKind;
+import org.ordeal.live.manual.ClusterFile;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.workloads.Workloads;
 import org.ordeal.workloads.client.ClientConfig;
 import org.ordeal.workloads.client.ClientNode;
@@ -74,7 +74,9 @@ public final class CacheTraining {
     }
   }
 
-  /** Asks for the status of a cluster that this process claims to keep, and whose broker is gone. */
+  /**
+   * Asks for the status of a cluster that this process claims to keep, and whose broker is gone.
+   */
   private static void status(Path directory, PrintWriter out) throws IOException {
     ProcessHandle self = ProcessHandle.current();
     long started = self.info().startInstant().orElse(Instant.EPOCH).toEpochMilli();

@@ -1,6 +1,5 @@
 package org.ordeal.cli;
 
-import java.util.ServiceLoader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.regex.Pattern;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
@@ -80,9 +80,7 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
   private int handle(OrdealException failure) {
     OrdealException told = failure;
     for (String word : arguments) {
-      if (failure instanceof UsageException
-          && word.contains(":")
-          && lacksDetection(word)) {
+      if (failure instanceof UsageException && word.contains(":") && lacksDetection(word)) {
         told = noDetection(word);
       }
     }

@@ -4,7 +4,6 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.function.IntSupplier;
 import org.ordeal.cli.console.Version;
@@ -61,26 +60,25 @@ public final class Main implements Runnable {
 
   private static final List<Class<?>> COMMANDS =
       List.of(
-      RunCommand.class,
-      AuditCommand.class,
-      SmokeCommand.class,
-      MatrixCommand.class,
-      CompareCommand.class,
-      CheckCommand.class,
-      ReportCommand.class,
-      GateCommand.class,
-      ReplayCommand.class,
-      ReproduceCommand.class,
-      ServeCommand.class,
-      ClusterCommand.class,
-      ConformanceCommand.class,
-      LintCommand.class,
-      DoctorCommand.class,
-      ImagesCommand.class,
-      ListCommand.class,
-      CompletionCommand.class,
-      HelpCommand.class
-    );
+          RunCommand.class,
+          AuditCommand.class,
+          SmokeCommand.class,
+          MatrixCommand.class,
+          CompareCommand.class,
+          CheckCommand.class,
+          ReportCommand.class,
+          GateCommand.class,
+          ReplayCommand.class,
+          ReproduceCommand.class,
+          ServeCommand.class,
+          ClusterCommand.class,
+          ConformanceCommand.class,
+          LintCommand.class,
+          DoctorCommand.class,
+          ImagesCommand.class,
+          ListCommand.class,
+          CompletionCommand.class,
+          HelpCommand.class);
 
   private static final String NO_MEMORY =
       "ordeal: The heap of the harness is exhausted. Give it more, as in"

@@ -1,11 +1,11 @@
 package org.ordeal.cluster;
 
-import java.util.function.Consumer;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.StoreLayout;

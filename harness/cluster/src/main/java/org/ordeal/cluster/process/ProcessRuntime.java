@@ -1,6 +1,5 @@
 package org.ordeal.cluster.process;
 
-import org.jspecify.annotations.Nullable;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
@@ -133,7 +133,10 @@ public final class ProcessRuntime implements ClusterRuntime {
     if (client && launch.clients().outside()) {
       return new OutsideClient(member, directory);
     }
-    NodeProgram program = client ? launch.program(member, addresses) : system.program(launch.spec(), member, addresses);
+    NodeProgram program =
+        client
+            ? launch.program(member, addresses)
+            : system.program(launch.spec(), member, addresses);
     program.writeFiles(directory);
     return new NodeProcess(
         member,

@@ -98,7 +98,9 @@ final class Slot implements AutoCloseable {
     } catch (IOException e) {
       closeQuietly(channel);
       throw new EnvironmentException(
-          "The locks of slots could not be kept in %s: %s. Set XDG_CACHE_HOME to a folder that you can write to.".formatted(directory, e), e);
+          "The locks of slots could not be kept in %s: %s. Set XDG_CACHE_HOME to a folder that you can write to."
+              .formatted(directory, e),
+          e);
     }
   }
 

@@ -72,7 +72,8 @@ record AotCache(Path directory) {
       Files.createDirectories(cache.directory);
       Files.setLastModifiedTime(cache.directory, FileTime.from(Instant.now()));
       if (cache.wanted()) {
-        progress.accept("training an AOT cache, once, so that %s starts faster".formatted(system.name()));
+        progress.accept(
+            "training an AOT cache, once, so that %s starts faster".formatted(system.name()));
         cache.make(training);
         prune(caches);
       }
@@ -137,7 +138,9 @@ record AotCache(Path directory) {
     command.addAll(
         training.javaArguments(
             work,
-            classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
+            classPath.stream()
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator))));
     command.add(address);
     Path log = work.resolve("console.log");
     ProcessBuilder builder = new ProcessBuilder(command).directory(work.toFile());

@@ -1,11 +1,5 @@
 package org.ordeal.cluster.systems;
 
-import org.ordeal.model.configuration.HarnessSetting;
-import org.ordeal.history.NodeKind;
-import org.ordeal.cluster.runtime.NodeClock;
-import org.ordeal.cluster.runtime.Machine;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -15,14 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.ControllerType;
+import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 
@@ -35,7 +35,12 @@ import org.ordeal.model.failure.EnvironmentException;
  * @param homeFiles text of the files that it reads below {@code ROCKETMQ_HOME}, by relative path
  * @param cache with which its nodes start; null for none
  */
-record ApacheSystem(String name, String digest, List<Path> jars, Map<String, String> homeFiles, @Nullable AotCache cache)
+record ApacheSystem(
+    String name,
+    String digest,
+    List<Path> jars,
+    Map<String, String> homeFiles,
+    @Nullable AotCache cache)
     implements SystemUnderTest {
 
   /** DLedger's peers are told each other's ports in files, which can name proxies. */

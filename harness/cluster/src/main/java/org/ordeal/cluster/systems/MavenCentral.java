@@ -1,6 +1,5 @@
 package org.ordeal.cluster.systems;
 
-import org.ordeal.cluster.runtime.Machine;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +39,7 @@ import org.eclipse.aether.util.repository.DefaultAuthenticationSelector;
 import org.eclipse.aether.util.repository.DefaultMirrorSelector;
 import org.eclipse.aether.util.repository.DefaultProxySelector;
 import org.eclipse.aether.version.Version;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -133,7 +133,9 @@ final class MavenCentral implements AutoCloseable {
             System.getProperty("maven.repo.local"));
   }
 
-  /** Returns the folder that Maven uses, which ignores HOME; the one in HOME where there is none. */
+  /**
+   * Returns the folder that Maven uses, which ignores HOME; the one in HOME where there is none.
+   */
   private static Path userFolder() {
     Path mavens = Path.of(System.getProperty("user.home"), ".m2");
     return Files.isDirectory(mavens) ? mavens : Machine.home().resolve(".m2");

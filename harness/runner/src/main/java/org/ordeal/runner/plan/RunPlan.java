@@ -1,6 +1,5 @@
 package org.ordeal.runner.plan;
 
-import org.ordeal.model.configuration.HarnessSetting;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ImpossibleException;
