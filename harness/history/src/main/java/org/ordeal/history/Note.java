@@ -33,7 +33,13 @@ public record Note(Kind kind, String sentence) {
     UNLIKE_FILES,
     /** The groups could have elected other leaders under the faults, and none did. */
     @JsonProperty("no-fail-over")
-    NO_FAIL_OVER;
+    NO_FAIL_OVER,
+    /** A log of faults has a line of which an audit saw nothing. */
+    @JsonProperty("unseen-fault")
+    UNSEEN_FAULT,
+    /** A broker of an audit began anew, and no longer knew the topic. */
+    @JsonProperty("topic-forgotten")
+    TOPIC_FORGOTTEN;
 
     /** Returns the spelling in documents, such as {@code node-ended}. */
     @Override

@@ -66,7 +66,7 @@ public final class AuditCommand extends Subcommand {
       names = "--fault-log",
       paramLabel = "FILE",
       description =
-          "What was broken, if it cannot be seen from outside: lines such as '2026-12-18T18:40:00Z"
+          "The names of the faults that the audit sees: lines such as '2026-12-18T18:40:00Z"
               + " power-loss BROKER'. A command of --during writes them to $$ORDEAL_FAULT_LOG.")
   private @Nullable Path faultLog;
 

@@ -3,8 +3,6 @@ package org.ordeal.live.audit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -19,25 +17,27 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingConnectException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
 import org.apache.rocketmq.remoting.protocol.body.ClusterInfo;
 import org.apache.rocketmq.remoting.protocol.route.QueueData;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.live.audit.ClusterSnapshot.Answer;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.control.Layout;
 
 /**
- * A cluster that is asked over RocketMQ's protocol. Thread-safe.
+ * A cluster that is asked over RocketMQ's protocol. Used by one thread.
  *
  * <p>A broker that is no longer registered is still expected, until its group is back to its
  * largest size: a restarted pod has a new address.
@@ -45,6 +45,10 @@ import org.ordeal.workloads.control.Layout;
 final class ApacheCluster implements LiveCluster {
 
   private static final long ASK_MILLIS = 3_000;
+
+  /** Bound of a question whose answer a look can do without. */
+  private static final long ASIDE_MILLIS = 500;
+
   private static final long CHANGE_MILLIS = 10_000;
   private static final Duration OPEN_BOUND = Duration.ofSeconds(60);
 
@@ -58,6 +62,9 @@ final class ApacheCluster implements LiveCluster {
 
   private boolean sharedHosts;
 
+  /** Last word of the controllers on unclean elections; null until one has answered. */
+  private @Nullable Boolean unclean;
+
   private ApacheCluster(BrokerWire wire, List<String> nameServers, String name, RunClock clock) {
     this.wire = wire;
     this.nameServers = nameServers;
@@ -68,7 +75,6 @@ final class ApacheCluster implements LiveCluster {
   /**
    * Finds a cluster.
    *
-   * @param wire is closed with the cluster
    * @throws EnvironmentException where no NameServer answers, or none knows a broker
    * @throws UsageException where the cluster has to be named, or the NameServers are of several
    */
@@ -133,7 +139,7 @@ final class ApacheCluster implements LiveCluster {
   }
 
   @Override
-  public synchronized ClusterSnapshot look() throws InterruptedException {
+  public ClusterSnapshot look(String topic) throws InterruptedException {
     long now = clock.nanos();
     Map<String, String> servers = new TreeMap<>();
     Map<String, Set<String>> candidates = new TreeMap<>();
@@ -146,13 +152,16 @@ final class ApacheCluster implements LiveCluster {
                 register(reply.value(), candidates);
               }
             });
-    Map<String, Reply<ClusterSnapshot.Answer>> answers =
-        askAll(candidates.values().stream().flatMap(Set::stream).toList(), this::ask);
+    Map<String, Reply<Answer>> answers =
+        askAll(
+            candidates.values().stream().flatMap(Set::stream).toList(),
+            address -> ask(address, topic));
+    askControllers(answers.values().stream().map(Reply::value).filter(Objects::nonNull).toList());
     if (members.isEmpty()) {
       List<String> hosts = answers.keySet().stream().map(ClientEnvironment::nodeAt).toList();
       sharedHosts = Set.copyOf(hosts).size() < hosts.size();
     }
-    List<ClusterSnapshot.Broker> brokers = new ArrayList<>();
+    List<Broker> brokers = new ArrayList<>();
     candidates.forEach(
         (group, addresses) -> {
           Set<String> answering = new TreeSet<>(addresses);
@@ -169,9 +178,9 @@ final class ApacheCluster implements LiveCluster {
     return new ClusterSnapshot(now, servers, brokers);
   }
 
-  private static Reply<ClusterSnapshot.Answer> replyIn(
-      String group, Map<String, Reply<ClusterSnapshot.Answer>> answers, String address) {
-    Reply<ClusterSnapshot.Answer> reply = replyOf(answers, address);
+  private static Reply<Answer> replyIn(
+      String group, Map<String, Reply<Answer>> answers, String address) {
+    Reply<Answer> reply = Objects.requireNonNull(answers.get(address));
     return reply.value() == null || reply.value().mayBeOf(group)
         ? reply
         : new Reply<>(null, "a broker of another group has its address");
@@ -190,9 +199,8 @@ final class ApacheCluster implements LiveCluster {
             });
   }
 
-  private ClusterSnapshot.Broker broker(
-      String group, String address, Reply<ClusterSnapshot.Answer> reply) {
-    return new ClusterSnapshot.Broker(
+  private Broker broker(String group, String address, Reply<Answer> reply) {
+    return new Broker(
         sharedHosts ? address : ClientEnvironment.nodeAt(address),
         group,
         address,
@@ -200,150 +208,94 @@ final class ApacheCluster implements LiveCluster {
         reply.silence());
   }
 
-  private ClusterSnapshot.Answer ask(String address)
+  private Answer ask(String address, String topic)
       throws RemotingException, MQBrokerException, InterruptedException {
     Properties settings = wire.brokerConfig(address, ASK_MILLIS);
-    String boot = wire.runtimeInfo(address, ASK_MILLIS).getOrDefault("bootTimestamp", "");
-    return new ClusterSnapshot.Answer(
-        settings, boot.matches("\\d{1,18}") ? Long.parseLong(boot) : 0);
+    List<Long> ends;
+    try {
+      ends =
+          wire.ends(address, topic, ASIDE_MILLIS).values().stream()
+              .map(TopicOffset::getMaxOffset)
+              .toList();
+    } catch (MQBrokerException refused) {
+      if (refused.getResponseCode() == ResponseCode.NO_PERMISSION) {
+        throw refused;
+      }
+      ends = refused.getResponseCode() == ResponseCode.TOPIC_NOT_EXIST ? List.of() : null;
+    } catch (RemotingTimeoutException late) {
+      ends = null;
+    }
+    // Last, so that no answer of a new process comes with the start time of the old one.
+    return new Answer(settings, wire.runtimeInfo(address, ASK_MILLIS), ends);
+  }
+
+  /** Adds to the settings of brokers whether any of their controllers elects uncleanly. */
+  private void askControllers(List<Answer> brokers) throws InterruptedException {
+    List<String> addresses =
+        brokers.stream()
+            .map(Answer::settings)
+            .filter(settings -> "true".equals(settings.getProperty("enableControllerMode")))
+            .flatMap(
+                settings ->
+                    Stream.of(settings.getProperty("controllerAddr", "").strip().split("[;,]")))
+            .filter(address -> !address.isBlank())
+            .distinct()
+            .toList();
+    long millis = unclean == null ? ASK_MILLIS : ASIDE_MILLIS;
+    askAll(addresses, address -> wire.controllerConfig(address, millis)).values().stream()
+        .map(Reply::value)
+        .filter(Objects::nonNull)
+        .map(settings -> Boolean.valueOf(settings.getProperty(Configuration.UNCLEAN_ELECTION)))
+        .reduce(Boolean::logicalOr)
+        .ifPresent(told -> unclean = told);
+    if (unclean != null) {
+      brokers.forEach(
+          one -> one.settings().put(Configuration.UNCLEAN_ELECTION, String.valueOf(unclean)));
+    }
   }
 
   @Override
-  public Map<String, Integer> queues(String topic) throws IOException, InterruptedException {
-    return routed(topic, QueueData::getWriteQueueNums);
-  }
-
-  @Override
-  public Map<String, Integer> storedQueues(String topic) throws IOException, InterruptedException {
-    return routed(topic, data -> Math.max(data.getReadQueueNums(), data.getWriteQueueNums()));
-  }
-
-  private Map<String, Integer> routed(String topic, ToIntFunction<QueueData> count)
-      throws IOException, InterruptedException {
+  public Map<String, Integer> routes(String topic) throws IOException, InterruptedException {
     Map<String, Integer> queues = new TreeMap<>();
-    IOException unheard = new IOException("No NameServer told where the topic " + topic + " is.");
-    boolean told = false;
     for (String server : nameServers) {
       try {
         for (QueueData data : wire.route(server, topic, CHANGE_MILLIS).getQueueDatas()) {
-          queues.merge(data.getBrokerName(), count.applyAsInt(data), Math::max);
+          queues.merge(data.getBrokerName(), data.getWriteQueueNums(), Math::max);
         }
-        told = true;
-      } catch (MQBrokerException unknown) {
-        told |= unknown.getResponseCode() == ResponseCode.TOPIC_NOT_EXIST;
-        unheard.addSuppressed(unknown);
-      } catch (RemotingException silent) {
-        unheard.addSuppressed(silent);
+      } catch (RemotingException | MQBrokerException e) {
+        if (!(e instanceof MQBrokerException no
+            && no.getResponseCode() == ResponseCode.TOPIC_NOT_EXIST)) {
+          throw refusal(server, "tell where the topic %s is".formatted(topic), e);
+        }
       }
-    }
-    if (!told) {
-      throw unheard;
     }
     return queues;
   }
 
   @Override
-  public long messages(String topic, Map<String, Integer> queues)
+  public void createTopic(Broker master, String topic, int queues)
       throws IOException, InterruptedException {
-    LongAdder messages = new LongAdder();
-    onMasters(
-        "tell the ends of " + topic,
-        queues::containsKey,
-        (group, master) -> {
-          for (int id = 0; id < queues.getOrDefault(group, 0); id++) {
-            Layout.Queue queue = new Layout.Queue(topic, group, id);
-            messages.add(Math.max(0, wire.maxOffset(master, queue, CHANGE_MILLIS)));
-          }
-        });
-    return messages.sum();
-  }
-
-  @Override
-  public List<String> unawareOf(String topic, Collection<String> groups)
-      throws InterruptedException {
-    List<ClusterSnapshot.Broker> brokers =
-        look().brokers().stream().filter(broker -> groups.contains(broker.group())).toList();
-    Map<String, Reply<Boolean>> knows =
-        askAll(
-            brokers.stream().map(ClusterSnapshot.Broker::address).toList(),
-            address -> wire.topics(address, CHANGE_MILLIS).contains(topic));
-    return brokers.stream()
-        .filter(broker -> !Boolean.TRUE.equals(replyOf(knows, broker.address()).value()))
-        .map(ClusterSnapshot.Broker::name)
-        .toList();
-  }
-
-  @Override
-  public Properties controllers() throws InterruptedException {
-    List<String> addresses = new ArrayList<>();
-    for (ClusterSnapshot.Broker broker : look().brokers()) {
-      ClusterSnapshot.Answer answer = broker.answer();
-      if (answer != null && "true".equals(answer.settings().getProperty("enableControllerMode"))) {
-        addresses.addAll(
-            List.of(answer.settings().getProperty("controllerAddr", "").strip().split("[;,]")));
-      }
+    try {
+      wire.createTopic(master.address(), topic, queues, CHANGE_MILLIS);
+    } catch (RemotingException | MQBrokerException e) {
+      throw refusal(master.name(), "create the topic " + topic, e);
     }
-    addresses.removeIf(String::isBlank);
-    return askAll(
-            addresses.stream().distinct().toList(),
-            address -> wire.controllerConfig(address, CHANGE_MILLIS))
-        .values()
-        .stream()
-        .map(Reply::value)
-        .filter(Objects::nonNull)
-        .max(Comparator.comparing(ApacheCluster::electsUncleanly)) // Any of them may lead.
-        .orElseGet(Properties::new);
-  }
-
-  private static boolean electsUncleanly(Properties controller) {
-    return Boolean.parseBoolean(controller.getProperty("enableElectUncleanMaster"));
   }
 
   @Override
-  public void createTopic(String topic, int queues, Collection<String> groups)
+  public void createGroup(Broker master, String consumers)
       throws IOException, InterruptedException {
-    onMasters(
-        "create the topic " + topic,
-        groups::contains,
-        (group, master) -> wire.createTopic(master, topic, queues, CHANGE_MILLIS));
-  }
-
-  @Override
-  public void createGroup(String consumers, Collection<String> groups)
-      throws IOException, InterruptedException {
-    onMasters(
-        "create the consumer group " + consumers,
-        groups::contains,
-        (group, master) -> {
-          if (!wire.groups(master, CHANGE_MILLIS).contains(consumers)) {
-            wire.createGroup(master, consumers, CHANGE_MILLIS);
-          }
-        });
-  }
-
-  private interface Change {
-    void at(String group, String master)
-        throws RemotingException, MQBrokerException, InterruptedException;
-  }
-
-  private void onMasters(String what, Predicate<String> groups, Change change)
-      throws IOException, InterruptedException {
-    ClusterSnapshot look = look();
-    for (String group : look.groups().stream().filter(groups).toList()) {
-      ClusterSnapshot.Broker master =
-          look.leader(group)
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "No broker of %s claims to be its master, so none could %s."
-                              .formatted(group, what)));
-      try {
-        change.at(group, master.address());
-      } catch (RemotingException | MQBrokerException e) {
-        throw new IOException(
-            "Broker %s did not %s: %s".formatted(master.name(), what, text(e)), e);
+    try {
+      if (!wire.groups(master.address(), CHANGE_MILLIS).contains(consumers)) {
+        wire.createGroup(master.address(), consumers, CHANGE_MILLIS);
       }
+    } catch (RemotingException | MQBrokerException e) {
+      throw refusal(master.name(), "create the consumer group " + consumers, e);
     }
+  }
+
+  private static IOException refusal(String member, String what, Exception cause) {
+    return new IOException("%s did not %s: %s.".formatted(member, what, text(cause)), cause);
   }
 
   private interface Question<T> {
@@ -352,10 +304,6 @@ final class ApacheCluster implements LiveCluster {
 
   /** Answer of an address: a value, or the reason why there is none. */
   private record Reply<T>(@Nullable T value, String silence) {}
-
-  private static <T> Reply<T> replyOf(Map<String, Reply<T>> replies, String address) {
-    return replies.getOrDefault(address, new Reply<>(null, "it was not asked"));
-  }
 
   /** Asks all addresses in parallel, since each may take as long as a time-out. */
   private static <T> Map<String, Reply<T>> askAll(List<String> addresses, Question<T> question)
@@ -383,10 +331,5 @@ final class ApacheCluster implements LiveCluster {
             ? "code %d, %s".formatted(refused.getResponseCode(), refused.getErrorMessage())
             : String.valueOf(e.getMessage());
     return words.replaceFirst("\\.$", "");
-  }
-
-  @Override
-  public void close() {
-    wire.close();
   }
 }

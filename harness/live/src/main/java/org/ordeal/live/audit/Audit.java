@@ -6,15 +6,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Properties;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Note;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -29,8 +39,11 @@ import org.ordeal.runner.run.RunResults;
 import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.verdict.promise.Promises;
 import org.ordeal.workloads.ProcessLog;
+import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.ServingNode;
+import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
  * One audit, from the first look at a cluster to the report. For one use, by one thread.
@@ -55,56 +68,101 @@ public final class Audit {
 
   private final AuditRequest request;
   private final AuditContext context;
-  private final LiveCluster cluster;
+  private final AuditDescription description;
+  private final TopicPlan topics;
   private final Progress progress;
   private final RunClock clock;
-  private final long startMillis;
-  private final Disturbances watch = new Disturbances();
-  private final Set<String> toDrain = new HashSet<>();
+  private final RunDirectory run;
+  private final Disturbances watch;
+  private final Set<String> drained = new HashSet<>();
   private final List<Doubt> doubts = new ArrayList<>();
-  private final Set<FaultRecord.Evidence> told = new HashSet<>();
+  private final List<Note> notes = new ArrayList<>();
 
   /** Description of the breaker command's failure, if it failed. */
   private String breakerFailure = "";
 
-  private long atRiskBeforeNanos;
+  /** The faults that {@code run.json} was last written with. */
+  private List<FaultRecord> stored = List.of();
 
-  Audit(AuditRequest request, AuditContext context) {
-    this.request = request;
+  private Audit(AuditContext context, AuditDescription description, ClusterSnapshot first) {
+    this.request = description.request();
     this.context = context;
-    this.cluster = context.cluster();
+    this.description = description;
+    this.topics = description.topics();
     this.progress = context.progress();
     this.clock = context.clock();
-    this.startMillis = clock.startMillis();
+    this.run = RunDirectory.create(request.store(), "audit");
+    this.watch = new Disturbances(first, topics::isLackedBy, progress::say);
   }
 
   /**
-   * Runs the audit.
+   * Waits until the cluster is whole, and creates the topic.
    *
    * @throws UsageException where the cluster cannot be audited in this way
    * @throws EnvironmentException where it does not work to begin with, or refuses the audit
    */
-  RunOutcome execute() throws InterruptedException {
-    ClusterSnapshot first = awaitWhole();
-    Properties controllers = cluster.controllers();
-    LivePromise promise = LivePromise.of(first, controllers);
-    if (controllers.isEmpty() && promise.weakest().topology() == Topology.CONTROLLER) {
-      progress.say(
-          "no controller told its settings: the promise assumes enableElectUncleanMaster=false");
+  static Audit of(AuditRequest request, AuditContext context) throws InterruptedException {
+    String topic = TopicPlan.topic(request.load(), context.clock());
+    ClusterSnapshot first = awaitWhole(context, topic);
+    LivePromise promise = LivePromise.of(first);
+    if (promise.weakest().topology() == Topology.CONTROLLER
+        && !promise.weakest().properties().containsKey(Configuration.UNCLEAN_ELECTION)) {
+      context
+          .progress()
+          .say("no controller told its settings: the promise assumes clean elections");
     }
     if (request.load().time().compareTo(promise.reserved()) >= 0) {
       throw new UsageException(
           "The brokers delete messages after %d h (fileReservedTime), and an audit reads them at its end: give a shorter --time."
               .formatted(promise.reserved().toHours()));
     }
-    TopicPlan topics = TopicPlan.prepare(cluster, first, request.load(), clock);
-    RunDirectory run = RunDirectory.create(request.store(), "audit");
-    AuditDescription description =
-        new AuditDescription(request, cluster.name(), topics, promise, startMillis);
-    progress.say(description.words(first));
-    try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
-      run.write(description.info(promise.under(List.of()), List.of()));
-      return onCluster(run, topics, promise, description);
+    TopicPlan topics = TopicPlan.prepare(context, first, request.load());
+    long startMillis = context.clock().startMillis();
+    return new Audit(
+        context,
+        new AuditDescription(request, context.cluster().name(), topics, promise, startMillis),
+        awaitWhole(context, topic));
+  }
+
+  private static ClusterSnapshot awaitWhole(AuditContext context, String topic)
+      throws InterruptedException {
+    ClusterSnapshot look = context.awaitWhole(topic, WHOLE_BOUND);
+    if (!look.ready()) {
+      throw new EnvironmentException(
+          "An audit begins with a cluster that works: %s"
+              .formatted(
+                  look.problems().isEmpty()
+                      ? "no broker is registered, or one does not tell its queues of " + topic + "."
+                      : String.join(" ", look.problems())));
+    }
+    return look;
+  }
+
+  /**
+   * Runs the audit.
+   *
+   * @throws EnvironmentException where its own client or directory fails
+   */
+  RunOutcome execute() {
+    progress.say(description.words());
+    Path directory = run.node(AuditClient.NAME);
+    ClusterAccess access =
+        request.target().access(topics.group(), topics.topic(), topics.layout().queuesPerGroup());
+    long acknowledged = 0;
+    long endNanos = Long.MAX_VALUE;
+    try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"));
+        AuditClient client = context.clients().open(directory, access, 0, clock.originNanos())) {
+      store(List.of());
+      try {
+        acknowledged = load(client);
+        endNanos = clock.nanos();
+        drain(client);
+      } catch (InterruptedException ended) {
+        notRead("The audit was interrupted before the messages were read back.");
+      }
+      context.interruption().done(Thread.currentThread());
+      Thread.interrupted(); // files cannot be written by a thread that is interrupted
+      return conclude(directory, acknowledged, endNanos);
     } catch (IOException ours) {
       throw new EnvironmentException(
           "The audit broke off: %s. What was acknowledged is in %s; 'ordeal audit resume' reads it back."
@@ -113,117 +171,65 @@ public final class Audit {
     }
   }
 
-  private ClusterSnapshot awaitWhole() throws InterruptedException {
-    ClusterSnapshot look = context.awaitWhole(WHOLE_BOUND);
-    if (!look.whole()) {
-      throw new EnvironmentException(
-          "An audit begins with a cluster that works: %s"
-              .formatted(
-                  look.brokers().isEmpty()
-                      ? "no broker is registered."
-                      : String.join(" ", look.problems())));
+  private RunOutcome conclude(Path client, long acknowledged, long endNanos) throws IOException {
+    List<ObservedFault> faults = explain(dated(client), this::unusable, this::unseen);
+    store(faults);
+    if (faults.stream().noneMatch(fault -> topics.layout().groups().contains(fault.group()))) {
+      String why =
+          faults.isEmpty()
+              ? (NOTHING + " " + breakerFailure).strip()
+              : "Nothing happened to the brokers that have the messages (%s), only to others."
+                  .formatted(String.join(", ", topics.layout().groups()));
+      doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why));
     }
-    return look;
-  }
-
-  private RunOutcome onCluster(
-      RunDirectory run, TopicPlan topics, LivePromise atFirst, AuditDescription description)
-      throws IOException {
-    long acknowledged = 0;
-    long endNanos = Long.MAX_VALUE;
-    Path directory = run.node("c0");
-    try (AuditClient client =
-        context
-            .clients()
-            .open(directory, topics.access(request.target()), 0, clock.originNanos())) {
-      try {
-        acknowledged = load(run, client, description);
-        endNanos = clock.nanos();
-        drain(run, client, topics);
-      } catch (InterruptedException ended) {
-        doubts.add(
-            new Doubt(
-                Doubt.Kind.NOT_DRAINED,
-                "The audit was interrupted before the messages were read back: 'ordeal audit resume %s' does so."
-                    .formatted(run.path())));
-      }
-      context.interruption().done(Thread.currentThread());
-      // Files cannot be written by a thread that is interrupted.
-      Thread.interrupted();
-      LivePromise promise = atFirst.withNames(watch.names());
-      List<FaultRecord> faults = faults(run, promise, this::unusable);
-      untested(faults, promise, topics.layout().groups())
-          .ifPresent(why -> doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why)));
-      Promise documented = promise.under(faults);
-      Promise wanted = Promises.required(request.require(), documented);
-      run.write(description.info(wanted, faults));
-      // A broker that came back under another name was read under that name.
-      List<String> withoutMessages =
-          watch.names().values().stream()
-              .flatMap(List::stream)
-              .filter(broker -> !toDrain.contains(broker))
-              .sorted()
-              .toList();
-      return RunResults.of(run, progress)
-          .conclude(
-              new HistoryFile(
-                  List.of(directory),
-                  ClusterEvents.of(faults, watch.roles(), promise::longerFlushInterval),
-                  Phases.of(faults, endNanos),
-                  endNanos,
-                  startMillis),
-              new RunEvidence(
-                  faults,
-                  new RunEvidence.Nodes(List.of(), List.of(), withoutMessages),
-                  acknowledged,
-                  List.of(),
-                  doubts,
-                  List.of()));
+    List<Operation> events = new ArrayList<>(watch.roles());
+    for (int number = 0; number < faults.size(); number++) {
+      events.addAll(faults.get(number).events(number));
     }
-  }
-
-  /** Returns why the disturbances did not test the groups that hold the messages. */
-  private Optional<String> untested(
-      List<FaultRecord> faults, LivePromise promise, List<String> groups) {
-    // The log of a command that failed may tell what it only meant to do.
-    if (faults.isEmpty() || (!breakerFailure.isEmpty() && watch.disturbances().isEmpty())) {
-      return Optional.of((NOTHING + " " + breakerFailure).strip());
-    }
-    List<String> brokers =
-        groups.stream()
-            .flatMap(group -> promise.names().getOrDefault(group, List.of()).stream())
+    events.sort(Comparator.comparingLong(Operation::time)); // stable
+    // A broker that came back under another name was read under that name.
+    List<String> withoutMessages =
+        watch.names().values().stream()
+            .flatMap(Set::stream)
+            .filter(broker -> !drained.contains(broker))
             .toList();
-    return faults.stream()
-            .map(FaultRecord::nodes)
-            .anyMatch(hit -> hit.isEmpty() || !Collections.disjoint(hit, brokers))
-        ? Optional.empty()
-        : Optional.of(
-            "Nothing happened to the brokers that have the messages (%s), only to others."
-                .formatted(String.join(", ", groups)));
+    return RunResults.of(run, progress)
+        .conclude(
+            new HistoryFile(
+                List.of(client),
+                events,
+                Phases.of(stored, endNanos),
+                endNanos,
+                clock.startMillis()),
+            new RunEvidence(
+                stored,
+                new RunEvidence.Nodes(List.of(), List.of(), withoutMessages),
+                acknowledged,
+                List.of(),
+                doubts,
+                notes));
   }
 
   /** Sends until the time is over and the cluster is whole; returns the acknowledgements. */
-  private long load(RunDirectory run, AuditClient client, AuditDescription description)
-      throws IOException, InterruptedException {
+  private long load(AuditClient client) throws IOException, InterruptedException {
     progress.phase("load");
     AuditRequest.Load load = request.load();
     context.interruption().runBy(Thread.currentThread());
-    client.start(
-        new AuditClient.Order(
-            description.topics().layout(),
-            load.ratePerSecond(),
-            "a" + Long.toString(startMillis, 36) + "-",
-            load.time().plus(load.recovery())));
+    client.start(topics.layout(), load, "a" + Long.toString(clock.startMillis(), 36) + "-");
     long start = clock.nanos();
     BreakerCommand breaker = null;
     boolean wasQuiet = true;
     long settledAt = 0;
     try {
       while (true) {
-        watch.take(cluster.look());
-        printDisturbances();
-        noteRisk(run, description);
-        Reply.Progress now = client.progress();
+        // Before the look: the command must not start until a look has followed enough messages.
+        Reply.Progress now = client.ask(new Request.Progress(), Reply.Progress.class);
+        watch.take(context.cluster().look(topics.topic()));
+        // In case the audit is killed, its ledger says what may have been lost so far.
+        List<ObservedFault> faults = explain(watch.faults(), _ -> {}, _ -> {});
+        if (!faults.stream().map(ObservedFault::record).toList().equals(stored)) {
+          store(faults);
+        }
         Duration elapsed = Duration.ofNanos(clock.nanos() - start);
         tick(elapsed, now);
         boolean quiet = watch.quiet();
@@ -233,17 +239,19 @@ public final class Audit {
         String command = request.breaker().command();
         if (command != null && breaker == null && now.acknowledged() >= ENOUGH) {
           progress.say("run " + command);
-          breaker =
-              BreakerCommand.start(command, run.file("during.log"), log(run), System.getenv());
+          breaker = BreakerCommand.start(command, run.file("during.log"), log(), System.getenv());
         }
         boolean last = elapsed.compareTo(load.time().plus(load.recovery())) >= 0;
         // A command that is ended too early may leave brokers stopped.
         boolean busy = breaker != null && breaker.running() && !last;
         boolean over = elapsed.compareTo(load.time()) >= 0 && !busy;
-        boolean settled = quiet && now.acknowledged() - settledAt >= ENOUGH;
+        boolean settled =
+            quiet && (now.acknowledged() - settledAt >= ENOUGH || !watch.forgetful().isEmpty());
         if (over && (settled || last)) {
           breakerFailure = breaker == null ? "" : breaker.failure().orElse("");
-          return client.stop(STOP_GRACE).acknowledged();
+          return client
+              .ask(new Request.Stop(STOP_GRACE.toMillis()), Reply.Progress.class)
+              .acknowledged();
         }
         clock.sleep(LOOK_INTERVAL);
       }
@@ -255,16 +263,11 @@ public final class Audit {
     }
   }
 
-  /** Records in the ledger what may have been lost so far, in case the audit is killed. */
-  private void noteRisk(RunDirectory run, AuditDescription description) throws IOException {
-    LivePromise promise = description.promise().withNames(watch.names());
-    List<FaultRecord> faults = faults(run, promise, _ -> {});
-    Promise wanted = Promises.required(request.require(), promise.under(faults));
-    long before = LivePromise.atRiskBefore(wanted, faults);
-    if (before != atRiskBeforeNanos) {
-      run.write(description.info(wanted, faults));
-      atRiskBeforeNanos = before;
-    }
+  /** Writes {@code run.json} with the promise under these faults. */
+  private void store(List<ObservedFault> faults) throws IOException {
+    stored = faults.stream().map(ObservedFault::record).toList();
+    Promise documented = description.promise().under(faults);
+    run.write(description.info(Promises.required(request.require(), documented), stored));
   }
 
   private void tick(Duration elapsed, Reply.Progress now) {
@@ -278,84 +281,115 @@ public final class Audit {
         watch.quiet() ? "" : "cluster disturbed");
   }
 
-  /** Prints each new observation once. */
-  private void printDisturbances() {
-    for (FaultRecord fault : watch.disturbances()) {
-      for (FaultRecord.Evidence seen : fault.evidence()) {
-        if (told.add(seen)) {
-          progress.say("%s %s".formatted(seen.node(), seen.observation()));
-        }
-      }
-    }
-  }
-
-  private void drain(RunDirectory run, AuditClient client, TopicPlan topics)
-      throws IOException, InterruptedException {
+  private void drain(AuditClient client) throws IOException, InterruptedException {
     progress.phase("drain");
-    ClusterSnapshot look = cluster.look();
+    List<String> groups = topics.layout().groups();
+    ClusterSnapshot look = context.awaitWhole(topics.topic(), STOP_GRACE);
     watch.take(look);
-    for (String sentence : look.problems(topics.layout().groups())) {
-      notRead(run, sentence);
-    }
-    try {
-      Set<String> lacking = new HashSet<>(topics.layout().groups());
-      lacking.removeAll(cluster.queues(topics.layout().topics().getFirst()).keySet());
-      if (!lacking.isEmpty()) {
+    look.problems(groups).forEach(this::notRead);
+    LivePromise now = LivePromise.of(look);
+    for (String group : groups) {
+      description
+          .change(group, now)
+          .ifPresent(said -> notes.add(new Note(Note.Kind.SETTING, said)));
+      Broker master = look.leader(group).filter(topics::isLackedBy).orElse(null);
+      if (master != null && watch.forgetful().contains(master)) {
+        createAgain(master, look);
+      } else if (master != null) {
         notRead(
-            run,
-            "The topic %s is gone from %s: somebody deleted it, or the brokers forgot it."
-                .formatted(topics.layout().topics().getFirst(), String.join(", ", lacking)));
+            "The topic %s is gone from %s: somebody deleted it, or a new master never knew it."
+                .formatted(topics.topic(), group));
       }
-    } catch (IOException silent) {
-      notRead(run, String.valueOf(silent.getMessage()));
     }
-    List<ServingNode> nodes = look.serving(topics.layout().groups());
-    nodes.forEach(node -> toDrain.add(node.node()));
-    if (nodes.isEmpty()) {
-      notRead(run, "No broker answers.");
-      return;
-    }
-    Duration bound = request.load().recovery();
-    Reply.Drained drained =
-        client.drain(
-            topics.layout(), nodes, bound.compareTo(LONGEST_DRAIN) > 0 ? LONGEST_DRAIN : bound);
-    for (Reply.NodeDrain node : drained.nodes()) {
+    List<ServingNode> nodes =
+        look.brokers().stream()
+            .filter(broker -> groups.contains(broker.group()) && broker.serves())
+            .map(Broker::node)
+            .toList();
+    nodes.forEach(node -> drained.add(node.node()));
+    Duration bound = Collections.min(List.of(request.load().recovery(), LONGEST_DRAIN));
+    for (Reply.NodeDrain node : client.drain(topics.layout(), nodes, bound).nodes()) {
       if (node.outcome() != Reply.Outcome.COMPLETE) {
-        notRead(run, "%s was not read to its end: %s".formatted(node.node(), node.reason()));
+        notRead("%s was not read to its end: %s".formatted(node.node(), node.reason()));
       }
     }
   }
 
-  private void notRead(RunDirectory run, String sentence) {
+  /** Creates the topic on a master that forgot it: only then can its queues be read and counted. */
+  private void createAgain(Broker master, ClusterSnapshot look) throws InterruptedException {
+    String forgot =
+        "%s began anew and came back without the topic %s."
+            .formatted(master.name(), topics.topic());
+    progress.say(forgot + " Creating it again, to read what is left.");
+    try {
+      topics.create(context, look, List.of(master.group()));
+      notes.add(new Note(Note.Kind.TOPIC_FORGOTTEN, forgot + " Is its store on a volume?"));
+      doubts.add(new Doubt(Doubt.Kind.HARNESS, forgot + " The audit had to create it again."));
+    } catch (IOException refused) {
+      notRead(forgot + " " + refused.getMessage());
+    }
+  }
+
+  private void notRead(String sentence) {
     doubts.add(
         new Doubt(
             Doubt.Kind.NOT_DRAINED,
-            "%s Once that is mended, 'ordeal audit resume %s' reads the messages back."
+            "%s Once the cluster is in order, 'ordeal audit resume %s' reads the messages back."
                 .formatted(sentence, run.path())));
   }
 
-  /** Returns the faults, from the observed disturbances and the fault logs. */
-  private List<FaultRecord> faults(
-      RunDirectory run, LivePromise promise, Consumer<String> unusable) {
-    List<FaultLog.Entry> entries = new ArrayList<>();
-    for (@Nullable Path log : new Path[] {request.breaker().log(), log(run)}) {
-      if (log == null || (!log.equals(request.breaker().log()) && !Files.exists(log))) {
-        continue;
+  /** Returns the disturbances, dated by the acknowledgements in the client's operation log. */
+  private List<ObservedFault> dated(Path client) throws IOException {
+    List<ObservedFault> faults = watch.faults();
+    Map<String, NavigableSet<Long>> acknowledged = new HashMap<>();
+    HistoryMerge merge = HistoryMerge.open(List.of(client), Collections.emptyIterator());
+    while (merge.hasNext()) {
+      Operation send = merge.next();
+      if (send.type() == OperationType.OK
+          && LogOperations.appends(send.f())
+          && faults.stream().anyMatch(fault -> fault.mayBeginNear(send.time()))) {
+        LogOperations.groupOf(String.valueOf(send.key()), topics.layout().groups())
+            .ifPresent(
+                group ->
+                    acknowledged.computeIfAbsent(group, _ -> new TreeSet<>()).add(send.time()));
       }
+    }
+    return faults.stream()
+        .map(fault -> fault.dated(acknowledged.getOrDefault(fault.group(), new TreeSet<>())))
+        .toList();
+  }
+
+  /** Gives disturbances the names that the logs of faults have for them. */
+  private List<ObservedFault> explain(
+      List<ObservedFault> seen, Consumer<String> unusable, Consumer<FaultLog.Entry> unseen) {
+    List<FaultLog.Entry> entries = new ArrayList<>();
+    for (Path log :
+        Stream.of(request.breaker().log(), Files.exists(log()) ? log() : null)
+            .filter(Objects::nonNull)
+            .toList()) {
       try {
-        entries.addAll(FaultLog.read(log, startMillis, context.faultTraits(), unusable).entries());
+        entries.addAll(
+            FaultLog.read(log, clock.startMillis(), context.faultTraits(), unusable).entries());
       } catch (IOException unreadable) {
         unusable.accept("%s cannot be read: %s".formatted(log, unreadable.getMessage()));
       }
     }
-    return new FaultLog(entries).explain(watch.disturbances(), promise.names(), unusable);
+    return new FaultLog(entries).explain(seen, watch.names(), unusable, unseen);
   }
 
   private void unusable(String why) {
     doubts.add(new Doubt(Doubt.Kind.HARNESS, "The log of faults cannot be used in full: " + why));
   }
 
-  private static Path log(RunDirectory run) {
+  private void unseen(FaultLog.Entry line) {
+    notes.add(
+        new Note(
+            Note.Kind.UNSEEN_FAULT,
+            "Nothing was seen of the %s that the log of faults has at %d s: it excuses no loss and counts as no test."
+                .formatted(line.fault(), line.nanos() / 1_000_000_000)));
+  }
+
+  private Path log() {
     return run.file("faults.log");
   }
 }

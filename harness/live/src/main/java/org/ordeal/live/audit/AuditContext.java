@@ -29,8 +29,8 @@ record AuditContext(
     faultTraits = Map.copyOf(faultTraits);
   }
 
-  /** Looks at the cluster until it is whole or the bound is over, and returns the last look. */
-  ClusterSnapshot awaitWhole(Duration bound) throws InterruptedException {
-    return clock.poll(bound, () -> cluster.look().requireAccess(), ClusterSnapshot::whole);
+  /** Looks at the cluster until it is ready or the bound is over, and returns the last look. */
+  ClusterSnapshot awaitWhole(String topic, Duration bound) throws InterruptedException {
+    return clock.poll(bound, () -> cluster.look(topic).requireAccess(), ClusterSnapshot::ready);
   }
 }

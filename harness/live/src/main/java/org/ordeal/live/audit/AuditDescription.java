@@ -1,12 +1,14 @@
 package org.ordeal.live.audit;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.Promise;
@@ -27,27 +29,14 @@ record AuditDescription(
 
   private static final List<String> CHECKS = List.of("durability", "availability");
 
-  /** Settings that decide what is promised; other settings may be confidential. */
-  private static final List<String> REPORTED_SETTINGS =
-      List.of(
-          "brokerRole",
-          "flushDiskType",
-          "inSyncReplicas",
-          "minInSyncReplicas",
-          "allAckInSyncStateSet",
-          "enableElectUncleanMaster",
-          "enableControllerMode",
-          "enableDLegerCommitLog",
-          "transientStorePoolEnable",
-          "fileReservedTime");
-
   /** Returns the name of a cluster as a system in documents. */
   static String system(String cluster) {
     return "live:" + cluster;
   }
 
   /** Describes the cluster for the user. */
-  String words(ClusterSnapshot look) {
+  String words() {
+    ClusterSnapshot look = promise.look();
     return "cluster %s: %s. %s with %s_FLUSH; messages go to the topic %s."
         .formatted(
             cluster,
@@ -63,21 +52,39 @@ record AuditDescription(
                 .collect(Collectors.joining(", ")),
             promise.weakest().topology(),
             promise.weakest().flush().name(),
-            topics.layout().topics().getFirst());
+            topics.topic());
+  }
+
+  /** Returns the settings that decide what is promised; other settings may be confidential. */
+  private static Map<String, String> settings(Configuration master) {
+    Map<String, String> settings = new TreeMap<>(master.properties());
+    settings
+        .keySet()
+        .removeIf(key -> !Configuration.PROMISING.contains(key) && !key.equals("fileReservedTime"));
+    return settings;
+  }
+
+  /** Returns a sentence if the masters of a group now have settings that none had at the start. */
+  Optional<String> change(String group, LivePromise now) {
+    return now.of(group)
+        .flatMap(master -> settings(master).entrySet().stream())
+        .filter(setting -> !setting.getKey().equals("brokerRole"))
+        .filter(
+            setting ->
+                promise.of(group).noneMatch(then -> settings(then).entrySet().contains(setting)))
+        .map(Object::toString)
+        .distinct()
+        .reduce((some, more) -> some + ", " + more)
+        .map(changed -> "During the audit, %s changed to %s.".formatted(group, changed));
   }
 
   /** Returns the document, with the promise under the faults that are known by now. */
   RunInfo info(Promise known, List<FaultRecord> faults) {
-    Map<String, String> settings = new TreeMap<>(promise.weakest().properties());
-    settings.keySet().retainAll(REPORTED_SETTINGS);
     Map<String, AuditInfo.Group> groups = new TreeMap<>();
-    promise
-        .groups()
-        .forEach(
-            (group, brokers) -> {
-              Duration reserved = promise.reservedByGroup().getOrDefault(group, promise.reserved());
-              groups.put(group, new AuditInfo.Group(brokers, reserved.toHours()));
-            });
+    for (String group : promise.look().groups()) {
+      List<String> brokers = promise.look().of(group).stream().map(Broker::name).toList();
+      groups.put(group, new AuditInfo.Group(brokers, promise.reserved(group).toHours()));
+    }
     List<String> nameServers = request.target().nameServers();
     AuditRequest.Load load = request.load();
     return new RunInfo(
@@ -97,13 +104,13 @@ record AuditDescription(
             request.require(),
             0),
         "",
-        LivePromise.SYSTEM,
-        RunInfo.Setup.of(settings),
+        promise.system(),
+        RunInfo.Setup.of(settings(promise.weakest())),
         RunInfo.Criteria.of(known, CHECKS),
         new AuditInfo(
             cluster,
             nameServers,
-            topics.layout().topics().getFirst(),
+            topics.topic(),
             topics.group(),
             groups,
             LivePromise.atRiskBefore(known, faults),

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
 
 /**
@@ -56,6 +57,11 @@ public record AuditRequest(
 
     public Target {
       nameServers = List.copyOf(nameServers);
+    }
+
+    /** Returns the access of a client that reads as this group and probes this queue. */
+    ClusterAccess access(String group, String topic, int probeQueue) {
+      return new ClusterAccess(tls, credentials, group, topic, probeQueue);
     }
   }
 

@@ -9,7 +9,6 @@ import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.workloads.client.BrokerWire;
-import org.ordeal.workloads.client.ClusterAccess;
 
 /** Runs audits of clusters that speak RocketMQ's protocol. */
 public final class Audits {
@@ -25,9 +24,8 @@ public final class Audits {
    */
   public static RunOutcome audit(AuditRequest request, Progress progress, Interruption interruption)
       throws InterruptedException {
-    RunClock clock = RunClock.startingNow();
-    try (LiveCluster cluster = open(request, clock)) {
-      return new Audit(request, context(cluster, request, progress, interruption, clock)).execute();
+    try (BrokerWire wire = wire(request.target())) {
+      return Audit.of(request, context(wire, request.target(), progress, interruption)).execute();
     }
   }
 
@@ -60,39 +58,26 @@ public final class Audits {
         request.target().nameServers().isEmpty()
             ? request.at(ledger.audit().nameServers(), ledger.audit().cluster())
             : request;
-    RunClock clock = RunClock.startingNow();
-    try (LiveCluster cluster = open(there, clock)) {
-      return new Resume(there, ledger, copy, context(cluster, there, progress, interruption, clock))
-          .execute();
+    try (BrokerWire wire = wire(there.target())) {
+      AuditContext context = context(wire, there.target(), progress, interruption);
+      return new Resume(there, ledger, copy, context).execute();
     }
   }
 
+  private static BrokerWire wire(AuditRequest.Target target) {
+    return new BrokerWire(target.access(TopicPlan.GROUP, "", 0));
+  }
+
   private static AuditContext context(
-      LiveCluster cluster,
-      AuditRequest request,
-      Progress progress,
-      Interruption interruption,
-      RunClock clock) {
+      BrokerWire wire, AuditRequest.Target target, Progress progress, Interruption interruption)
+      throws InterruptedException {
+    RunClock clock = RunClock.startingNow();
     return new AuditContext(
-        cluster,
-        NodeClient.of(request.target().nameServers()),
+        ApacheCluster.open(wire, target, clock),
+        AuditClient.of(target.nameServers()),
         FaultCatalogue.ofClassPath().traits(),
         progress,
         interruption,
         clock);
-  }
-
-  private static LiveCluster open(AuditRequest request, RunClock clock)
-      throws InterruptedException {
-    AuditRequest.Target target = request.target();
-    ClusterAccess access =
-        new ClusterAccess(target.tls(), target.credentials(), TopicPlan.GROUP, "", 0);
-    BrokerWire wire = new BrokerWire(access);
-    try {
-      return ApacheCluster.open(wire, target, clock);
-    } catch (InterruptedException | RuntimeException refused) {
-      wire.close();
-      throw refused;
-    }
   }
 }

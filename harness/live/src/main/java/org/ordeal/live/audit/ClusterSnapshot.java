@@ -2,14 +2,15 @@ package org.ordeal.live.audit;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.workloads.control.Leadership;
 import org.ordeal.workloads.control.ServingNode;
@@ -40,29 +41,70 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
   record Broker(
       String name, String group, String address, @Nullable Answer answer, String silence) {
 
+    Stream<Answer> answered() {
+      return Stream.ofNullable(answer);
+    }
+
     boolean answers() {
       return answer != null;
     }
 
+    /** Returns whether it serves reads: Apache's slaves do only with {@code slaveReadEnable}. */
     boolean serves() {
-      Answer told = answer;
-      return told != null
-          && (leads() || !"false".equals(told.settings().getProperty("slaveReadEnable")));
+      return leads()
+          || answered()
+              .anyMatch(told -> !"false".equals(told.settings().getProperty("slaveReadEnable")));
     }
 
     boolean leads() {
-      Answer told = answer;
-      return told != null && Leadership.claimedIn(told.settings());
+      return answered().anyMatch(told -> Leadership.claimedIn(told.settings()));
+    }
+
+    /** Returns the end of each of its queues of the topic; empty where it did not tell. */
+    Optional<List<Long>> ends() {
+      return Optional.ofNullable(answer).map(Answer::ends);
+    }
+
+    ServingNode node() {
+      return new ServingNode(name, group, address);
     }
   }
 
   /**
    * Answer of a broker.
    *
-   * @param settings its configuration of this moment
-   * @param bootMillis when its process began, in milliseconds since 1970; 0 where it does not tell
+   * @param settings its configuration of this moment, and whether its controllers elect uncleanly
+   * @param figures its runtime information
+   * @param ends of each queue of the topic: none without the topic, null where it did not tell
    */
-  record Answer(Properties settings, long bootMillis) {
+  record Answer(Properties settings, Map<String, String> figures, @Nullable List<Long> ends) {
+
+    /** Returns a new map of its settings. */
+    Map<String, String> properties() {
+      return settings.stringPropertyNames().stream()
+          .collect(Collectors.toMap(name -> name, settings::getProperty));
+    }
+
+    /** Returns when its process began; empty where it does not tell. */
+    String boot() {
+      return figures.getOrDefault("bootTimestamp", "");
+    }
+
+    /** Returns the traits of the system that it says it is. A fork says what Apache's does. */
+    SystemTraits system() {
+      if (figures.containsKey("ordealNode")) {
+        return SystemTraits.reference(
+            "a running cluster of Ordeal's own broker, not Apache RocketMQ");
+      }
+      String version = figures.getOrDefault("brokerVersionDesc", "");
+      if (!version.matches("V\\d{1,3}(_\\d{1,3}){2}")) {
+        return SystemTraits.undeclared("a running cluster of brokers that name no release");
+      }
+      String release = version.substring(1).replace('_', '.');
+      return SystemTraits.apache(
+          "a running cluster that reports Apache RocketMQ " + release, release);
+    }
+
     /** Returns whether it may belong to a group: brokers of other groups may reuse an address. */
     boolean mayBeOf(String group) {
       return settings.getProperty("brokerName", group).strip().equals(group.strip());
@@ -75,10 +117,8 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
   }
 
   /** Returns the names of all groups. */
-  Set<String> groups() {
-    Set<String> groups = new LinkedHashSet<>();
-    brokers.forEach(broker -> groups.add(broker.group()));
-    return groups;
+  List<String> groups() {
+    return brokers.stream().map(Broker::group).distinct().toList();
   }
 
   /** Returns the groups that are not read-only, as one is before it is taken out of service. */
@@ -99,24 +139,6 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
   }
 
   /**
-   * Returns the brokers of some groups that serve reads: Apache's slaves do only where {@code
-   * slaveReadEnable} says so.
-   */
-  List<ServingNode> serving(Collection<String> groups) {
-    return brokers.stream()
-        .filter(broker -> groups.contains(broker.group()) && broker.serves())
-        .map(broker -> new ServingNode(broker.name(), broker.group(), broker.address()))
-        .toList();
-  }
-
-  /** Returns the brokers that consumers of a group read from: its master, if it has one. */
-  List<ServingNode> consumed(String group) {
-    return leader(group)
-        .map(master -> List.of(new ServingNode(master.name(), group, master.address())))
-        .orElseGet(() -> serving(List.of(group)));
-  }
-
-  /**
    * Refuses a cluster in which every broker denies the account: waiting would not help.
    *
    * @throws EnvironmentException if they all do
@@ -128,15 +150,17 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
             .map(Broker::silence)
             .allMatch(words -> words.startsWith("code 16,") || words.contains("AclException"))) {
       throw new EnvironmentException(
-          "The brokers deny access (%s): set ORDEAL_ACCESS_KEY and ORDEAL_SECRET_KEY to an account that may read their configuration."
+          "The brokers deny access (%s): set ORDEAL_ACCESS_KEY and ORDEAL_SECRET_KEY to an account that has Get on the cluster, and Get, Pub and Sub on the topic."
               .formatted(brokers.getFirst().silence()));
     }
     return this;
   }
 
-  /** Returns whether there are brokers, every member answers, and every group has a master. */
-  boolean whole() {
-    return !brokers.isEmpty() && problems().isEmpty();
+  /** Returns whether there are brokers, all tell of the topic, and nothing is missing. */
+  boolean ready() {
+    return !brokers.isEmpty()
+        && problems().isEmpty()
+        && brokers.stream().allMatch(broker -> broker.ends().isPresent());
   }
 
   /** Returns what is missing for the cluster to be whole, a sentence each; empty for nothing. */

@@ -1,16 +1,20 @@
 package org.ordeal.live.audit;
 
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.history.BrokerRole;
@@ -28,7 +32,7 @@ import org.ordeal.runner.nemesis.Roles;
  *
  * <p>A disturbance of a group begins with the last look at which it was whole, since that is all
  * that is known, and ends with the first at which it is whole again and nothing more has happened.
- * Safe for use by several threads.
+ * Used by one thread.
  */
 final class Disturbances {
 
@@ -62,183 +66,191 @@ final class Disturbances {
 
   private final Map<String, Disturbance> open = new TreeMap<>();
   private final List<Disturbance> all = new ArrayList<>();
-  private final Map<String, Long> boots = new HashMap<>();
-
-  /** Groups of which a broker has ever answered. */
-  private final Set<String> answered = new HashSet<>();
-
-  private final Map<String, Set<String>> named = new HashMap<>();
+  private final Map<String, String> boots = new HashMap<>();
+  private final Map<String, Set<String>> named = new TreeMap<>();
   private final Map<String, String> leaders = new HashMap<>();
   private final Roles roles = new Roles();
   private final List<Operation> events = new ArrayList<>();
-  private @Nullable ClusterSnapshot last;
+  private final Predicate<Broker> lacksTopic;
+  private final Consumer<String> said;
+
+  /** Brokers that began anew in a group with the topic, and have not shown the topic since. */
+  private final Set<String> reborn = new HashSet<>();
+
+  private ClusterSnapshot last;
+
+  /**
+   * Begins to watch.
+   *
+   * @param first look at the cluster, which is whole
+   * @param said gets each observation once
+   */
+  Disturbances(ClusterSnapshot first, Predicate<Broker> lacksTopic, Consumer<String> said) {
+    this.last = first;
+    this.lacksTopic = lacksTopic;
+    this.said = said;
+    take(first);
+  }
 
   private static final class Disturbance {
     final String group;
-    final long startNanos;
+    final ClusterSnapshot before;
     final Set<String> nodes = new LinkedHashSet<>();
-    final Set<String> told = new HashSet<>();
-    final List<FaultRecord.Evidence> evidence = new ArrayList<>();
+    final Map<String, FaultRecord.Evidence> evidence = new LinkedHashMap<>();
     Kind kind = Kind.FAIL_OVER;
     @Nullable Long endNanos;
 
-    Disturbance(String group, long startNanos) {
+    Disturbance(String group, ClusterSnapshot before) {
       this.group = group;
-      this.startNanos = startNanos;
-    }
-
-    void note(Kind seen, String node, long nanos, String observation) {
-      kind = seen.compareTo(kind) > 0 ? seen : kind;
-      nodes.add(node);
-      if (told.add(node + " " + observation)) {
-        evidence.add(new FaultRecord.Evidence(nanos, node, observation));
-      }
+      this.before = before;
     }
 
     /** Returns whether the disturbance is more than a late answer. */
     boolean counts() {
       Long end = endNanos;
-      return kind != Kind.OUTAGE || end == null || end - startNanos >= LEAST_OUTAGE_NANOS;
+      return kind != Kind.OUTAGE || end == null || end - before.nanos() >= LEAST_OUTAGE_NANOS;
     }
 
-    FaultRecord record() {
-      FaultTarget target =
-          group.equals(NAMESERVERS) ? FaultTarget.NAMESERVER : FaultTarget.OBSERVED;
-      return new FaultRecord(
-          kind.fault,
-          FaultTraits.of(kind.effect).worded(kind.wording),
-          target,
-          List.copyOf(nodes),
-          Map.of(),
-          startNanos,
-          endNanos,
-          true,
-          evidence);
+    ObservedFault fault() {
+      return new ObservedFault(
+          group,
+          before,
+          new FaultRecord(
+              kind.fault,
+              FaultTraits.of(kind.effect).worded(kind.wording),
+              group.equals(NAMESERVERS) ? FaultTarget.NAMESERVER : FaultTarget.OBSERVED,
+              List.copyOf(nodes),
+              Map.of(),
+              before.nanos(),
+              endNanos,
+              true,
+              List.copyOf(evidence.values())));
     }
   }
 
-  /** Processes the next observation of the cluster. */
-  synchronized void take(ClusterSnapshot look) {
-    ClusterSnapshot before = last;
-    last = look;
-    long since = before == null ? look.nanos() : before.nanos();
-    look.nameServers()
+  /** Processes the next look at the cluster. */
+  void take(ClusterSnapshot look) {
+    Set<String> disturbed = new HashSet<>();
+    Observer observer =
+        (group, kind, node, observation) -> {
+          disturbed.add(group);
+          note(group, kind, new FaultRecord.Evidence(look.nanos(), node, observation));
+        };
+    look.nameServers().entrySet().stream()
+        .filter(server -> !server.getValue().isEmpty())
         .forEach(
-            (server, silence) -> {
-              if (!silence.isEmpty() && before != null) {
-                disturbance(NAMESERVERS, since)
-                    .note(Kind.OUTAGE, server, look.nanos(), "did not answer: " + silence);
-              }
-            });
-    settle(NAMESERVERS, look, look.nameServers().values().stream().allMatch(String::isEmpty));
+            server ->
+                observer.saw(
+                    NAMESERVERS,
+                    Kind.OUTAGE,
+                    server.getKey(),
+                    "did not answer: " + server.getValue()));
     for (String group : look.groups()) {
-      boolean happened = before != null && happened(look, group, since);
-      look.of(group).forEach(broker -> role(look.nanos(), broker));
-      boolean whole =
-          look.leader(group).isPresent() && look.of(group).stream().allMatch(Broker::answers);
-      settle(group, look, whole && !happened);
-    }
-  }
-
-  /** Returns whether something happened to a group since the last look. */
-  private boolean happened(ClusterSnapshot look, String group, long since) {
-    boolean happened = false;
-
-    for (Broker broker : look.of(group)) {
-      ClusterSnapshot.Answer answer = broker.answer();
-      if (answer == null) {
-        disturbance(group, since)
-            .note(Kind.OUTAGE, broker.name(), look.nanos(), "did not answer: " + broker.silence());
-        happened = true;
-        continue;
-      }
-      Long boot = boots.get(broker.name());
-      if (boot != null && boot != answer.bootMillis()) {
-        disturbance(group, since)
-            .note(Kind.RESTART, broker.name(), look.nanos(), "answers as a new process");
-        happened = true;
-      } else if (boot == null && answered.contains(group) && open.containsKey(group)) {
-        disturbance(group, since)
-            .note(Kind.RESTART, broker.name(), look.nanos(), "took the place of another broker");
-        happened = true;
+      look.of(group).forEach(broker -> watch(broker, look, observer));
+      String leader = look.leader(group).map(Broker::name).orElse(null);
+      String former = leader == null ? leaders.get(group) : leaders.put(group, leader);
+      if (former != null && !former.equals(leader)) {
+        observer.saw(
+            group,
+            Kind.FAIL_OVER,
+            former,
+            "no longer leads; %s does".formatted(leader == null ? "nobody" : leader));
       }
     }
-    Optional<String> leader = look.leader(group).map(Broker::name);
-    String former = leaders.get(group);
-    if (leader.isPresent() && former != null && !former.equals(leader.get())) {
-      disturbance(group, since)
-          .note(Kind.FAIL_OVER, former, look.nanos(), leader.get() + " leads in its place");
-      happened = true;
-    } else if (leader.isEmpty() && former != null) {
-      disturbance(group, since)
-          .note(
-              Kind.FAIL_OVER,
-              former,
-              look.nanos(),
-              "no longer leads, and nobody does in its place");
-    }
-    return happened;
-  }
-
-  private Disturbance disturbance(String group, long since) {
-    return open.computeIfAbsent(
-        group,
-        any -> {
-          Disturbance fresh = new Disturbance(group, since);
-          all.add(fresh);
-          return fresh;
-        });
-  }
-
-  private void settle(String group, ClusterSnapshot look, boolean quiet) {
-    Disturbance present = open.get(group);
-    if (present != null && quiet) {
-      present.endNanos = look.nanos();
-      open.remove(group);
-    }
-    for (Broker broker : look.of(group)) {
-      ClusterSnapshot.Answer answer = broker.answer();
-      if (answer != null) {
-        boots.put(broker.name(), answer.bootMillis());
-        answered.add(group);
+    for (String group : List.copyOf(open.keySet())) {
+      if (!disturbed.contains(group)) {
+        Objects.requireNonNull(open.remove(group)).endNanos = look.nanos();
       }
     }
-    look.leader(group).ifPresent(leader -> leaders.put(group, leader.name()));
+    last = look;
   }
 
-  /** Records a change of role, as a run does: the report shows who led when. */
-  private void role(long nanos, Broker broker) {
-    named.computeIfAbsent(broker.group(), _ -> new HashSet<>()).add(broker.name());
+  private interface Observer {
+    void saw(String group, Kind kind, String node, String observation);
+  }
+
+  private void watch(Broker broker, ClusterSnapshot look, Observer observer) {
+    long nanos = look.nanos();
+    String group = broker.group();
+    String name = broker.name();
+    named.computeIfAbsent(group, _ -> new TreeSet<>()).add(name);
     BrokerRole role =
         broker.leads()
             ? BrokerRole.LEADER
             : broker.answers() ? BrokerRole.FOLLOWER : BrokerRole.DOWN;
     roles
-        .update(
-            List.of(
-                new RoleReport(broker.name(), broker.group(), role, OptionalLong.empty(), nanos)))
+        .update(List.of(new RoleReport(name, group, role, OptionalLong.empty(), nanos)))
         .forEach(change -> events.add(change.at(0, nanos)));
+    ClusterSnapshot.Answer answer = broker.answer();
+    if (answer == null) {
+      observer.saw(group, Kind.OUTAGE, name, "did not answer: " + broker.silence());
+      return;
+    }
+    String boot = boots.put(name, answer.boot());
+    // Between two looks a pod may be gone and another one there.
+    boolean replaces =
+        boot == null
+            && leaders.containsKey(group)
+            && (open.containsKey(group) || last.of(group).size() >= look.of(group).size());
+    if (replaces || (boot != null && !boot.equals(answer.boot()))) {
+      observer.saw(
+          group,
+          Kind.RESTART,
+          name,
+          replaces ? "took the place of another broker" : "answers as a new process");
+      if (Objects.requireNonNull(open.get(group))
+          .before
+          .leader(group)
+          .filter(lacksTopic)
+          .isEmpty()) {
+        reborn.add(name);
+      }
+    }
+    if (broker.ends().isPresent() && !lacksTopic.test(broker)) {
+      reborn.remove(name);
+    }
+  }
+
+  private void note(String group, Kind kind, FaultRecord.Evidence seen) {
+    Disturbance present = open.get(group);
+    if (present == null) {
+      present = new Disturbance(group, last);
+      open.put(group, present);
+      all.add(present);
+    }
+    present.kind = kind.compareTo(present.kind) > 0 ? kind : present.kind;
+    present.nodes.add(seen.node());
+    String sentence = seen.node() + " " + seen.observation();
+    if (present.evidence.putIfAbsent(sentence, seen) == null) {
+      said.accept(sentence);
+    }
   }
 
   /** Returns whether the cluster is whole. */
-  synchronized boolean quiet() {
-    return last != null && open.isEmpty();
+  boolean quiet() {
+    return open.isEmpty();
+  }
+
+  /** Returns the masters that began anew and came back without the topic. */
+  List<Broker> forgetful() {
+    return last.groups().stream()
+        .flatMap(group -> last.leader(group).stream())
+        .filter(master -> reborn.contains(master.name()) && lacksTopic.test(master))
+        .toList();
   }
 
   /** Returns every name that a broker of a group has had: a new pod has a new address. */
-  synchronized Map<String, List<String>> names() {
-    Map<String, List<String>> names = new TreeMap<>();
-    named.forEach((group, brokers) -> names.put(group, brokers.stream().sorted().toList()));
-    return names;
+  Map<String, Set<String>> names() {
+    return Collections.unmodifiableMap(named);
   }
 
-  /** Returns all disturbances, in order of its beginning. */
-  synchronized List<FaultRecord> disturbances() {
-    return all.stream().filter(Disturbance::counts).map(Disturbance::record).toList();
+  /** Returns all disturbances, in order of their beginning. */
+  List<ObservedFault> faults() {
+    return all.stream().filter(Disturbance::counts).map(Disturbance::fault).toList();
   }
 
   /** Returns the changes of roles, in order of time. */
-  synchronized Collection<Operation> roles() {
+  List<Operation> roles() {
     return List.copyOf(events);
   }
 }

@@ -1,41 +1,40 @@
 package org.ordeal.live.audit;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
 
 /**
  * The faults that a user or a script injected into an audited cluster, one line each:
  *
  * <pre>
  *   2026-12-18T18:40:00Z power-loss           10.0.0.5 10.0.0.6
- *   2026-12-18T18:45:00Z latency    for=30s   broker-a
- *   time, ISO 8601       fault      length    brokers or groups, where they are known
+ *   2026-12-18T18:45:00Z partition            broker-a
+ *   time, ISO 8601       fault                brokers or groups, where they are known
  * </pre>
  *
  * <p>From outside, a broker whose machine lost power looks like one whose process was killed; only
- * the log can tell, and the promise depends on it. Immutable.
- *
- * @param entries in order of time
+ * the log can tell, and the promise depends on it. A line only names what was seen: one of which
+ * nothing was seen is no fault. Immutable.
  */
 record FaultLog(List<Entry> entries) {
 
@@ -45,30 +44,29 @@ record FaultLog(List<Entry> entries) {
    */
   private static final long NEAR_NANOS = 30_000_000_000L;
 
-  private static final Pattern LENGTH = Pattern.compile("for=(\\d{1,6})s");
-
-  FaultLog {
-    entries = entries.stream().sorted(Comparator.comparingLong(Entry::nanos)).toList();
-  }
-
   /**
    * One line.
    *
    * @param nanos when, in nanoseconds since the start of the audit
    * @param fault a fault that {@code ordeal list faults} names
    * @param traits of that fault with its default attributes
-   * @param lastsNanos its length, where nothing of it is seen
    * @param nodes brokers or groups, as they were written
    */
-  record Entry(long nanos, String fault, FaultTraits traits, long lastsNanos, List<String> nodes) {
+  record Entry(long nanos, String fault, FaultTraits traits, List<String> nodes) {
 
-    /**
-     * Returns whether the fault did not happen unless a broker was seen to restart. Disks and files
-     * can fail under a broker that runs on.
-     */
-    boolean needsRestart() {
-      return traits.has(Trait.ENDS_PROCESS)
-          && !traits.has(Trait.FAILS_SYNCS, Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES);
+    /** Returns whether the line may mean a disturbance, by their times and kinds. */
+    boolean mayMean(FaultRecord seen) {
+      // Disks and files can fail under a broker that runs on.
+      boolean ends =
+          traits.has(Trait.ENDS_PROCESS)
+              && !traits.has(Trait.FAILS_SYNCS, Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES);
+      return distance(seen) <= NEAR_NANOS
+          && (seen.traits().has(Trait.ENDS_PROCESS) ? ends || traits.destroys() : !ends);
+    }
+
+    long distance(FaultRecord seen) {
+      Long end = seen.endNanos();
+      return Math.max(0, Math.max(seen.startNanos() - nanos, end == null ? 0 : nanos - end));
     }
   }
 
@@ -106,153 +104,94 @@ record FaultLog(List<Entry> entries) {
             "%s:%d names no fault of 'ordeal list faults' behind the time: %s"
                 .formatted(file, number, line));
       } else if (millis >= startMillis) {
-        entries.add(entry((millis - startMillis) * 1_000_000, traits, words));
+        // Earlier versions took a length, such as for=30s.
+        List<String> nodes = words.stream().skip(2).filter(word -> !word.contains("=")).toList();
+        entries.add(new Entry((millis - startMillis) * 1_000_000, words.get(1), traits, nodes));
       }
     }
     return new FaultLog(entries);
   }
 
-  private static Entry entry(long nanos, FaultTraits traits, List<String> words) {
-    Matcher length = LENGTH.matcher(words.size() > 2 ? words.get(2) : "");
-    boolean given = length.matches();
-    return new Entry(
-        nanos,
-        words.get(1),
-        traits,
-        given ? Long.parseLong(length.group(1)) * 1_000_000_000L : Disturbances.LEAST_OUTAGE_NANOS,
-        words.subList(given ? 3 : 2, words.size()));
-  }
-
   /**
-   * Returns what happened to a cluster, with this log's fault names where they say more than the
-   * observations.
+   * Gives disturbances the names of this log. A line means the nearest disturbance of each group
+   * that it names, and of its nodes only those that it names or that are new.
    *
-   * @param seen disturbances that were seen from outside
-   * @param groups the names of the brokers, by group
+   * @param names all names that the brokers of each group have had
    * @param unusable gets a sentence for each line that may excuse the wrong disturbance
+   * @param unseen gets each line of which nothing was seen
+   * @return the faults in order of their beginning
    */
-  List<FaultRecord> explain(
-      List<FaultRecord> seen, Map<String, List<String>> groups, Consumer<String> unusable) {
-    Set<FaultRecord> explained = new LinkedHashSet<>();
-    List<FaultRecord> all = new ArrayList<>();
-    List<String> brokers = groups.values().stream().flatMap(List::stream).toList();
-    for (Entry written : entries) {
-      Entry entry = withBrokers(written, groups);
-      boolean restarts = entry.needsRestart() || entry.traits().destroys();
-      List<FaultRecord> near =
-          seen.stream()
-              .filter(fault -> isNear(entry, fault))
-              .filter(fault -> restarts || !fault.traits().has(Trait.ENDS_PROCESS))
-              .toList();
-      List<FaultRecord> same =
-          near.stream()
-              .filter(fault -> fault.nodes().stream().anyMatch(entry.nodes()::contains))
-              .toList();
-      boolean named = !same.isEmpty() || brokers.stream().anyMatch(entry.nodes()::contains);
-      List<FaultRecord> effect = named ? same : near;
-      if (!named && entry.traits().destroys() && groupsOf(effect, groups) > 1) {
+  List<ObservedFault> explain(
+      List<ObservedFault> seen,
+      Map<String, Set<String>> names,
+      Consumer<String> unusable,
+      Consumer<Entry> unseen) {
+    IdentityHashMap<ObservedFault, List<Entry>> lines = new IdentityHashMap<>();
+    for (Entry entry : entries) {
+      Map<String, ObservedFault> meant = new TreeMap<>();
+      seen.stream()
+          .filter(fault -> entry.mayMean(fault.record()) && !hit(entry, fault, names).isEmpty())
+          .sorted(Comparator.comparingLong(fault -> entry.distance(fault.record())))
+          .forEach(fault -> meant.putIfAbsent(fault.group(), fault));
+      if (meant.isEmpty()) {
+        unseen.accept(entry);
+      } else if (entry.traits().destroys()
+          && !namesAny(entry, names)
+          && meant.keySet().stream().filter(names::containsKey).count() > 1) {
         unusable.accept(
             "several groups were disturbed at the time of a %s, and its line names none of them: write the brokerName of each that it hit (%s)."
-                .formatted(entry.fault(), String.join(", ", new TreeSet<>(groups.keySet()))));
+                .formatted(entry.fault(), String.join(", ", names.keySet())));
       }
-      explained.addAll(effect);
-      all.add(record(entry, effect, brokers));
+      meant
+          .values()
+          .forEach(fault -> lines.computeIfAbsent(fault, _ -> new ArrayList<>()).add(entry));
     }
-    seen.stream().filter(fault -> !explained.contains(fault)).forEach(all::add);
-    return all.stream()
-        .flatMap(fault -> byGroup(fault, groups))
-        .sorted(Comparator.comparingLong(FaultRecord::startNanos))
+    return seen.stream()
+        .flatMap(fault -> named(fault, lines.getOrDefault(fault, List.of()), names))
+        .sorted(Comparator.comparingLong(fault -> fault.record().startNanos()))
         .toList();
   }
 
-  /**
-   * Returns a fault once for each group that it hit: groups may have different promises. Nodes of
-   * no group count only where it hit no broker, since they may stand for any.
-   */
-  private static Stream<FaultRecord> byGroup(FaultRecord fault, Map<String, List<String>> groups) {
-    List<List<String>> hitByGroup =
-        new TreeMap<>(groups)
-            .values().stream()
-                .map(brokers -> fault.nodes().stream().filter(brokers::contains).toList())
-                .filter(hit -> !hit.isEmpty())
-                .distinct()
-                .toList();
-    if (hitByGroup.isEmpty()) {
-      return Stream.of(fault);
+  /** Returns one fault for each name that lines give a disturbance, and one for its other nodes. */
+  private static Stream<ObservedFault> named(
+      ObservedFault fault, List<Entry> lines, Map<String, Set<String>> names) {
+    FaultRecord seen = fault.record();
+    List<String> others = new ArrayList<>(seen.nodes());
+    List<ObservedFault> faults = new ArrayList<>();
+    for (List<Entry> alike :
+        lines.stream().collect(groupingBy(Entry::fault, TreeMap::new, toList())).values()) {
+      List<String> nodes =
+          alike.stream().flatMap(line -> hit(line, fault, names).stream()).distinct().toList();
+      Entry line = alike.getFirst();
+      faults.add(fault.as(line.fault(), line.traits(), FaultTarget.TOLD, nodes, seen.startNanos()));
+      others.removeAll(nodes);
     }
-    // An address may have passed from one group to another.
-    return hitByGroup.stream()
-        .filter(
-            hit ->
-                hitByGroup.stream()
-                    .noneMatch(other -> other.size() > hit.size() && other.containsAll(hit)))
-        .map(
-            nodes ->
-                new FaultRecord(
-                    fault.fault(),
-                    fault.traits(),
-                    fault.target(),
-                    nodes,
-                    fault.attributes(),
-                    fault.startNanos(),
-                    fault.endNanos(),
-                    fault.took(),
-                    fault.evidence()));
-  }
-
-  /** Replaces the name of a group by its brokers. */
-  private static Entry withBrokers(Entry entry, Map<String, List<String>> groups) {
-    return new Entry(
-        entry.nanos(),
-        entry.fault(),
-        entry.traits(),
-        entry.lastsNanos(),
-        entry.nodes().stream()
-            .flatMap(name -> groups.getOrDefault(name, List.of(name)).stream())
-            .toList());
-  }
-
-  private static long groupsOf(List<FaultRecord> faults, Map<String, List<String>> groups) {
-    List<String> hit = faults.stream().flatMap(fault -> fault.nodes().stream()).toList();
-    return groups.values().stream().filter(group -> !Collections.disjoint(group, hit)).count();
-  }
-
-  private static boolean isNear(Entry entry, FaultRecord fault) {
-    Long end = fault.endNanos();
-    return fault.startNanos() - NEAR_NANOS <= entry.nanos()
-        && (end == null || entry.nanos() <= end + NEAR_NANOS);
-  }
-
-  private static FaultRecord record(Entry entry, List<FaultRecord> effect, List<String> brokers) {
-    List<FaultRecord.Evidence> evidence = new ArrayList<>();
-    evidence.add(
-        new FaultRecord.Evidence(
-            entry.nanos(), String.join(" ", entry.nodes()), "told by the log of faults"));
-    Set<String> nodes = new LinkedHashSet<>();
-    // The line may have been written earlier or later: the observed times count.
-    long start = effect.isEmpty() ? entry.nanos() : Long.MAX_VALUE;
-    Long end = effect.isEmpty() ? entry.nanos() + entry.lastsNanos() : 0L;
-    for (FaultRecord fault : effect) {
-      evidence.addAll(fault.evidence());
-      nodes.addAll(fault.nodes());
-      start = Math.min(start, fault.startNanos());
-      Long other = fault.endNanos();
-      end = end == null || other == null ? null : Long.valueOf(Math.max(end, other));
+    if (!others.isEmpty()) {
+      faults.add(fault.as(seen.fault(), seen.traits(), seen.target(), others, seen.startNanos()));
     }
-    if (!entry.needsRestart()) {
-      // A failing disk stays invisible for a while, so an unobserved fault may have hit any broker.
-      entry.nodes().stream().filter(brokers::contains).forEach(nodes::add);
+    return faults.stream();
+  }
+
+  /** Returns the nodes of a disturbance that a line is about; none if it is about others. */
+  private static List<String> hit(Entry line, ObservedFault fault, Map<String, Set<String>> names) {
+    List<String> nodes = fault.record().nodes();
+    if (!namesAny(line, names) || line.nodes().contains(fault.group())) {
+      return nodes;
     }
-    boolean restarted = effect.stream().anyMatch(fault -> fault.traits().has(Trait.ENDS_PROCESS));
-    return new FaultRecord(
-        entry.fault(),
-        entry.traits(),
-        FaultTarget.TOLD,
-        nodes.isEmpty() ? entry.nodes() : List.copyOf(nodes),
-        Map.of(),
-        Math.max(1, start),
-        end,
-        restarted || !entry.needsRestart(),
-        evidence);
+    List<String> members = fault.before().of(fault.group()).stream().map(Broker::name).toList();
+    List<String> named = nodes.stream().filter(line.nodes()::contains).toList();
+    if (named.isEmpty() || !members.containsAll(named)) {
+      return named.isEmpty() ? named : nodes; // nobody knows whose place a new broker took
+    }
+    return nodes.stream().filter(node -> named.contains(node) || !members.contains(node)).toList();
+  }
+
+  /** Returns whether a line names a group or a broker that is known; the name of a pod is not. */
+  private static boolean namesAny(Entry line, Map<String, Set<String>> names) {
+    return line.nodes().stream()
+        .anyMatch(
+            name ->
+                names.containsKey(name)
+                    || names.values().stream().anyMatch(group -> group.contains(name)));
   }
 }

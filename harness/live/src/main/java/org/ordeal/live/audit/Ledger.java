@@ -118,7 +118,8 @@ record Ledger(
 
   private Stream<Operation> operations() throws IOException {
     if (!finished()) {
-      return stream(HistoryMerge.open(List.of(run.node("c0")), Collections.emptyIterator()));
+      return stream(
+          HistoryMerge.open(List.of(run.node(AuditClient.NAME)), Collections.emptyIterator()));
     }
     OperationStream history = HistorySource.of(run.history()).open();
     return stream(history)

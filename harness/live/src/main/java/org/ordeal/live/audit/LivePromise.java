@@ -4,23 +4,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
+import org.ordeal.live.audit.ClusterSnapshot.Answer;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
@@ -28,150 +23,107 @@ import org.ordeal.model.run.Promise;
 import org.ordeal.verdict.promise.Promises;
 
 /**
- * The promise of a live cluster, read from the configuration of its brokers. Where groups or
- * brokers differ, the weakest counts.
+ * The promise of a live cluster at one look, read from the configuration of its brokers.
  *
  * @param masters every broker that may acknowledge messages, weakest flush mode first
- * @param groups the names of the brokers, by group
- * @param names {@code groups} plus the names of brokers that joined later
  */
-record LivePromise(
-    List<Master> masters, Map<String, List<String>> groups, Map<String, List<String>> names) {
-
-  /** An audit speaks to a cluster as to Apache's, and holds it to Apache's promises. */
-  static final SystemTraits SYSTEM = SystemTraits.apache("a running RocketMQ cluster", "");
+record LivePromise(ClusterSnapshot look, List<Master> masters) {
 
   /** Apache's default of {@code fileReservedTime}, in hours. */
-  static final int RESERVED_HOURS = 72;
-
-  LivePromise {
-    masters = List.copyOf(masters);
-    groups = Map.copyOf(groups);
-    names = Map.copyOf(names);
-    assert !masters.isEmpty();
-  }
+  private static final int RESERVED_HOURS = 72;
 
   /** The configuration of a broker, which promises something for the messages of its group. */
   record Master(String group, Configuration configuration) {}
 
-  /**
-   * Reads the promise from the brokers' settings.
-   *
-   * @param look at a cluster that is whole
-   * @param controllers configuration of the controllers, empty where there are none
-   */
-  static LivePromise of(ClusterSnapshot look, Properties controllers) {
+  /** Reads the promise; where no master of a group answers, its slaves stand in. */
+  static LivePromise of(ClusterSnapshot look) {
     List<Master> masters = new ArrayList<>();
-    List<Master> slaves = new ArrayList<>();
-    Map<String, List<String>> groups = new LinkedHashMap<>();
-    for (ClusterSnapshot.Broker broker : look.brokers()) {
-      ClusterSnapshot.Answer answer = broker.answer();
-      if (answer == null) {
-        continue;
+    for (String group : look.groups()) {
+      List<Map<String, String>> told =
+          look.of(group).stream().flatMap(Broker::answered).map(Answer::properties).toList();
+      Topology topology = Configuration.topologyOf(told, look.of(group).size() == 1);
+      List<Configuration> brokers = new ArrayList<>();
+      for (Map<String, String> settings : told) {
+        if (topology == Topology.SYNC_MASTER) {
+          settings.putIfAbsent("inSyncReplicas", "2"); // 4.9 has no such key, and always waits.
+        }
+        brokers.add(Configuration.of(topology, settings));
       }
-      groups.computeIfAbsent(broker.group(), any -> new ArrayList<>()).add(broker.name());
-      Map<String, String> settings = new TreeMap<>(strings(controllers));
-      settings.putAll(strings(answer.settings()));
-      Topology topology = topology(look.of(broker.group()));
-      if (topology == Topology.SYNC_MASTER) {
-        settings.putIfAbsent("inSyncReplicas", "2"); // 4.9 has no such key, and always waits.
-      }
-      Configuration configuration = Configuration.of(topology, settings);
-      (configuration.mayLead() ? masters : slaves).add(new Master(broker.group(), configuration));
-    }
-    if (masters.isEmpty()) {
-      masters.addAll(slaves); // none answers
+      brokers.stream()
+          .filter(broker -> broker.mayLead() || brokers.stream().noneMatch(Configuration::mayLead))
+          .forEach(broker -> masters.add(new Master(group, broker)));
     }
     masters.sort(Comparator.comparing(master -> master.configuration().sync()));
-    return new LivePromise(masters, groups, groups);
+    return new LivePromise(look, List.copyOf(masters));
   }
 
-  /** Returns the same promise for groups whose brokers have had these names too. */
-  LivePromise withNames(Map<String, List<String>> later) {
-    Map<String, List<String>> all = new TreeMap<>(names);
-    later.forEach(
-        (group, brokers) ->
-            all.merge(
-                group,
-                brokers,
-                (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList()));
-    return new LivePromise(masters, groups, all);
+  Stream<Configuration> of(String group) {
+    return masters.stream().filter(one -> one.group().equals(group)).map(Master::configuration);
   }
 
-  private static Topology topology(List<ClusterSnapshot.Broker> group) {
-    return Configuration.topologyOf(
-        group.stream()
-            .map(ClusterSnapshot.Broker::answer)
-            .filter(Objects::nonNull)
-            .map(answer -> strings(answer.settings()))
-            .toList(),
-        group.size() == 1);
-  }
-
-  private static Map<String, String> strings(Properties properties) {
-    return properties.stringPropertyNames().stream()
-        .collect(Collectors.toMap(name -> name, properties::getProperty));
-  }
-
-  /** Returns how long each group keeps messages: the least {@code fileReservedTime} of a master. */
-  Map<String, Duration> reservedByGroup() {
-    Map<String, Duration> reserved = new TreeMap<>();
-    for (Master master : masters) {
-      reserved.merge(
-          master.group(),
-          Duration.ofHours(master.configuration().number("fileReservedTime", RESERVED_HOURS)),
-          BinaryOperator.minBy(Comparator.naturalOrder()));
-    }
-    return reserved;
-  }
-
-  /** Returns how long all groups keep messages. */
-  Duration reserved() {
-    return Collections.min(reservedByGroup().values());
-  }
-
-  /**
-   * Returns the longest time for which a master that a fault hit leaves a message unsynced, if that
-   * is unusually long.
-   */
-  Optional<Duration> longerFlushInterval(FaultRecord fault) {
-    return masters.stream()
-        .filter(master -> !hitting(master.group(), List.of(fault)).isEmpty())
-        .flatMap(master -> SYSTEM.longerFlushInterval(master.configuration()).stream())
-        .max(Comparator.naturalOrder());
-  }
-
-  /** Returns the configuration that decides what is promised, for documents. */
+  /** Returns the configuration that documents name. */
   Configuration weakest() {
     return masters.getFirst().configuration();
   }
 
+  /** Returns the traits of the system that the brokers say they are. */
+  SystemTraits system() {
+    List<SystemTraits> told =
+        look.brokers().stream().flatMap(Broker::answered).map(Answer::system).distinct().toList();
+    if (told.size() == 1) {
+      return told.getFirst();
+    }
+    return told.stream().allMatch(one -> one.lineage() == SystemTraits.Lineage.APACHE)
+        ? SystemTraits.apache("a running cluster of several releases of Apache RocketMQ", "")
+        : SystemTraits.undeclared("a running cluster of several kinds of broker");
+  }
+
+  /** Returns the least {@code fileReservedTime} of a group's masters; of all, if it has none. */
+  Duration reserved(String group) {
+    return reserved(of(group)).orElseGet(this::reserved);
+  }
+
+  /** Returns how long all groups keep messages. */
+  Duration reserved() {
+    return reserved(masters.stream().map(Master::configuration)).orElseThrow();
+  }
+
+  private static Optional<Duration> reserved(Stream<Configuration> masters) {
+    return masters
+        .map(master -> Duration.ofHours(master.number("fileReservedTime", RESERVED_HOURS)))
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Returns how long a master of a group leaves a message unsynced, if that is unusually long. */
+  Optional<Duration> longerFlushInterval(String group) {
+    return of(group)
+        .flatMap(master -> system().longerFlushInterval(master).stream())
+        .max(Comparator.naturalOrder());
+  }
+
   /**
-   * Returns the promise under what happened to the cluster: a fault may cost messages where the
-   * configuration of a group that it hit says so.
+   * Returns the promise under what happened. A fault may cost messages if the settings that its
+   * group had just before it say so; this look counts only while nothing has happened.
    *
    * @param faults in order of their beginning
    */
-  Promise under(List<FaultRecord> faults) {
+  Promise under(List<ObservedFault> faults) {
+    Promise said = Promises.documented(weakest(), new Schedule(0, 0, List.of()), List.of());
     Set<Integer> losesTo = new TreeSet<>();
-    List<Promise> promises = new ArrayList<>();
-    for (Master master : masters) {
-      List<Integer> hitting = hitting(master.group(), faults);
-      Promise promise = promise(master, hitting.stream().map(faults::get).toList());
-      promise.losesTo().forEach(position -> losesTo.add(hitting.get(position)));
-      promises.add(promise);
+    for (int number = 0; number < faults.size(); number++) {
+      String group = faults.get(number).group();
+      List<ObservedFault> own = faults.stream().filter(one -> one.group().equals(group)).toList();
+      for (Configuration master : of(faults.get(number).before()).of(group).toList()) {
+        Promise promise = promise(master, own);
+        if (promise.losesTo().contains(own.indexOf(faults.get(number)))) {
+          losesTo.add(number);
+          said = promise;
+        } else if (losesTo.isEmpty() && promise.keeps()) {
+          said = promise;
+        }
+      }
     }
-    return promises.stream()
-        .filter(promise -> !promise.keeps())
-        .max(Comparator.comparingInt(promise -> promise.losesTo().size()))
-        .map(weakest -> new Promise(false, false, losesTo, weakest.sentence()))
-        .orElseGet(
-            () ->
-                promises.get(
-                    masters.indexOf(
-                        Collections.max(
-                            masters,
-                            Comparator.comparingInt(m -> hitting(m.group(), faults).size())))));
+    return new Promise(losesTo.isEmpty(), false, losesTo, said.sentence());
   }
 
   /** Returns until when a promise lets faults cost messages, in nanoseconds; 0 for never. */
@@ -185,48 +137,40 @@ record LivePromise(
         .orElse(0);
   }
 
-  /** Returns the positions of the faults that may have hit a group. */
-  List<Integer> hitting(String name, List<FaultRecord> faults) {
-    List<String> others =
-        names.values().stream()
-            .flatMap(List::stream)
-            .filter(broker -> !names.getOrDefault(name, List.of()).contains(broker))
-            .toList();
-    return IntStream.range(0, faults.size())
-        .filter(i -> faults.get(i).nodes().isEmpty() || !others.containsAll(faults.get(i).nodes()))
-        .boxed()
-        .toList();
-  }
-
-  private Promise promise(Master master, List<FaultRecord> faults) {
-    // The table of promises knows nodes by the names that the harness would give them.
-    Map<String, String> plain = new LinkedHashMap<>();
-    groups
-        .getOrDefault(master.group(), List.of())
-        .forEach(broker -> plain.put(broker, NodeKind.BROKER.node(plain.size())));
+  /** Asks the table of promises, which knows brokers by their places in the group. */
+  private static Promise promise(Configuration master, List<ObservedFault> faults) {
+    List<String> places = new ArrayList<>();
     List<Schedule.Entry> entries = new ArrayList<>();
-    for (FaultRecord fault : faults) {
-      Long end = fault.endNanos();
-      // A broker that came back under another name is among the nodes by its first one too.
-      boolean known =
-          fault.nodes().stream().anyMatch(plain::containsKey)
-              && fault.nodes().stream()
-                  .allMatch(
-                      node -> names.values().stream().anyMatch(group -> group.contains(node)));
+    for (ObservedFault fault : faults) {
+      List<String> members = fault.before().of(fault.group()).stream().map(Broker::name).toList();
+      // A broker that came back under another name has the place of the one that is gone.
+      for (String member : members.stream().filter(name -> !places.contains(name)).toList()) {
+        places.stream()
+            .filter(name -> !members.contains(name))
+            .findFirst()
+            .ifPresentOrElse(
+                gone -> Collections.replaceAll(places, gone, member), () -> places.add(member));
+      }
+      FaultRecord record = fault.record();
+      Long end = record.endNanos();
       entries.add(
           new Schedule.Entry(
-                  fault.startNanos() / 1_000_000,
-                  end == null ? 0 : (end - fault.startNanos()) / 1_000_000,
-                  fault.fault(),
-                  fault.target(),
-                  // A node with an unknown name may be any of the brokers.
-                  known
-                      ? fault.nodes().stream().filter(plain::containsKey).map(plain::get).toList()
-                      : List.of(),
-                  fault.attributes())
-              .declaring(fault.traits()));
+                  record.startNanos() / 1_000_000,
+                  end == null ? 0 : (end - record.startNanos()) / 1_000_000,
+                  record.fault(),
+                  record.target(),
+                  named(places, record.nodes()),
+                  Map.of())
+              .declaring(record.traits()));
     }
-    return Promises.documented(
-        master.configuration(), new Schedule(0, 0, entries), List.of(List.copyOf(plain.values())));
+    return Promises.documented(master, new Schedule(0, 0, entries), List.of(named(places, places)));
+  }
+
+  private static List<String> named(List<String> places, List<String> nodes) {
+    return nodes.stream()
+        .filter(places::contains)
+        .map(places::indexOf)
+        .map(NodeKind.BROKER::node)
+        .toList();
   }
 }

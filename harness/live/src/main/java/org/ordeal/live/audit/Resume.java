@@ -10,7 +10,8 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.AuditInfo;
@@ -38,7 +40,6 @@ import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
-import org.ordeal.workloads.control.ServingNode;
 
 /**
  * Reads the messages of an audit back, at any later time and from any cluster that ought to have
@@ -51,9 +52,6 @@ public final class Resume {
 
   private static final String PROMISE =
       "What was acknowledged can be read for as long as brokers keep messages (fileReservedTime).";
-
-  /** Node name of the client, as in an audit. */
-  private static final String CLIENT = "c0";
 
   /** The queue is arbitrary: the check looks for the messages of the audit and for no others. */
   private static final int PROBE_QUEUE = 0;
@@ -73,9 +71,6 @@ public final class Resume {
 
   /** Number of passes over the ledger; merging a history needs several. */
   private final List<Stream<Operation>> opened = new ArrayList<>();
-
-  /** Groups that have the topic now. */
-  private final Set<String> routed = new TreeSet<>();
 
   /** Time by which this clock is behind that of the audit, so that what is read comes later. */
   private long aheadNanos;
@@ -101,23 +96,22 @@ public final class Resume {
    * @throws EnvironmentException where no broker answers
    */
   RunOutcome execute() throws InterruptedException {
-    ClusterSnapshot look = awaitWhole();
-    LivePromise now = LivePromise.of(look, new Properties());
+    String topic = Objects.requireNonNullElse(request.load().topic(), ledger.audit().topic());
+    ClusterSnapshot look = awaitWhole(topic);
+    LivePromise now = LivePromise.of(look);
     RunDirectory run = RunDirectory.create(request.store(), "audit");
-    String named = request.load().topic();
-    String topic = named == null ? ledger.audit().topic() : named;
     progress.say(
         "reading the topic %s of the cluster %s for the messages of %s"
             .formatted(topic, cluster.name(), ledger.run().path()));
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
       // Not NOT_DRAINED: a message that the ledger has and the cluster lacks is still lost.
       ledger.incomplete().ifPresent(told -> doubts.add(new Doubt(Doubt.Kind.HARNESS, told)));
-      run.write(info(topic));
+      run.write(info(topic, now));
       aheadNanos = Math.max(0, ledger.lastNanos() + 1 - sinceStart());
       long start = sinceStart();
       try {
         context.interruption().runBy(Thread.currentThread());
-        drain(run.node(CLIENT), look, topic);
+        drain(run.node(AuditClient.NAME), look, topic);
       } catch (InterruptedException ended) {
         notRead("The reading was interrupted.");
       }
@@ -129,7 +123,7 @@ public final class Resume {
       return RunResults.of(run, progress)
           .conclude(
               new HistoryFile(
-                  List.of(run.node(CLIENT)),
+                  List.of(run.node(AuditClient.NAME)),
                   () -> sendsAnd(after),
                   Phases.of(List.of(), start),
                   start,
@@ -157,11 +151,10 @@ public final class Resume {
   }
 
   /** Waits until the cluster is whole; after a time-out, continues with the brokers that answer. */
-  private ClusterSnapshot awaitWhole() throws InterruptedException {
-    Duration recovery = request.load().recovery();
-    Duration bound = recovery.compareTo(WHOLE_BOUND) < 0 ? recovery : WHOLE_BOUND;
-    ClusterSnapshot look = context.awaitWhole(bound);
-    if (look.brokers().stream().noneMatch(ClusterSnapshot.Broker::answers)) {
+  private ClusterSnapshot awaitWhole(String topic) throws InterruptedException {
+    Duration bound = Collections.min(List.of(request.load().recovery(), WHOLE_BOUND));
+    ClusterSnapshot look = context.awaitWhole(topic, bound);
+    if (look.brokers().stream().noneMatch(Broker::answers)) {
       throw new EnvironmentException(
           "No broker of the cluster %s answers. %s"
               .formatted(cluster.name(), String.join(" ", look.problems())));
@@ -172,37 +165,39 @@ public final class Resume {
   private void drain(Path directory, ClusterSnapshot look, String topic)
       throws IOException, InterruptedException {
     progress.phase("drain");
-    Map<String, Integer> queues = cluster.storedQueues(topic);
-    routed.addAll(queues.keySet());
-    if (queues.isEmpty()) {
+    List<Broker> sources =
+        look.brokers().stream()
+            // Consumers read from the master, if there is one.
+            .filter(
+                broker ->
+                    look.leader(broker.group()).isPresent() ? broker.leads() : broker.serves())
+            .filter(broker -> queues(broker) > 0)
+            .toList();
+    if (sources.isEmpty()) {
       notRead(
           "The cluster %s has no topic %s: it was deleted, or this is another cluster."
               .formatted(cluster.name(), topic));
       return;
     }
     String group =
-        request.load().group() == null ? ledger.audit().consumerGroup() : request.load().group();
-    cluster.createGroup(
-        group, routed.stream().filter(name -> look.leader(name).isPresent()).toList());
-    ClusterAccess access =
-        new ClusterAccess(
-            request.target().tls(), request.target().credentials(), group, topic, PROBE_QUEUE);
+        Objects.requireNonNullElse(request.load().group(), ledger.audit().consumerGroup());
+    ClusterAccess access = request.target().access(group, topic, PROBE_QUEUE);
     long originNanos = context.clock().originNanos() + context.clock().nanos() - sinceStart();
     try (AuditClient client =
         context.clients().open(directory, access, AuditClient.PROCESSES, originNanos)) {
-      for (Map.Entry<String, Integer> there : queues.entrySet()) {
-        List<String> one = List.of(there.getKey());
-        List<ServingNode> nodes = look.consumed(there.getKey());
-        if (!nodes.isEmpty()) {
-          // What was not read is in the history: only the check knows whether it matters.
-          Reply.Drained _ =
-              client.drain(
-                  new Layout(List.of(topic), one, there.getValue()),
-                  nodes,
-                  request.load().recovery());
+      for (Broker source : sources) {
+        if (source.leads()) {
+          cluster.createGroup(source, group);
         }
+        Layout layout = new Layout(List.of(topic), List.of(source.group()), queues(source));
+        // What was not read is in the history: only the check knows whether it matters.
+        Reply.Drained _ = client.drain(layout, List.of(source.node()), request.load().recovery());
       }
     }
+  }
+
+  private static int queues(Broker broker) {
+    return broker.ends().map(List::size).orElse(0);
   }
 
   /** Returns the time since the start of the audit, in nanoseconds. */
@@ -224,17 +219,19 @@ public final class Resume {
     List<Operation> absences = new ArrayList<>();
     Map<String, AuditInfo.Group> members = copy ? Map.of() : ledger.audit().groups();
     boolean another = look.groups().stream().noneMatch(members::containsKey);
-    Set<String> groups = new TreeSet<>(another ? look.groups() : members.keySet());
-    routed.stream().filter(look.groups()::contains).forEach(groups::add);
+    Set<String> groups = new TreeSet<>(another ? Set.of() : members.keySet());
+    groups.addAll(look.groups());
     Set<String> expected = another ? Set.of() : ledger.groupsWithSends();
     groups.forEach(
         group -> {
-          long answering = look.of(group).stream().filter(ClusterSnapshot.Broker::answers).count();
+          long answering = look.of(group).stream().filter(Broker::answers).count();
           AuditInfo.Group then = members.get(group);
           int brokers = then == null ? 0 : then.brokers().size();
           List<String> problems = new ArrayList<>(look.problems(List.of(group)));
-          if (expected.contains(group) && !routed.contains(group)) {
-            problems.add("It has no topic %s.".formatted(topic));
+          Optional<List<Long>> ends = look.leader(group).flatMap(Broker::ends);
+          if (problems.isEmpty()
+              && ends.map(told -> told.isEmpty() && expected.contains(group)).orElse(true)) {
+            problems.add("It has no topic %s, or does not tell.".formatted(topic));
           }
           if (answering < brokers || !problems.isEmpty()) {
             String why =
@@ -263,7 +260,7 @@ public final class Resume {
   /** Returns the event that says which messages of an audited group may have expired. */
   private Operation expiry(String group, AuditInfo.Group then, LivePromise present) {
     // If the group no longer exists, its messages may be in any other.
-    Duration kept = present.reservedByGroup().getOrDefault(group, present.reserved());
+    Duration kept = present.reserved(group);
     Duration reserved = Collections.min(List.of(kept, Duration.ofHours(then.reservedHours())));
     long now = sinceStart();
     return new MessagesExpired(now - reserved.toNanos(), ledger.audit().sentTopic() + "-" + group)
@@ -281,7 +278,7 @@ public final class Resume {
   }
 
   /** Returns the description of the audit, adapted to this reading. */
-  private RunInfo info(String topic) {
+  private RunInfo info(String topic, LivePromise now) {
     RunInfo then = ledger.info();
     AuditInfo audit = ledger.audit();
     return new RunInfo(
@@ -290,7 +287,7 @@ public final class Resume {
             .withSystem(AuditDescription.system(cluster.name()))
             .withRequirement(Requirement.DOCUMENTED),
         "",
-        then.traits(),
+        now.system(),
         then.setup(),
         RunInfo.Criteria.of(promise(), List.of(LedgerCheck.NAME)),
         new AuditInfo(

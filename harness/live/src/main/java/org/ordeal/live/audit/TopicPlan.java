@@ -8,11 +8,13 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.clock.RunClock;
-import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
 
 /**
@@ -29,32 +31,30 @@ record TopicPlan(Layout layout, String group) {
 
   private static final int QUEUES = 5;
 
-  /** Apache's brokers register a new topic at once, or at the latest every 30 s. */
-  private static final Duration ROUTE_BOUND = Duration.ofSeconds(60);
-
-  /** Apache's slaves ask for topics every 10 s, and those of a fixed master every 60 s. */
-  private static final Duration REPLICAS_BOUND = Duration.ofSeconds(75);
+  /** Brokers register a topic within 30 s, and slaves of a fixed master ask for it every 60 s. */
+  private static final Duration KNOWN_BOUND = Duration.ofSeconds(75);
 
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+  /** Returns the topic that the user named, or else a new name. */
+  static String topic(AuditRequest.Load load, RunClock clock) {
+    String fresh = "ordeal-audit-" + STAMP.format(Instant.ofEpochMilli(clock.startMillis()));
+    return Objects.requireNonNullElse(load.topic(), fresh);
+  }
+
   /**
-   * Creates what is missing, and waits until every broker knows it.
+   * Creates what is missing.
    *
    * @param look at the cluster, which is whole
    * @throws UsageException where the topic that the user named cannot be used
    * @throws EnvironmentException where the cluster refuses
    */
-  static TopicPlan prepare(
-      LiveCluster cluster, ClusterSnapshot look, AuditRequest.Load load, RunClock clock)
+  static TopicPlan prepare(AuditContext context, ClusterSnapshot look, AuditRequest.Load load)
       throws InterruptedException {
-    String named = load.topic();
-    String topic =
-        named == null
-            ? "ordeal-audit-" + STAMP.format(Instant.ofEpochMilli(clock.startMillis()))
-            : named;
-    String wanted = load.group();
-    String group = wanted == null ? GROUP : wanted;
+    LiveCluster cluster = context.cluster();
+    String topic = topic(load, context.clock());
+    String group = Objects.requireNonNullElse(load.group(), GROUP);
     List<String> writable = look.writableGroups();
     if (writable.isEmpty()) {
       throw new EnvironmentException(
@@ -62,12 +62,11 @@ record TopicPlan(Layout layout, String group) {
               .formatted(cluster.name()));
     }
     try {
-      Map<String, Integer> queues = cluster.queues(topic);
+      Map<String, Integer> queues = cluster.routes(topic);
       if (queues.isEmpty()) {
-        // First: a replica that has copied the topic has then copied the group too.
-        cluster.createGroup(group, writable);
-        cluster.createTopic(topic, QUEUES, writable);
-        queues = awaitTopic(cluster, writable, topic, clock);
+        TopicPlan fresh = new TopicPlan(new Layout(List.of(topic), writable, QUEUES - 1), group);
+        fresh.create(context, look, writable);
+        return fresh;
       } else if (!look.groups().containsAll(queues.keySet())) {
         throw new UsageException(
             "The topic %s is on %s, and the cluster %s has only %s. An audit writes to no other cluster: name another topic, or none."
@@ -76,7 +75,9 @@ record TopicPlan(Layout layout, String group) {
                     String.join(", ", queues.keySet()),
                     cluster.name(),
                     String.join(", ", look.groups())));
-      } else if (cluster.messages(topic, cluster.storedQueues(topic)) > 0) {
+      } else if (look.brokers().stream()
+          .flatMap(broker -> broker.ends().orElseThrow().stream())
+          .anyMatch(end -> end > 0)) {
         throw new UsageException(
             "The topic %s has messages already, or has had some: it is in use, and an audit must know each message in it. Name a new one, or none."
                 .formatted(topic));
@@ -88,7 +89,9 @@ record TopicPlan(Layout layout, String group) {
             "The topic %s is only on read-only groups (%s): name another, or none."
                 .formatted(topic, String.join(", ", queues.keySet())));
       }
-      cluster.createGroup(group, open.keySet());
+      for (String name : open.keySet()) {
+        cluster.createGroup(look.leader(name).orElseThrow(), group);
+      }
       return new TopicPlan(layout(topic, open), group);
     } catch (IOException refused) {
       throw new EnvironmentException(
@@ -108,34 +111,46 @@ record TopicPlan(Layout layout, String group) {
     return new Layout(List.of(topic), List.copyOf(new TreeMap<>(queues).keySet()), fewest - 1);
   }
 
-  /**
-   * Waits until the topic is routed and, within a bound, until every broker knows it: a topic that
-   * only a master knows is lost with that master, which would not happen to an older topic.
-   */
-  private static Map<String, Integer> awaitTopic(
-      LiveCluster cluster, List<String> groups, String topic, RunClock clock)
-      throws IOException, InterruptedException {
-    Map<String, Integer> queues =
-        clock.poll(
-            ROUTE_BOUND,
-            () -> cluster.queues(topic),
-            routed -> routed.keySet().containsAll(groups));
-    if (!queues.keySet().containsAll(groups)) {
-      throw new IOException(
-          "The topic %s was created, and after %d s the NameServers know it in %s only."
-              .formatted(topic, ROUTE_BOUND.toSeconds(), queues.keySet()));
-    }
-    clock.poll(REPLICAS_BOUND, () -> cluster.unawareOf(topic, groups), List::isEmpty);
-    return queues;
+  String topic() {
+    return layout.topics().getFirst();
   }
 
-  /** Returns the access of a client that uses these names and no others. */
-  ClusterAccess access(AuditRequest.Target target) {
-    return new ClusterAccess(
-        target.tls(),
-        target.credentials(),
-        group,
-        layout.topics().getFirst(),
-        layout.queuesPerGroup());
+  /** Returns whether a broker said that it lacks the topic, or some of its queues. */
+  boolean isLackedBy(Broker broker) {
+    return broker.ends().filter(ends -> ends.size() <= layout.queuesPerGroup()).isPresent();
+  }
+
+  /**
+   * Creates both names on the masters of some groups. Waits until the topic is routed and, within a
+   * bound, until every broker knows it: a topic that only a master knows is lost with that master.
+   */
+  void create(AuditContext context, ClusterSnapshot look, List<String> groups)
+      throws IOException, InterruptedException {
+    LiveCluster cluster = context.cluster();
+    for (String name : groups) {
+      Broker master = look.leader(name).orElseThrow();
+      // First: a replica that has copied the topic has then copied the group too.
+      cluster.createGroup(master, group);
+      cluster.createTopic(master, topic(), layout.queuesPerGroup() + 1);
+    }
+    Set<String> routed =
+        context
+            .clock()
+            .poll(
+                KNOWN_BOUND, () -> cluster.routes(topic()).keySet(), in -> in.containsAll(groups));
+    if (!routed.containsAll(groups)) {
+      throw new IOException(
+          "The topic %s was created, and after %d s the NameServers know it in %s only."
+              .formatted(topic(), KNOWN_BOUND.toSeconds(), routed));
+    }
+    context
+        .clock()
+        .poll(
+            KNOWN_BOUND,
+            () -> cluster.look(topic()),
+            now ->
+                groups.stream()
+                    .flatMap(name -> now.of(name).stream())
+                    .allMatch(one -> one.ends().isPresent() && !isLackedBy(one)));
   }
 }

@@ -108,7 +108,7 @@ abstract class AuditFixture {
 
   RunOutcome audit(Runnable beforeTheDrain, AuditRequest request) throws Exception {
     cluster.beforeTheDrain = beforeTheDrain;
-    return new Audit(request, context()).execute();
+    return Audit.of(request, context()).execute();
   }
 
   Results resume(RunDirectory ledger) throws Exception {
@@ -121,7 +121,7 @@ abstract class AuditFixture {
     return new AuditContext(
         cluster,
         (directory, access, processes, origin) ->
-            new FakeAuditClient(cluster, directory, processes, origin),
+            new FakeAuditClient(cluster, directory, processes, origin).client(),
         FaultCatalogue.ofClassPath().traits(),
         Progress.silent(),
         new Interruption(),

@@ -8,14 +8,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.verdict.Judge;
 
 /** Tests every verdict of an audit. */
 class AuditTest extends AuditFixture {
@@ -52,9 +63,10 @@ class AuditTest extends AuditFixture {
 
   @Test
   void shouldWaitUntilTheSlavesHaveCopiedGroupAndTopic() throws Exception {
-    cluster.lateAnswers = 2;
+    cluster.lateAnswers = 20;
     audit();
-    assertThat(cluster.setUp).startsWith("group", "topic", "ask", "ask", "ask");
+    assertThat(cluster.setUp).containsExactly("group", "topic");
+    assertThat(cluster.lateAnswers).isZero();
   }
 
   @Test
@@ -122,15 +134,112 @@ class AuditTest extends AuditFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"latency for=0s namesrv-0, true", "latency for=0s b1, false"})
-  void shouldTakeALineForATestOnlyIfItMayMeanTheBrokers(String line, boolean untested)
+  @CsvSource({"latency, false, UNKNOWN", "slow-fsync b1, false, UNKNOWN", "latency b0, true, PASS"})
+  void shouldNotCountALineOfWhichNothingWasSeen(String line, boolean restart, Verdict verdict)
       throws Exception {
+    if (restart) {
+      cluster.events.add(Event.RESTART);
+    }
     Path log = store.resolve("faults.log");
     Results results =
         judge(audit(() -> write(log, now() + " " + line + "\n"), request(Duration.ZERO, log)));
-    assertThat(results.reason().contains("Nothing happened"))
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
+    assertThat(results.faults()).hasSize(restart ? 1 : 0);
+    assertThat(results.notes()).extracting(Note::kind).containsExactly(Note.Kind.UNSEEN_FAULT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TOPIC_FORGOTTEN STORE_LOST NEW_NAME, true,  FAIL",
+    "TOPIC_FORGOTTEN STORE_LOST,          true,  FAIL",
+    "STORE_LOST NEW_NAME,                 true,  FAIL",
+    "TOPIC_FORGOTTEN,                     true,  UNKNOWN",
+    "TOPIC_FORGOTTEN STORE_LOST,          false, UNKNOWN",
+    "TOPIC_DELETED NEW_NAME,              true,  UNKNOWN",
+    "NEW_NAME,                            true,  PASS",
+  })
+  void shouldCountWhatAReplacedBrokerLost(String events, boolean mayCreate, Verdict verdict)
+      throws Exception {
+    singleBroker();
+    cluster.mayCreate = mayCreate;
+    Stream.of(events.split(" ")).map(Event::valueOf).forEach(cluster.events::add);
+    RunOutcome outcome = audit(() -> {});
+    Results results = judge(outcome);
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
+    assertThat(results.messages().lost())
         .as(results.reason())
-        .isEqualTo(untested);
+        .isEqualTo(verdict == Verdict.FAIL ? 90 : 0);
+    if (verdict == Verdict.FAIL) {
+      assertThat(resume(outcome.directory()).messages().lost()).isEqualTo(90);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SYNC_FLUSH, ASYNC_FLUSH, PASS", "ASYNC_FLUSH, SYNC_FLUSH, FAIL"})
+  void shouldReadThePromiseAgainAfterEachFault(String first, String second, Verdict verdict)
+      throws Exception {
+    singleBroker();
+    Path log = Files.createFile(store.resolve("faults.log"));
+    cluster.settings.setProperty("flushDiskType", first);
+    cluster.atLook.put(3, () -> cluster.settings.setProperty("flushDiskType", second));
+    cluster.atLook.put(
+        8,
+        () -> {
+          cluster.restarts++;
+          cluster.log.values().forEach(List::removeLast);
+          write(log, now() + " power-loss\n");
+        });
+    Results results = judge(audit(() -> {}, request(Duration.ofSeconds(5), log)));
+    assertThat(results.faults())
+        .extracting(FaultRecord::fault)
+        .containsExactly("restart", "power-loss");
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
+    assertThat(results.notes())
+        .extracting(Note::sentence)
+        .containsExactly("During the audit, g0 changed to flushDiskType=%s.".formatted(second));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ordealNode, n0, REFERENCE, ''",
+    "brokerVersionDesc, V4_9_7, APACHE, 4.9.7",
+    "brokerVersionDesc, <b>, UNDECLARED, ''"
+  })
+  void shouldTakeTheTraitsOfTheSystemFromItsBrokers(
+      String figure, String value, SystemTraits.Lineage lineage, String release) throws Exception {
+    cluster.figures = Map.of(figure, value);
+    SystemTraits traits = audit(() -> {}).directory().info().traits();
+    assertThat(traits.lineage()).isEqualTo(lineage);
+    assertThat(traits.release()).isEqualTo(release);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldNotPassAStoredAuditByALineOfWhichNothingWasSeen(boolean loses) throws Exception {
+    cluster.events.add(Event.RESTART);
+    RunDirectory run = (loses ? auditALossAtAPowerLossOf(0) : audit(() -> {})).directory();
+    assertThat(run.readResults().verdict()).isEqualTo(Verdict.PASS);
+    FaultRecord seen = run.readResults().faults().getFirst();
+    FaultRecord told =
+        new FaultRecord(
+            seen.fault(),
+            seen.traits(),
+            FaultTarget.TOLD,
+            seen.nodes(),
+            Map.of(),
+            seen.startNanos(),
+            seen.endNanos(),
+            true,
+            List.of(new FaultRecord.Evidence(seen.startNanos(), "", "told by the log of faults")));
+    run.write(RunEvidence.of(List.of(told), List.of()));
+    assertThat(Judge.of(run).judge(CheckBudget.standard()).verdict()).isNotEqualTo(Verdict.PASS);
+  }
+
+  private void singleBroker() {
+    cluster.size = 1;
+    cluster.victim = 0;
+    cluster.settings.setProperty("enableDLegerCommitLog", "false");
+    cluster.events.add(Event.RESTART);
   }
 
   @ParameterizedTest
@@ -145,7 +254,14 @@ class AuditTest extends AuditFixture {
 
   /** Neither a fault that is only told, nor one that ended no broker, excuses anything. */
   @ParameterizedTest
-  @CsvSource({"latency", "latency for=600s g0", "power-loss", "power-loss g0"})
+  @CsvSource({
+    "latency",
+    "latency for=600s g0",
+    "power-loss",
+    "power-loss g0",
+    "bit-flip",
+    "bit-flip b0 b1 b2"
+  })
   void shouldNotExcuseALossByALineOfWhichNothingWasSeen(String line) throws Exception {
     cluster.settings.setProperty("flushDiskType", "ASYNC_FLUSH");
     Path log = store.resolve("faults.log");

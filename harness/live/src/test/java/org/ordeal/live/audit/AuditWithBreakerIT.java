@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.Note;
 import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.runner.clock.RunClock;
 
 /** Audits whose cluster a real shell command breaks, and which therefore take real time. */
@@ -16,11 +18,12 @@ class AuditWithBreakerIT extends AuditFixture {
 
   @ParameterizedTest
   @CsvSource({"0, false", "3, true"})
-  void shouldNotBelieveTheLogOfACommandThatFailedUnseen(int code, boolean doubted)
+  void shouldNotBelieveTheLogOfACommandAndSayThatItFailed(int code, boolean doubted)
       throws Exception {
-    String command = "date -u +'%FT%T.%3NZ latency for=0s' >$ORDEAL_FAULT_LOG; exit " + code;
+    String command = "date -u +'%FT%T.%3NZ latency' >$ORDEAL_FAULT_LOG; exit " + code;
     Results results = judge(audit(() -> {}, request("empty", command)));
-    assertThat(results.faults()).hasSize(1);
+    assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(results.notes()).extracting(Note::kind).containsExactly(Note.Kind.UNSEEN_FAULT);
     assertThat(results.reason().contains("ended with exit code"))
         .as(results.reason())
         .isEqualTo(doubted);

@@ -29,10 +29,10 @@ class ClusterSnapshotTest {
   @Test
   void shouldNotTakeABrokerForOneOfTheGroupThatHadItsAddress() {
     Properties settings = new Properties();
-    assertThat(new ClusterSnapshot.Answer(settings, 1).mayBeOf("a")).isTrue();
+    assertThat(new ClusterSnapshot.Answer(settings, Map.of(), null).mayBeOf("a")).isTrue();
     settings.setProperty("brokerName", "b");
-    assertThat(new ClusterSnapshot.Answer(settings, 1).mayBeOf("a")).isFalse();
-    assertThat(new ClusterSnapshot.Answer(settings, 1).mayBeOf("b")).isTrue();
+    assertThat(new ClusterSnapshot.Answer(settings, Map.of(), null).mayBeOf("a")).isFalse();
+    assertThat(new ClusterSnapshot.Answer(settings, Map.of(), null).mayBeOf("b")).isTrue();
   }
 
   @Test

@@ -5,28 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Properties;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultRecord;
 
 class DisturbancesTest {
 
   private static final long SECOND = 1_000_000_000L;
 
-  private final Disturbances watch = new Disturbances();
   private long nanos;
+  private final Disturbances watch = new Disturbances(snapshot("a*1", "b1"), _ -> false, _ -> {});
 
   @Test
   void shouldSeeNothingInAQuietCluster() {
     look("a*1", "b1");
-    look("a*1", "b1");
-    assertThat(watch.disturbances()).isEmpty();
+    assertThat(watch.faults()).isEmpty();
     assertThat(watch.quiet()).isTrue();
   }
 
   @Test
   void shouldSeeARestartThatFellBetweenTwoLooks() {
-    look("a*1", "b1");
     look("a*1", "b2");
     look("a*1", "b2");
     assertThat(only().fault()).isEqualTo("restart");
@@ -37,7 +40,6 @@ class DisturbancesTest {
 
   @Test
   void shouldSeeTheLeadershipMove() {
-    look("a*1", "b1");
     look("a1", "b*1");
     look("a1", "b*1");
     assertThat(only().fault()).isEqualTo("fail-over");
@@ -46,7 +48,6 @@ class DisturbancesTest {
 
   @Test
   void shouldSeeAPodComeBackAtAnotherAddress() {
-    look("a*1", "b1");
     look("a*1", "b-");
     assertThat(watch.quiet()).isFalse();
     look("a*1", "c1");
@@ -58,15 +59,13 @@ class DisturbancesTest {
 
   @Test
   void shouldNotTakeOneLateAnswerForAFault() {
-    look("a*1", "b1");
     look("a*1", "b-");
     look("a*1", "b1");
-    assertThat(watch.disturbances()).isEmpty();
+    assertThat(watch.faults()).isEmpty();
   }
 
   @Test
   void shouldSeeALongSilence() {
-    look("a*1", "b1");
     for (int i = 0; i < 6; i++) {
       look("a*1", "b-");
     }
@@ -74,13 +73,48 @@ class DisturbancesTest {
     assertThat(only().fault()).isEqualTo("outage");
   }
 
+  @Test
+  void shouldSeeAPodThatWasReplacedBetweenTwoLooks() {
+    look("a*1", "c1");
+    assertThat(only().fault()).isEqualTo("restart");
+  }
+
+  @Test
+  void shouldNotTakeAFurtherBrokerForAFault() {
+    look("a*1", "b1", "c1");
+    assertThat(watch.faults()).isEmpty();
+  }
+
+  /** The last look before the fault is at 1 s, and the one that shows it at 2 s. */
+  @ParameterizedTest
+  @CsvSource({
+    "a*2 b1, 1300 1400 1600,           1600",
+    "a*2 b1, 900 1100 1200 1900 2000 2600 3200 3800 4400 5000, 1200",
+    "a*2 b1, 900 2500 2600 3100,       1000",
+    "a*2 b1, 200,                      1000",
+    "a*1 b2, 1300 1400 1600,           1000",
+  })
+  void shouldDateAFaultOfTheMasterByItsLastAcknowledgement(
+      String after, String millis, long start) {
+    look(after.split(" "));
+    look(after.split(" "));
+    NavigableSet<Long> acknowledged = new TreeSet<>();
+    Stream.of(millis.split(" ")).forEach(at -> acknowledged.add(Long.parseLong(at) * 1_000_000));
+    assertThat(watch.faults().getFirst().dated(acknowledged).record().startNanos() / 1_000_000)
+        .isEqualTo(start);
+  }
+
   private FaultRecord only() {
-    assertThat(watch.disturbances()).hasSize(1);
-    return watch.disturbances().getFirst();
+    assertThat(watch.faults()).hasSize(1);
+    return watch.faults().getFirst().record();
+  }
+
+  private void look(String... brokers) {
+    watch.take(snapshot(brokers));
   }
 
   /** One look a second; a broker is its name, a star where it leads, and its process or a dash. */
-  private void look(String... brokers) {
+  private ClusterSnapshot snapshot(String... brokers) {
     nanos += SECOND;
     List<ClusterSnapshot.Broker> all = new ArrayList<>();
     for (String broker : brokers) {
@@ -97,9 +131,12 @@ class DisturbancesTest {
               name + ":10911",
               silent
                   ? null
-                  : new ClusterSnapshot.Answer(settings, broker.charAt(broker.length() - 1)),
+                  : new ClusterSnapshot.Answer(
+                      settings,
+                      Map.of("bootTimestamp", broker.substring(broker.length() - 1)),
+                      null),
               silent ? "refused" : ""));
     }
-    watch.take(new ClusterSnapshot(nanos, Map.of(), all));
+    return new ClusterSnapshot(nanos, Map.of(), all);
   }
 }

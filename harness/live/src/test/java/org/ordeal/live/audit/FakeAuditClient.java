@@ -2,13 +2,13 @@ package org.ordeal.live.audit;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -17,7 +17,7 @@ import org.ordeal.workloads.recorder.Recorder;
  * Sends some messages when it starts and when it is asked for its progress, into the log of a fake
  * cluster.
  */
-final class FakeAuditClient implements AuditClient {
+final class FakeAuditClient {
 
   private static final int SENDS = 30;
 
@@ -28,7 +28,7 @@ final class FakeAuditClient implements AuditClient {
 
   private final Recorder recorder;
   private final RecordedProcess process;
-  private @Nullable Order order;
+  private Request.@Nullable Load order;
   private long acknowledged;
 
   /**
@@ -45,18 +45,30 @@ final class FakeAuditClient implements AuditClient {
     process = recorder.newProcess();
   }
 
-  @Override
-  public void start(Order wanted) {
-    order = wanted;
-    cluster.loaded = true;
-    send();
+  AuditClient client() {
+    return new AuditClient(this::handle, recorder::close);
   }
 
-  @Override
-  public Reply.Progress progress() {
-    Reply.Progress now = counts();
-    send();
-    return now;
+  private Reply handle(Request request) {
+    return switch (request) {
+      case Request.Load load -> {
+        order = load;
+        cluster.loaded = true;
+        send();
+        yield new Reply.Done();
+      }
+      case Request.Progress() -> {
+        Reply.Progress now = counts();
+        send();
+        yield now;
+      }
+      case Request.Stop _ -> {
+        cluster.beforeTheDrain.run();
+        yield counts();
+      }
+      case Request.Drain drain -> drain(drain.layout(), drain.nodes());
+      default -> new Reply.Failed("An audit does not ask for " + request);
+    };
   }
 
   private Reply.Progress counts() {
@@ -64,31 +76,24 @@ final class FakeAuditClient implements AuditClient {
   }
 
   private void send() {
-    Order load = order;
+    Request.Load load = order;
     for (int i = 0; i < SENDS && load != null; i++) {
       Layout.Queue queue = load.layout().queues().get(i % 2);
-      String value = load.mark() + process.uniqueValue();
-      process.invoke("send", queue.key(), "b0", value);
-      if (cluster.refuses) {
-        process.fail("b0", value, "no");
+      String value = load.options().get("mark") + process.uniqueValue();
+      String master = cluster.master();
+      process.invoke("send", queue.key(), master, value);
+      if (cluster.refuses || cluster.forgot) {
+        process.fail(master, value, "no");
       } else {
         List<String> log = cluster.log.computeIfAbsent(queue.key(), any -> new ArrayList<>());
         log.add(value);
-        process.ok("b0", List.of(log.size() - 1L, value));
+        process.ok(master, List.of(log.size() - 1L, value));
         acknowledged++;
       }
     }
   }
 
-  @Override
-  public Reply.Progress stop(Duration grace) {
-    order = null;
-    cluster.beforeTheDrain.run();
-    return counts();
-  }
-
-  @Override
-  public Reply.Drained drain(Layout layout, List<ServingNode> nodes, Duration bound) {
+  private Reply.Drained drain(Layout layout, List<ServingNode> nodes) {
     for (ServingNode node : nodes) {
       for (Layout.Queue queue : layout.queues()) {
         List<String> log =
@@ -100,7 +105,11 @@ final class FakeAuditClient implements AuditClient {
           process.ok(node.node(), page(log, from));
         }
         process.invoke("drain-end", queue.key(), node.node(), null);
-        process.ok(node.node(), List.of(0L, (long) log.size()));
+        if (cluster.routes(queue.topic()).isEmpty()) {
+          process.fail(node.node(), List.of(0L, 0L), "The probe was refused.");
+        } else {
+          process.ok(node.node(), List.of(0L, (long) log.size()));
+        }
       }
     }
     return new Reply.Drained(
@@ -117,10 +126,5 @@ final class FakeAuditClient implements AuditClient {
       }
     }
     return pairs;
-  }
-
-  @Override
-  public void close() throws IOException {
-    recorder.close();
   }
 }

@@ -2,7 +2,6 @@ package org.ordeal.live.audit;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +9,10 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.live.audit.ClusterSnapshot.Answer;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.runner.clock.RunClock;
 
 /**
@@ -23,6 +25,12 @@ final class FakeLiveCluster implements LiveCluster {
   enum Event {
     /** A broker is killed and started again. */
     RESTART,
+    /** The restarted broker has another name. */
+    NEW_NAME,
+    /** The restarted broker has forgotten the topic. */
+    TOPIC_FORGOTTEN,
+    /** The restarted broker has no messages. */
+    STORE_LOST,
     /** A broker is killed, and nobody starts it again. */
     STAYS_DOWN,
     /** Somebody deletes the topic. */
@@ -54,7 +62,10 @@ final class FakeLiveCluster implements LiveCluster {
   /** Steps of the set-up, in order. */
   final List<String> setUp = new ArrayList<>();
 
-  List<String> createdIn = List.of();
+  final List<String> createdIn = new ArrayList<>();
+
+  /** Whether the account may still create topics once the load has begun. */
+  boolean mayCreate = true;
 
   /** Number of times that a slave says that it does not know the topic. */
   int lateAnswers;
@@ -81,6 +92,18 @@ final class FakeLiveCluster implements LiveCluster {
   final RunClock clock;
   private int looks;
 
+  /** Whether the brokers have lost the topic, and nobody has created it again. */
+  boolean forgot;
+
+  /** What the brokers say of their system. */
+  Map<String, String> figures = Map.of("brokerVersionDesc", "V5_5_0");
+
+  /** Done before the look with this number, counted from the start of the load. */
+  final Map<Integer, Runnable> atLook = new HashMap<>();
+
+  /** Number of further restarts of the victim. */
+  int restarts;
+
   FakeLiveCluster(RunClock clock) {
     this.clock = clock;
     settings.putAll(
@@ -92,98 +115,95 @@ final class FakeLiveCluster implements LiveCluster {
     return "fake";
   }
 
+  String master() {
+    return name(0);
+  }
+
+  private String name(int broker) {
+    return (broker == victim && looks > 2 && events.contains(Event.NEW_NAME) ? "p" : "b") + broker;
+  }
+
   @Override
-  public ClusterSnapshot look() {
+  public ClusterSnapshot look(String topic) {
     looks += loaded ? 1 : 0;
+    atLook.getOrDefault(looks, () -> {}).run();
+    if (looks == 2) {
+      forgot = events.contains(Event.TOPIC_FORGOTTEN);
+      if (events.contains(Event.STORE_LOST)) {
+        log.clear();
+      }
+    }
     boolean leaderless = loaded && events.contains(Event.LEADERLESS);
-    List<ClusterSnapshot.Broker> brokers = new ArrayList<>();
+    boolean restart = events.contains(Event.RESTART);
+    List<Broker> brokers = new ArrayList<>();
     for (int i = 0; i < size; i++) {
       boolean hit = i == victim && looks >= 2;
-      boolean down = hit && (events.contains(Event.STAYS_DOWN) || (restarts() && looks == 2));
+      boolean down = hit && (events.contains(Event.STAYS_DOWN) || (restart && looks == 2));
       Properties own = new Properties();
       own.putAll(settings);
       own.setProperty("brokerRole", i == 0 && !leaderless ? "SYNC_MASTER" : "SLAVE");
       own.setProperty("brokerId", Integer.toString(leaderless ? i + 1 : i));
-      ClusterSnapshot.Answer answer =
-          new ClusterSnapshot.Answer(own, hit && restarts() ? 2_000 : 1_000);
-      brokers.add(
-          new ClusterSnapshot.Broker(
-              "b" + i, group, "b" + i + ":10911", down ? null : answer, down ? "refused" : ""));
+      int boot = hit && restart ? 2 + restarts : 1;
+      brokers.add(broker(name(i), group, down ? null : answer(own, boot, group, topic)));
     }
+    Properties master = new Properties();
+    master.putAll(Map.of("brokerRole", "ASYNC_MASTER", "brokerId", "0"));
     if (events.contains(Event.RESTART_ELSEWHERE)) {
-      Properties master = new Properties();
-      master.putAll(Map.of("brokerRole", "ASYNC_MASTER", "brokerId", "0", "brokerPermission", "4"));
-      ClusterSnapshot.Answer answer =
-          new ClusterSnapshot.Answer(master, looks >= 2 ? 2_000 : 1_000);
-      brokers.add(new ClusterSnapshot.Broker("e0", "elsewhere", "e0:10911", answer, ""));
+      master.setProperty("brokerPermission", "4");
+      brokers.add(
+          broker("e0", "elsewhere", answer(master, looks >= 2 ? 2 : 1, "elsewhere", topic)));
     }
     if (events.contains(Event.REPLACED_ELSEWHERE)) {
-      Properties master = new Properties();
-      master.putAll(Map.of("brokerRole", "ASYNC_MASTER", "brokerId", "0"));
-      String name = looks >= 3 ? "e1" : "e0";
-      ClusterSnapshot.Answer answer = looks == 2 ? null : new ClusterSnapshot.Answer(master, 1_000);
-      brokers.add(new ClusterSnapshot.Broker(name, "elsewhere", name + ":10911", answer, ""));
+      Answer answer = looks == 2 ? null : answer(master, 1, "elsewhere", topic);
+      brokers.add(broker(looks >= 3 ? "e1" : "e0", "elsewhere", answer));
     }
     if (events.contains(Event.SILENT_NEW_GROUP)) {
-      brokers.add(new ClusterSnapshot.Broker("s0", "new", "s0:10911", null, "refused"));
+      brokers.add(broker("s0", "new", null));
     }
     String silence = looks >= 2 && events.contains(Event.SILENT_NAMESERVER) ? "refused" : "";
     return new ClusterSnapshot(clock.nanos(), Map.of("ns:9876", silence), brokers);
   }
 
-  private boolean restarts() {
-    return events.contains(Event.RESTART);
+  static Broker broker(String name, String group, @Nullable Answer answer) {
+    return new Broker(name, group, name + ":10911", answer, answer == null ? "refused" : "");
+  }
+
+  private Answer answer(Properties own, int boot, String of, String topic) {
+    Map<String, String> told = new HashMap<>(figures);
+    told.put("bootTimestamp", Integer.toString(boot));
+    int writable = routes(topic).getOrDefault(of, 0);
+    List<Long> ends =
+        IntStream.range(0, writable == 0 ? 0 : writable + readOnlyQueues)
+            .mapToObj(id -> log.getOrDefault(topic + "-" + of + "-" + id, List.of()))
+            .map(messages -> (long) messages.size())
+            .toList();
+    if (writable > 0 && !loaded && !"0".equals(own.get("brokerId")) && lateAnswers > 0) {
+      lateAnswers--;
+      return new Answer(own, told, List.of());
+    }
+    return new Answer(own, told, ends);
   }
 
   @Override
-  public Map<String, Integer> queues(String topic) {
-    Integer queues = loaded && events.contains(Event.TOPIC_DELETED) ? null : topics.get(topic);
+  public Map<String, Integer> routes(String topic) {
+    boolean gone = forgot || (loaded && events.contains(Event.TOPIC_DELETED));
+    Integer queues = gone ? null : topics.get(topic);
     return queues == null ? Map.of() : Map.of(topicGroup == null ? group : topicGroup, queues);
   }
 
   @Override
-  public Map<String, Integer> storedQueues(String topic) {
-    Map<String, Integer> stored = new TreeMap<>(queues(topic));
-    stored.replaceAll((_, written) -> written + readOnlyQueues);
-    if (events.contains(Event.SILENT_NEW_GROUP)) {
-      stored.put("new", 1);
+  public void createTopic(Broker master, String topic, int queues) throws IOException {
+    if (loaded && !mayCreate) {
+      throw new IOException("b0 did not create the topic: no permission.");
     }
-    return stored;
-  }
-
-  @Override
-  public long messages(String topic, Map<String, Integer> queues) {
-    return log.values().stream().mapToLong(List::size).sum();
-  }
-
-  @Override
-  public List<String> unawareOf(String topic, Collection<String> groups) {
-    setUp.add("ask");
-    return lateAnswers-- > 0 ? List.of("b1") : List.of();
-  }
-
-  @Override
-  public Properties controllers() {
-    return new Properties();
-  }
-
-  @Override
-  public void createTopic(String topic, int queues, Collection<String> groups) {
     setUp.add("topic");
-    createdIn = List.copyOf(groups);
+    createdIn.add(master.group());
     topics.put(topic, queues);
+    forgot = false;
   }
 
   @Override
-  public void createGroup(String name, Collection<String> groups) throws IOException {
+  public void createGroup(Broker master, String name) {
     setUp.add("group");
-
-    if (groups.contains("new")
-        || (groups.contains(group) && loaded && events.contains(Event.LEADERLESS))) {
-      throw new IOException("No broker claims to be the master.");
-    }
   }
-
-  @Override
-  public void close() {}
 }

@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +28,8 @@ class FaultLogTest {
 
   @TempDir private Path directory;
 
-  private final List<FaultRecord> seen = new ArrayList<>(List.of(restart("n1")));
+  private final List<ObservedFault> seen = new ArrayList<>(List.of(restart("a", 10, "n1")));
+  private final List<FaultLog.Entry> unseen = new ArrayList<>();
   private final List<String> unusable = new ArrayList<>();
 
   @Test
@@ -38,23 +41,47 @@ class FaultLogTest {
     assertThat(told.endNanos()).isEqualTo(15 * SECOND);
   }
 
-  @Test
-  void shouldCountABrokerThatShowedNothingOnlyWhereTheFaultNeedNotShow() throws IOException {
-    assertThat(read("2026-12-18T18:40:12Z bit-flip a").getFirst().nodes())
-        .containsExactlyInAnyOrder("n0", "n1");
-    assertThat(read("2026-12-18T18:40:12Z power-loss a").getFirst().nodes()).containsExactly("n1");
+  @ParameterizedTest
+  @CsvSource({"bit-flip a", "bit-flip n0 n1", "power-loss a", "power-loss for=30s n1"})
+  void shouldNotCountABrokerThatShowedNothing(String line) throws IOException {
+    assertThat(read("2026-12-18T18:40:12Z " + line))
+        .extracting(FaultRecord::nodes)
+        .containsExactly(List.of("n1"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kill n1", "latency", "bit-flip", "disk-loss a"})
+  void shouldNotBelieveALineOfWhichNothingWasSeen(String line) throws IOException {
+    assertThat(read("2026-12-18T18:50:00Z " + line))
+        .extracting(FaultRecord::fault)
+        .containsExactly("restart");
+    assertThat(unseen).hasSize(1);
   }
 
   @Test
-  void shouldNotBelieveAKillThatNobodySaw() throws IOException {
-    List<FaultRecord> faults = read("2026-12-18T18:50:00Z kill n1");
-    assertThat(faults).hasSize(2);
-    assertThat(faults.getLast().took()).isFalse();
+  void shouldNameOnlyTheNearestDisturbanceOfAGroup() throws IOException {
+    seen.add(restart("a", 30, "n1"));
+    assertThat(read("2026-12-18T18:40:29Z power-loss"))
+        .extracting(FaultRecord::fault)
+        .containsExactly("restart", "power-loss");
   }
 
-  @Test
-  void shouldBelieveWhatCannotBeSeen() throws IOException {
-    assertThat(read("2026-12-18T18:50:00Z latency").getLast().took()).isTrue();
+  @ParameterizedTest
+  @CsvSource({
+    "n0 n1, n1,    power-loss[n1] restart[n0]",
+    "n0 n1, n0;n1, 'power-loss[n0, n1]'",
+    "n1 p1, n1,    'power-loss[n1, p1]'",
+    "n1 p1, p1,    'power-loss[n1, p1]'",
+  })
+  void shouldNameOnlyTheNodesOfItsLines(String restarted, String named, String faults)
+      throws IOException {
+    seen.set(0, restart("a", 10, restarted.split(" ")));
+    String line = "2026-12-18T18:40:12Z power-loss ";
+    assertThat(
+            read(line + named.replace(";", "\n" + line)).stream()
+                .map(fault -> fault.fault() + fault.nodes())
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(faults);
   }
 
   @Test
@@ -83,14 +110,6 @@ class FaultLogTest {
             fault -> assertThat(fault).contains("faults.log:3 names no fault"));
   }
 
-  @ParameterizedTest
-  @CsvSource({"latency for=30s n0, 630", "latency n0, 605"})
-  void shouldGiveALengthToWhatCannotBeSeen(String line, long end) throws IOException {
-    FaultRecord told = read("2026-12-18T18:50:00Z " + line).getLast();
-    assertThat(told.endNanos()).isEqualTo(end * SECOND);
-    assertThat(told.nodes()).containsExactly("n0");
-  }
-
   /** Another broker, another group, a fault that ends no process. */
   @ParameterizedTest
   @CsvSource({"power-loss n0", "power-loss b", "latency n1"})
@@ -109,7 +128,7 @@ class FaultLogTest {
     "kill pod-0, 0"
   })
   void shouldAskWhichOfTwoDisturbedGroupsMayLose(String line, int questions) throws IOException {
-    seen.add(restart("m0"));
+    seen.add(restart("b", 10, "m0"));
     read("2026-12-18T18:40:12Z " + line);
     assertThat(unusable).hasSize(questions);
   }
@@ -117,54 +136,35 @@ class FaultLogTest {
   @ParameterizedTest
   @CsvSource({"power-loss a b", "power-loss n1 m0", "bit-flip n1 b"})
   void shouldMakeAFaultOfEachGroupThatALineNames(String line) throws IOException {
-    seen.add(restart("m0"));
+    seen.add(restart("b", 10, "m0"));
     assertThat(read("2026-12-18T18:40:12Z " + line))
         .extracting(FaultRecord::nodes)
         .containsExactly(List.of("n1"), List.of("m0"));
   }
 
-  @Test
-  void shouldNotCountANameServerOnTheSameMachineAsAnotherReplica() throws IOException {
-    seen.add(restart("ns:9876"));
-    assertThat(read("2026-12-18T18:40:12Z power-loss"))
-        .extracting(FaultRecord::nodes)
-        .containsExactly(List.of("n1"));
-  }
-
-  @Test
-  void shouldNotSplitAFaultAtAnAddressThatAnotherGroupGotLater() {
-    FaultRecord moved =
+  /** Returns a restart that was seen for 5 s, from a second after 18:40. */
+  private static ObservedFault restart(String group, long second, String... nodes) {
+    ClusterSnapshot before =
+        new ClusterSnapshot(
+            0,
+            Map.of(),
+            List.of(
+                FakeLiveCluster.broker("n0", "a", null),
+                FakeLiveCluster.broker("n1", "a", null),
+                FakeLiveCluster.broker("m0", "b", null)));
+    return new ObservedFault(
+        group,
+        before,
         new FaultRecord(
             "restart",
             OlderFaults.traits("restart", Map.of()),
             FaultTarget.OBSERVED,
-            List.of("x", "z"),
+            List.of(nodes),
             Map.of(),
-            1,
-            2L,
+            second * SECOND,
+            (second + 5) * SECOND,
             true,
-            List.of());
-    assertThat(
-            new FaultLog(List.of())
-                .explain(
-                    List.of(moved),
-                    Map.of("a", List.of("x", "z"), "b", List.of("y", "x")),
-                    unusable::add))
-        .containsExactly(moved);
-  }
-
-  /** Returns a restart that was seen from 10 s to 15 s after 18:40. */
-  private static FaultRecord restart(String node) {
-    return new FaultRecord(
-        "restart",
-        OlderFaults.traits("restart", Map.of()),
-        FaultTarget.OBSERVED,
-        List.of(node),
-        Map.of(),
-        10 * SECOND,
-        15 * SECOND,
-        true,
-        List.of());
+            List.of()));
   }
 
   private List<FaultRecord> read(String lines) throws IOException {
@@ -172,6 +172,13 @@ class FaultLogTest {
     Files.writeString(file, lines + "\n");
     long start = Instant.parse("2026-12-18T18:40:00Z").toEpochMilli();
     return FaultLog.read(file, start, KNOWN, unusable::add)
-        .explain(seen, Map.of("a", List.of("n0", "n1"), "b", List.of("m0")), unusable::add);
+        .explain(
+            seen,
+            Map.of("a", Set.of("n0", "n1", "p1"), "b", Set.of("m0")),
+            unusable::add,
+            unseen::add)
+        .stream()
+        .map(ObservedFault::record)
+        .toList();
   }
 }

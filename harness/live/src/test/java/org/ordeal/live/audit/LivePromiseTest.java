@@ -36,18 +36,15 @@ class LivePromiseTest {
 
   @Test
   void shouldKeepMessagesWhenOneBrokerIsRestarted() {
-    assertThat(
-            promise(3, "SYNC_MASTER", "enableDLegerCommitLog=true")
-                .under(List.of(fault("restart", "n1")))
-                .keeps())
-        .isTrue();
+    LivePromise promise = promise(3, "SYNC_MASTER", "enableDLegerCommitLog=true");
+    assertThat(promise.under(List.of(fault(promise, "restart", "n1"))).keeps()).isTrue();
   }
 
   @Test
   void shouldPermitWhatAsynchronousFlushLosesWithThePower() {
     LivePromise promise = promise(1, "ASYNC_MASTER", "flushDiskType=ASYNC_FLUSH");
-    assertThat(promise.under(List.of(fault("restart", "n0"))).keeps()).isTrue();
-    assertThat(promise.under(List.of(fault("power-loss", "n0"))).keeps()).isFalse();
+    assertThat(promise.under(List.of(fault(promise, "restart", "n0"))).keeps()).isTrue();
+    assertThat(promise.under(List.of(fault(promise, "power-loss", "n0"))).keeps()).isFalse();
   }
 
   /** Only masters acknowledge: slaves are often left with the defaults. */
@@ -62,7 +59,7 @@ class LivePromiseTest {
               settings.setProperty("flushDiskType", broker == weak ? "ASYNC_FLUSH" : "SYNC_FLUSH");
               settings.setProperty("inSyncReplicas", broker == weak ? "1" : "2");
             });
-    assertThat(promise.under(List.of(fault("power-loss", "n0"))).keeps()).isEqualTo(keeps);
+    assertThat(promise.under(List.of(fault(promise, "power-loss", "n0"))).keeps()).isEqualTo(keeps);
   }
 
   /** A group that syncs owes its messages, whatever another one promises. */
@@ -76,23 +73,35 @@ class LivePromiseTest {
           settings.setProperty("flushDiskType", mode);
           settings.setProperty("brokerRole", "ASYNC_MASTER");
           settings.setProperty("flushIntervalCommitLog", "600000");
-          ClusterSnapshot.Answer answer = new ClusterSnapshot.Answer(settings, 1);
+          ClusterSnapshot.Answer answer =
+              new ClusterSnapshot.Answer(settings, Map.of("brokerVersionDesc", "V5_5_0"), null);
           brokers.add(
               new ClusterSnapshot.Broker(name, "group-of-" + name, name + ":1", answer, ""));
         });
-    LivePromise promise =
-        LivePromise.of(new ClusterSnapshot(1, Map.of(), brokers), new Properties());
+    LivePromise promise = LivePromise.of(new ClusterSnapshot(1, Map.of(), brokers));
 
-    Promise both = promise.under(List.of(fault("power-loss", "m0"), fault("power-loss", "n0")));
+    Promise both =
+        promise.under(
+            List.of(fault(promise, "power-loss", "m0"), fault(promise, "power-loss", "n0")));
     assertThat(both.keeps()).isFalse();
     assertThat(both.losesTo()).containsExactly(1);
-    Promise one = promise.under(List.of(fault("power-loss", "m0")));
+    Promise one = promise.under(List.of(fault(promise, "power-loss", "m0")));
     assertThat(one.keeps()).isTrue();
     assertThat(one.sentence()).contains("SYNC_FLUSH keeps").contains("power");
-    assertThat(promise.longerFlushInterval(fault("power-loss", "n0"))).isPresent();
-    assertThat(promise.longerFlushInterval(fault("power-loss", "m0"))).isEmpty();
-    // Somebody who is no broker of any group may be any of them.
-    assertThat(promise.under(List.of(fault("power-loss", "10.0.0.9"))).keeps()).isFalse();
+    assertThat(promise.longerFlushInterval("group-of-n0")).isPresent();
+    assertThat(promise.longerFlushInterval("group-of-m0")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SYNC_FLUSH, ASYNC_FLUSH, 1", "ASYNC_FLUSH, SYNC_FLUSH, 0"})
+  void shouldJudgeEachFaultByTheSettingsBeforeIt(String first, String second, int mayLose) {
+    LivePromise early = promise(1, "ASYNC_MASTER", "flushDiskType=" + first);
+    LivePromise late = promise(1, "ASYNC_MASTER", "flushDiskType=" + second);
+    assertThat(
+            early
+                .under(List.of(fault(early, "power-loss", "n0"), fault(late, "power-loss", "n0")))
+                .losesTo())
+        .containsExactly(mayLose);
   }
 
   @Test
@@ -115,7 +124,7 @@ class LivePromiseTest {
             "ASYNC_MASTER",
             (broker, settings) ->
                 settings.setProperty("fileReservedTime", broker == 0 ? "48" : "1"));
-    assertThat(promise.reservedByGroup()).isEqualTo(Map.of("g0", Duration.ofDays(2)));
+    assertThat(promise.reserved("g0")).isEqualTo(Duration.ofDays(2));
   }
 
   /** 4.9 does not know the key. */
@@ -129,43 +138,42 @@ class LivePromiseTest {
   @ParameterizedTest
   @CsvSource({"n0 p0, true", "n0 n1 p0 p1, false"})
   void shouldCountBrokersThatComeBackUnderOtherNames(String hit, boolean keeps) {
-    LivePromise promise =
-        promise(2, "SYNC_MASTER", "flushDiskType=ASYNC_FLUSH")
-            .withNames(Map.of("g0", List.of("p0", "p1")));
-    FaultRecord fault =
-        new FaultRecord(
-            "power-loss",
-            OlderFaults.traits("power-loss", Map.of()),
-            FaultTarget.TOLD,
-            List.of(hit.split(" ")),
-            Map.of(),
-            1_000,
-            2_000L,
-            true,
-            List.of());
-    assertThat(promise.under(List.of(fault)).keeps()).isEqualTo(keeps);
+    LivePromise promise = promise(2, "SYNC_MASTER", "flushDiskType=ASYNC_FLUSH");
+    assertThat(promise.under(List.of(fault(promise, "power-loss", hit.split(" ")))).keeps())
+        .isEqualTo(keeps);
   }
 
   @ParameterizedTest
   @CsvSource({"DOCUMENTED, true", "KEEPS, false"})
   void shouldPutNothingAtRiskWhereEverythingMustBeKept(Requirement required, boolean atRisk) {
-    List<FaultRecord> faults = List.of(fault("power-loss", "n0"));
-    Promise documented = promise(1, "ASYNC_MASTER", "flushDiskType=ASYNC_FLUSH").under(faults);
+    LivePromise promise = promise(1, "ASYNC_MASTER", "flushDiskType=ASYNC_FLUSH");
+    ObservedFault fault = fault(promise, "power-loss", "n0");
+    List<FaultRecord> faults = List.of(fault.record());
+    Promise documented = promise.under(List.of(fault));
     assertThat(LivePromise.atRiskBefore(Promises.required(required, documented), faults) > 0)
         .isEqualTo(atRisk);
   }
 
-  private static FaultRecord fault(String name, String node) {
-    return new FaultRecord(
-        name,
-        OlderFaults.traits(name, Map.of()),
-        FaultTarget.OBSERVED,
-        List.of(node),
-        Map.of(),
-        1_000,
-        2_000L,
-        true,
-        List.of());
+  private static ObservedFault fault(LivePromise then, String name, String... nodes) {
+    String group =
+        then.look().brokers().stream()
+            .filter(one -> one.name().equals(nodes[0]))
+            .findAny()
+            .orElseThrow()
+            .group();
+    return new ObservedFault(
+        group,
+        then.look(),
+        new FaultRecord(
+            name,
+            OlderFaults.traits(name, Map.of()),
+            FaultTarget.OBSERVED,
+            List.of(nodes),
+            Map.of(),
+            1_000,
+            2_000L,
+            true,
+            List.of()));
   }
 
   private static LivePromise promise(int brokers, String role, String setting) {
@@ -186,8 +194,12 @@ class LivePromiseTest {
       configure.accept(i, settings);
       all.add(
           new ClusterSnapshot.Broker(
-              "n" + i, "g0", "n" + i + ":10911", new ClusterSnapshot.Answer(settings, 1), ""));
+              "n" + i,
+              "g0",
+              "n" + i + ":10911",
+              new ClusterSnapshot.Answer(settings, Map.of(), null),
+              ""));
     }
-    return LivePromise.of(new ClusterSnapshot(1, Map.of(), all), new Properties());
+    return LivePromise.of(new ClusterSnapshot(1, Map.of(), all));
   }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
+import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
@@ -172,6 +173,29 @@ public final class OlderRuns {
         canary == null ? List.of() : List.of(canary),
         doubts,
         results.notes());
+  }
+
+  /**
+   * Takes back that a fault took where an earlier audit had only a line of the user's log of it.
+   */
+  static RunEvidence withoutUnseen(RunEvidence all) {
+    List<FaultRecord> faults = all.faults().stream().map(OlderRuns::unlessUnseen).toList();
+    return new RunEvidence(
+        faults, all.nodes(), all.acknowledged(), all.proofs(), all.doubts(), all.notes());
+  }
+
+  private static FaultRecord unlessUnseen(FaultRecord fault) {
+    List<String> seen = fault.evidence().stream().map(FaultRecord.Evidence::observation).toList();
+    return new FaultRecord(
+        fault.fault(),
+        fault.traits(),
+        fault.target(),
+        fault.nodes(),
+        fault.attributes(),
+        fault.startNanos(),
+        fault.endNanos(),
+        fault.took() && !seen.equals(List.of("told by the log of faults")),
+        fault.evidence());
   }
 
   private static @Nullable Integer number(JsonNode options, String name) {

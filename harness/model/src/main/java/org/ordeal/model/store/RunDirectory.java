@@ -199,10 +199,11 @@ public record RunDirectory(Path path) {
   /** Reads the evidence, of whichever version; empty if the run was ended before it had any. */
   public Optional<RunEvidence> evidence() {
     if (Files.exists(file("evidence.json"))) {
-      return Optional.of(Documents.read(file("evidence.json"), RunEvidence.class));
+      return Optional.of(
+          OlderRuns.withoutUnseen(Documents.read(file("evidence.json"), RunEvidence.class)));
     }
     return Files.exists(results())
-        ? Optional.of(OlderRuns.evidence(readResults()))
+        ? Optional.of(OlderRuns.withoutUnseen(OlderRuns.evidence(readResults())))
         : Optional.empty();
   }
 
