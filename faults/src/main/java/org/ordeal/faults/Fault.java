@@ -47,6 +47,11 @@ public interface Fault {
   /** Returns the requirements on the environment. */
   Set<FaultRequirement> needs();
 
+  /** Returns the requirements with these attributes, which may add to {@link #needs()}. */
+  default Set<FaultRequirement> needs(Map<String, Object> attributes) {
+    return needs();
+  }
+
   /** Returns how it wants the fault disks of a run; empty where any way will do. */
   default Optional<DiskSetup> diskSetup(Map<String, Object> attributes) {
     return Optional.empty();

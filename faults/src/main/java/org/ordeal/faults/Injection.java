@@ -32,6 +32,14 @@ public interface Injection {
   long startNanos();
 
   /**
+   * Returns when a replay must order it, in nanoseconds since the start of the run. Earlier than
+   * {@link #startNanos} where it has waited for an operation.
+   */
+  default long orderedNanos() {
+    return startNanos();
+  }
+
+  /**
    * Returns when its planned length begins, in nanoseconds since the start of the run. Later than
    * {@link #startNanos} where it takes long until all of it is in force.
    */

@@ -17,12 +17,14 @@ import java.util.Map;
  * <tr><td>{@code disk-error}</td><td>{@code errno} name (default {@code EIO}), {@code count} operations to fail
  * (default: all), {@code persistent}: syncs go on failing</td></tr>
  * <tr><td>{@code disk-full}</td><td>{@code free} bytes that may still be allocated (default 0)</td></tr>
+ * <tr><td>{@code disk-trap}</td><td>{@code count}: number of the selected operation that hangs, before it takes
+ * effect or {@code after}; all later changes of the disk hang too</td></tr>
  * </table>
  *
  * <p>Every type takes {@code path}, a glob on the path within the disk ({@code commitlog/**}), and
  * every one but {@code disk-full}, which is about space, {@code operations}, a list of {@code
- * read}, {@code write}, {@code fsync}, {@code open}, {@code metadata}. Without {@code operations}
- * the stream decides.
+ * read}, {@code write}, {@code fsync}, {@code open}, {@code metadata} (or of these {@code create},
+ * {@code rename}). Without {@code operations} the stream decides.
  *
  * @param name unique on its disk
  * @param type see above
@@ -38,10 +40,11 @@ public record DiskToxic(
   public static final String DISK_SLOW = "disk-slow";
   public static final String DISK_ERROR = "disk-error";
   public static final String DISK_FULL = "disk-full";
+  public static final String DISK_TRAP = "disk-trap";
 
   /** The types that exist. */
   public static final List<String> TYPES =
-      List.of(DISK_STALL, SLOW_FSYNC, DISK_SLOW, DISK_ERROR, DISK_FULL);
+      List.of(DISK_STALL, SLOW_FSYNC, DISK_SLOW, DISK_ERROR, DISK_FULL, DISK_TRAP);
 
   public DiskToxic {
     if (!(toxicity >= 0 && toxicity <= 1)) {

@@ -67,5 +67,8 @@ public record ToxicEvidence(
    * @param path its file, within the disk
    * @param outcome what became of it, in words
    */
-  public record Sample(long nanos, String operation, String path, String outcome) {}
+  public record Sample(long nanos, String operation, String path, String outcome) {
+    /** The outcome of the operation that a trap has caught. */
+    public static final String TRAPPED = "caught";
+  }
 }

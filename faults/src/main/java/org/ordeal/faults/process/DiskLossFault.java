@@ -1,6 +1,5 @@
 package org.ordeal.faults.process;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ordeal.faults.FaultEnvironment;
@@ -38,9 +37,7 @@ public final class DiskLossFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Emptying emptying = new Emptying(environment, resolve(environment, order));
-    emptying.apply();
-    return emptying;
+    return new Emptying(environment, resolve(environment, order)).inject();
   }
 
   private static final class Emptying extends KillFault.Killing {
@@ -51,30 +48,19 @@ public final class DiskLossFault extends ProcessFault {
 
     /** Returns whether every node had something to lose. */
     @Override
-    protected boolean whileDown() throws FaultException, InterruptedException {
-      List<String> emptied = new ArrayList<>();
+    protected boolean crash() throws FaultException, DiskException, InterruptedException {
+      boolean showed = super.crash();
+      Optional<DiskControl> disks = environment.disks();
       for (TargetNode node : hit) {
         long files = node.emptyStore();
-        makeDurable(node.name());
+        if (disks.isPresent()) {
+          // A later power loss would bring the files back that a fault disk has not synced away.
+          disks.get().sync(node.name());
+        }
         log.add(node.name(), "its store is empty: %d files were deleted".formatted(files));
-        if (files > 0) {
-          emptied.add(node.name());
-        }
+        showed &= files > 0;
       }
-      return emptied.size() == hit.size();
-    }
-
-    /** A later power loss would bring the files back that a fault disk has not synced away. */
-    private void makeDurable(String node) throws FaultException {
-      Optional<DiskControl> disks = environment.disks();
-      if (disks.isPresent()) {
-        try {
-          disks.get().sync(node);
-        } catch (DiskException e) {
-          throw new FaultException(
-              "The emptied disk of %s could not be synced: %s".formatted(node, e.getMessage()), e);
-        }
-      }
+      return showed;
     }
   }
 }

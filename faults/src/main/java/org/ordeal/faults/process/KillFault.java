@@ -1,15 +1,20 @@
 package org.ordeal.faults.process;
 
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.TargetNode;
-import org.ordeal.faults.WitnessedInjection;
+import org.ordeal.faults.disk.DiskException;
+import org.ordeal.faults.storage.Crash;
+import org.ordeal.faults.storage.CrashTrigger;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 
@@ -19,8 +24,6 @@ import org.ordeal.history.FaultTraits.Trait;
  */
 public final class KillFault extends ProcessFault {
 
-  private static final String DOWN = "down";
-
   public KillFault() {
     super(
         "kill",
@@ -29,72 +32,44 @@ public final class KillFault extends ProcessFault {
   }
 
   @Override
+  public List<Attribute> attributes() {
+    return CrashTrigger.ATTRIBUTES;
+  }
+
+  @Override
+  public Map<String, Object> complete(Map<String, Object> given) {
+    return CrashTrigger.complete(super.complete(given));
+  }
+
+  @Override
+  public Set<FaultRequirement> needs(Map<String, Object> attributes) {
+    return CrashTrigger.isNamed(attributes)
+        ? EnumSet.of(FaultRequirement.DISK, FaultRequirement.PROCESS)
+        : needs();
+  }
+
+  @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Killing killing = new Killing(environment, resolve(environment, order));
-    killing.apply();
-    return killing;
+    return new Killing(environment, resolve(environment, order)).inject();
   }
 
   /** Nodes that are down until they are let go. */
-  static class Killing extends WitnessedInjection {
+  static class Killing extends Crash {
 
     Killing(FaultEnvironment environment, Order order) {
-      super(environment, order);
-    }
-
-    /**
-     * Does more to the nodes once they are gone.
-     *
-     * @return whether it had an effect on each
-     */
-    protected boolean whileDown() throws FaultException, InterruptedException {
-      return true;
-    }
-
-    final void apply() throws FaultException, InterruptedException {
-      List<TargetNode> alive = new ArrayList<>();
-      for (TargetNode node : hit) {
-        log.add(node.name(), "before: " + node.stateEvidence());
-        if (node.state() != NodeState.GONE) {
-          alive.add(node);
-        }
-        environment.holds().hold(node.name(), DOWN, order.id());
-      }
-      began();
-      boolean more;
-      try {
-        NodeActions.onEach(hit, TargetNode::kill);
-        more = whileDown();
-      } catch (FaultException | InterruptedException e) {
-        for (TargetNode node : hit) {
-          if (environment.holds().release(node.name(), DOWN, order.id())) {
-            node.start();
-          }
-        }
-        throw e;
-      }
-      boolean gone = true;
-      for (TargetNode node : hit) {
-        log.add(node.name(), "after SIGKILL: " + node.stateEvidence());
-        gone &= node.state() == NodeState.GONE;
-      }
-      // A node that was dead already shows nothing.
-      took(gone && more && !alive.isEmpty());
+      super(environment, order, "every port");
     }
 
     @Override
-    protected final void mend() throws FaultException, InterruptedException {
-      List<TargetNode> mine = new ArrayList<>();
+    protected boolean crash() throws FaultException, DiskException, InterruptedException {
+      // A node that was dead already shows nothing.
+      boolean alive = false;
       for (TargetNode node : hit) {
-        if (environment.holds().release(node.name(), DOWN, order.id())) {
-          mine.add(node);
-        } else {
-          log.add(node.name(), "stays down: another fault holds it there");
-        }
+        log.add(node.name(), "before: " + node.stateEvidence());
+        alive |= node.state() != NodeState.GONE;
       }
-      NodeActions.onEach(mine, TargetNode::start);
-      awaitServing(mine);
+      return outage.kill() && alive;
     }
   }
 }

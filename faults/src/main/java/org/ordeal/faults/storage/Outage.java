@@ -17,7 +17,7 @@ import org.ordeal.faults.disk.PowerLossReport;
  * Brokers that are down while something is done to their disks: killed together, held down, started
  * again. For use by one thread.
  */
-final class Outage {
+public final class Outage {
   private static final String DOWN = "down";
 
   private final FaultEnvironment environment;
@@ -40,7 +40,7 @@ final class Outage {
    *
    * @return whether all are gone
    */
-  boolean kill() throws FaultException, InterruptedException {
+  public boolean kill() throws FaultException, InterruptedException {
     hit.forEach(node -> environment.holds().hold(node.name(), DOWN, id));
     NodeActions.onEach(hit, TargetNode::kill);
     boolean gone = true;
@@ -84,9 +84,7 @@ final class Outage {
         log.add(node.name(), "stays down: another fault holds it there");
       }
     }
-    for (TargetNode node : mine) {
-      node.start();
-    }
+    NodeActions.onEach(mine, TargetNode::start);
     return mine;
   }
 

@@ -4,17 +4,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.DiskSetup;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
+import org.ordeal.faults.disk.ToxicEvidence;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -90,19 +92,22 @@ public final class PowerLossFault extends DiskFault {
 
   @Override
   public List<Attribute> attributes() {
-    return List.of(
-        Attribute.fraction("keep", "probability that an unsynced page or change survives", 0, 0, 1),
-        Attribute.fraction("torn", "probability that such a page is torn", 0.25, 0, 1),
-        Attribute.number(
-            LAST_SYNC,
-            "how long the syncs that the cut overtakes have been waiting",
-            200,
-            0,
-            60_000),
-        METADATA,
-        DATA_AGE,
-        METADATA_AGE,
-        SETUP);
+    Stream<Attribute> own =
+        Stream.of(
+            Attribute.fraction(
+                "keep", "probability that an unsynced page or change survives", 0, 0, 1),
+            Attribute.fraction("torn", "probability that such a page is torn", 0.25, 0, 1),
+            Attribute.number(
+                LAST_SYNC,
+                "how long the syncs that the cut overtakes have been waiting",
+                200,
+                0,
+                60_000),
+            METADATA,
+            DATA_AGE,
+            METADATA_AGE,
+            SETUP);
+    return Stream.concat(own, CrashTrigger.ATTRIBUTES.stream()).toList();
   }
 
   @Override
@@ -119,7 +124,7 @@ public final class PowerLossFault extends DiskFault {
   /** Beside what every attribute refuses, ages that leave the canary no time to prove a disk. */
   @Override
   public Map<String, Object> complete(Map<String, Object> given) {
-    Map<String, Object> complete = super.complete(given);
+    Map<String, Object> complete = CrashTrigger.complete(super.complete(given));
     long age = Attribute.longValue(complete, DATA_AGE.name());
     if (age >= 0 && age < LEAST_DATA_AGE_MILLIS) {
       throw new IllegalArgumentException(
@@ -132,50 +137,36 @@ public final class PowerLossFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Cut cut = new Cut(environment, resolve(environment, order));
-    cut.apply();
-    return cut;
+    return new Cut(environment, resolve(environment, order)).inject();
   }
 
   private static double fraction(Map<String, Object> attributes, String name) {
     return attributes.get(name) instanceof Number number ? number.doubleValue() : 0;
   }
 
-  private static final class Cut extends WitnessedInjection {
-    private final Outage outage;
+  private static final class Cut extends Crash {
 
     Cut(FaultEnvironment environment, Order order) {
-      super(environment, order);
-      this.outage = new Outage(environment, order.id(), hit, log);
-    }
-
-    void apply() throws FaultException, InterruptedException {
-      double keep = fraction(attributes(), "keep");
-      PowerLoss spec =
-          new PowerLoss(nodes(), keep, fraction(attributes(), "torn"), keep, order.seed());
-      began();
-      try {
-        DiskControl disks = disks(environment);
-        try (HeldSyncs syncs = HeldSyncs.on(disks, nodes(), order.id())) {
-          TimeUnit.MILLISECONDS.sleep(Attribute.longValue(attributes(), LAST_SYNC));
-          boolean gone = outage.kill();
-          took(outage.cut(disks, spec) == hit.size() && gone);
-          syncs
-              .counts()
-              .forEach((node, count) -> log.add(node, "syncs that the cut overtook: " + count));
-        }
-      } catch (DiskException e) {
-        outage.start();
-        throw new FaultException("The power could not be cut: " + e.getMessage(), e);
-      } catch (FaultException | InterruptedException e) {
-        outage.start();
-        throw e;
-      }
+      super(environment, order, "what its disk kept");
     }
 
     @Override
-    protected void mend() throws FaultException, InterruptedException {
-      outage.end("what its disk kept");
+    protected boolean crash() throws FaultException, DiskException, InterruptedException {
+      double keep = fraction(attributes(), "keep");
+      PowerLoss spec =
+          new PowerLoss(nodes(), keep, fraction(attributes(), "torn"), keep, order.seed());
+      DiskControl disks = disks(environment);
+      DiskToxic hang = DiskToxic.hang("held-syncs-" + order.id()).onOperations("fsync");
+      try (HeldDisks syncs = HeldDisks.on(disks, nodes(), hang)) {
+        TimeUnit.MILLISECONDS.sleep(Attribute.longValue(attributes(), LAST_SYNC));
+        boolean gone = outage.kill();
+        boolean cut = outage.cut(disks, spec) == hit.size();
+        for (String node : nodes()) {
+          ToxicEvidence held = syncs.evidence(node);
+          log.add(node, "syncs that the cut overtook: " + (held.hits() + held.waiting()));
+        }
+        return gone && cut;
+      }
     }
   }
 }

@@ -19,6 +19,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.NodeState;
@@ -35,6 +40,7 @@ import org.ordeal.faults.disk.DaemonOrSkip;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
+import org.ordeal.faults.process.KillFault;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTarget;
@@ -127,6 +133,95 @@ class StorageFaultsOnDisksIT {
   }
 
   // ---- damage at rest ----
+
+  /**
+   * Injects a fault at an operation of a real process, which replaces a file of {@code config}
+   * again and again: by version 1, 2, and so on. It begins when the trap is set.
+   */
+  private Injection injectUnderWriter(Fault fault, Map<String, Object> attributes)
+      throws Exception {
+    Path config = Files.createDirectory(world.of("n0").resolve("config"));
+    daemon.control().sync("n0");
+    String script =
+        "read go; for i in 1 2 3; do echo x >>../noise; echo $i >tmp; sync tmp; mv tmp file; sync .; done";
+    Process writer = new ProcessBuilder("sh", "-c", script).directory(config.toFile()).start();
+    Runnable kill =
+        () -> {
+          List<ProcessHandle> children = writer.descendants().toList();
+          writer.destroyForcibly().onExit().join();
+          children.forEach(ProcessHandle::destroyForcibly);
+          await()
+              .until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
+        };
+    world.target("n0").inItsLastMoment(kill);
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      Future<Injection> injection = thread.submit(() -> inject(fault, attributes));
+      await().until(() -> injection.isDone() || !daemon.control().disk("n0").toxics().isEmpty());
+      writer.getOutputStream().close();
+      return injection.get();
+    } finally {
+      kill.run();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill, create, 2, before, 1, -",
+    "kill, create, 2, after, 1, ''",
+    "kill, write, 2, before, 1, ''",
+    "kill, write, 2, after, 1, 2",
+    "kill, rename, 2, before, 1, 2",
+    "kill, rename, 2, after, 2, -",
+    "power-loss, fsync, 3, before, 1, -",
+    "power-loss, fsync, 3, after, 1, 2",
+    "power-loss, rename, 2, after, 1, 2",
+    "power-loss, fsync, 4, after, 2, -"
+  })
+  void shouldCrashExactlyAtAnOperation(
+      String name, String operation, int nth, String moment, String file, String tmp)
+      throws Exception {
+    Injection injection =
+        injectUnderWriter(
+            name.equals("kill") ? new KillFault() : new PowerLossFault(),
+            Map.of("operation", operation, "files", "config", "nth", nth, "moment", moment));
+    injection.heal();
+
+    Path config = world.of("n0").resolve("config");
+    assertThat(Files.readString(config.resolve("file")).strip()).isEqualTo(file);
+    assertThat(
+            Files.exists(config.resolve("tmp"))
+                ? Files.readString(config.resolve("tmp")).strip()
+                : "-")
+        .isEqualTo(tmp);
+    assertThat(injection.took()).isTrue();
+    assertThat(words(injection).getFirst())
+        .startsWith(
+            "its disk stopped %s %s number %d of config files: /config"
+                .formatted(moment, operation, nth));
+    assertThat(world.target("n0").done).containsExactly("kill", "start");
+    assertThat(daemon.control().disk("n0").toxics()).isEmpty();
+  }
+
+  @Test
+  void shouldDoNothingAndHaveNoEvidenceIfTheOperationNeverComes() throws Exception {
+    Injection injection =
+        injectUnderWriter(
+            new PowerLossFault(), Map.of("operation", "write", "files", "timer", "wait_ms", 300));
+    injection.heal();
+
+    assertThat(injection.took()).isFalse();
+    assertThat(words(injection)).containsExactly("write number 1 of timer files did not come");
+    assertThat(world.target("n0").done).isEmpty();
+  }
+
+  @Test
+  void shouldHaveNoEvidenceIfAStartEndsWithoutTheOperation() throws Exception {
+    Injection injection = inject(new KillFault(), Map.of("operation", "rename", "during", "start"));
+    injection.heal();
+
+    assertThat(injection.took()).isFalse();
+    assertThat(world.target("n0").done).containsExactly("kill", "start", "kill", "start");
+  }
 
   @Test
   void shouldFlipOneBitOfTheCommitLogWhileTheBrokerIsDown() throws Exception {

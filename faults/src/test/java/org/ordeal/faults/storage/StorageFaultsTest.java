@@ -81,6 +81,7 @@ class StorageFaultsTest {
         "power-loss    | torn       | Infinity     | must lie between 0 and 1",
         "power-loss    | keep       | half         | must be a number",
         "power-loss    | metadata   | btrfs        | must be one of ext4, xfs, strict",
+        "power-loss    | nth        | 2            | needs an operation",
         "power-loss    | path       | **           | has no attribute 'path'",
         "slow-fsync    | latency_ms | 0            | must lie between 1 and",
         "slow-fsync    | latency_ms | 1.5          | must be a whole number",

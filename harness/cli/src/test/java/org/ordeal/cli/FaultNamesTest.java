@@ -27,7 +27,6 @@ class FaultNamesTest {
           "FaultPattern",
           "LaggingReplicas",
           "MatrixCell",
-          "MixedSchedule",
           "OlderFaults",
           "SmokeSchedule",
           "TestCluster",

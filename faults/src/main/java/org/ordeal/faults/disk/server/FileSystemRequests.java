@@ -99,8 +99,16 @@ final class FileSystemRequests implements FuseHandler {
         if (outcome.verdict() != Verdict.PASS) {
           return -outcome.errno();
         }
+        int answer = perform(request, kind, epoch);
+        outcome.afterwards().run();
+        return answer;
       }
     }
+    return perform(request, kind, epoch);
+  }
+
+  private int perform(FuseRequest request, @Nullable Kind kind, long epoch) {
+    int opcode = request.opcode();
     if ((kind == Kind.FSYNC || kind == Kind.FSYNC_DIRECTORY) && volume.isRecording()) {
       request.mayTakeLong();
       drawFromKernel.accept(volume.find(request.node()));
@@ -186,19 +194,9 @@ final class FileSystemRequests implements FuseHandler {
       case FSYNC -> Kind.FSYNC;
       case FSYNCDIR, SYNCFS -> Kind.FSYNC_DIRECTORY;
       case OPEN, OPENDIR -> Kind.OPEN;
-      case SETATTR,
-          SYMLINK,
-          MKNOD,
-          MKDIR,
-          UNLINK,
-          RMDIR,
-          RENAME,
-          RENAME2,
-          LINK,
-          CREATE,
-          SETXATTR,
-          REMOVEXATTR,
-          FALLOCATE ->
+      case CREATE, MKNOD -> Kind.CREATE;
+      case RENAME, RENAME2 -> Kind.RENAME;
+      case SETATTR, SYMLINK, MKDIR, UNLINK, RMDIR, LINK, SETXATTR, REMOVEXATTR, FALLOCATE ->
           Kind.METADATA;
       case LOOKUP, GETATTR, READLINK, READDIR, GETXATTR, LISTXATTR -> Kind.LOOKUP;
       default -> null;

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.ToxicEvidence;
@@ -30,6 +31,7 @@ final class ActiveToxic {
           "errno",
           "count",
           "persistent",
+          "after",
           "free");
 
   final DiskToxic spec;
@@ -98,7 +100,7 @@ final class ActiveToxic {
       throw new IllegalArgumentException(
           "A persistent error has no count: every sync fails until it is healed.");
     }
-    left = number("count", Long.MAX_VALUE);
+    left = number("count", isTrap() ? 1 : Long.MAX_VALUE);
     freeBytes = number("free", 0);
     if (spec.type().equals(DiskToxic.DISK_SLOW) && bytesPerSecond <= 0) {
       throw new IllegalArgumentException("disk-slow needs a rate in KB/s, above 0.");
@@ -144,7 +146,7 @@ final class ActiveToxic {
       for (Object label : labels) {
         Set<Kind> named = EnumSet.noneOf(Kind.class);
         for (Kind kind : Kind.values()) {
-          if (kind.label().equals(label)) {
+          if (kind.label().equals(label) || kind.name().equalsIgnoreCase(String.valueOf(label))) {
             named.add(kind);
           }
         }
@@ -152,7 +154,7 @@ final class ActiveToxic {
           throw new IllegalArgumentException(
               "There is no operation \""
                   + label
-                  + "\"; there are read, write, fsync, open, metadata.");
+                  + "\"; there are read, write, fsync, open, metadata, create, rename.");
         }
         kinds.addAll(named);
       }
@@ -205,12 +207,27 @@ final class ActiveToxic {
     return spec.type().equals(DiskToxic.DISK_ERROR) && kind == Kind.FSYNC && !persistent;
   }
 
+  boolean isTrap() {
+    return spec.type().equals(DiskToxic.DISK_TRAP);
+  }
+
+  /** Returns whether it is a trap that has caught its operation, and so stops the whole disk. */
+  boolean isSprung() {
+    return isTrap() && failuresLeft() <= 0;
+  }
+
+  /** Counts an operation for a trap; returns whether it is the one to be caught. */
+  synchronized boolean springsAt(Kind kind, Supplier<String> path) {
+    String suffix = kind == Kind.FSYNC_DIRECTORY ? "/." : ""; // counts with the files in it
+    return left > 0 && kinds.contains(kind) && matches(path.get() + suffix) && --left == 0;
+  }
+
   boolean matches(String path) {
-    return matcher == null || matcher.matches(Path.of(path));
+    return matcher == null || isSprung() || matcher.matches(Path.of(path));
   }
 
   boolean hasPath() {
-    return matcher != null;
+    return matcher != null && !isSprung();
   }
 
   /**
@@ -226,6 +243,9 @@ final class ActiveToxic {
    * takes it afterwards.
    */
   boolean refusesContent() {
+    if (isTrap()) {
+      return isSprung();
+    }
     if (spec.toxicity() < 1 || !(kinds.contains(Kind.WRITE) || kinds.contains(Kind.FSYNC))) {
       return false;
     }
@@ -334,7 +354,7 @@ final class ActiveToxic {
     hit(kind, path, size, outcome);
   }
 
-  private void hit(Kind kind, String path, long size, String outcome) {
+  synchronized void hit(Kind kind, String path, long size, String outcome) {
     long now = System.nanoTime();
     bytes += size;
     first = first == null ? now : first;

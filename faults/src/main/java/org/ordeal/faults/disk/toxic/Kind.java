@@ -16,7 +16,10 @@ public enum Kind {
   /** Of a directory, or of the whole file system. */
   FSYNC_DIRECTORY(true),
   OPEN(false),
-  /** Changes names, sizes or attributes. */
+  /** Of a file. */
+  CREATE(true),
+  RENAME(true),
+  /** Changes names, sizes or attributes otherwise. */
   METADATA(true),
   /** Looks names or attributes up. */
   LOOKUP(false);
@@ -35,7 +38,7 @@ public enum Kind {
   /** Its name in a toxic's {@code operations}; looking up counts as metadata. */
   public String label() {
     return switch (this) {
-      case LOOKUP -> "metadata";
+      case LOOKUP, CREATE, RENAME -> "metadata";
       case WRITE_MAPPED -> "write";
       case FSYNC_DIRECTORY -> "fsync";
       case READ, WRITE, FSYNC, OPEN, METADATA -> name().toLowerCase(Locale.ROOT);

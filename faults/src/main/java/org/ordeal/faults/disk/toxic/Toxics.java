@@ -27,9 +27,17 @@ public final class Toxics {
     FAIL
   }
 
-  /** A verdict and its error number. */
-  public record Outcome(Verdict verdict, int errno) {
+  /**
+   * A verdict and its error number.
+   *
+   * @param afterwards to be run between the operation and its answer; may take long
+   */
+  public record Outcome(Verdict verdict, int errno, Runnable afterwards) {
     static final Outcome PASSED = new Outcome(Verdict.PASS, 0);
+
+    Outcome(Verdict verdict, int errno) {
+      this(verdict, errno, () -> {});
+    }
   }
 
   private final String disk;
@@ -137,10 +145,10 @@ public final class Toxics {
     while (true) {
       ActiveToxic toxic = next(passed);
       if (toxic == null) {
-        return Outcome.PASSED;
+        return trap(unique, caller, kind, path);
       }
       passed.add(toxic);
-      if (!toxic.selects(kind) || toxic.spec.type().equals(DiskToxic.DISK_FULL)) {
+      if (toxic.isTrap() || !toxic.selects(kind) || toxic.spec.type().equals(DiskToxic.DISK_FULL)) {
         continue;
       }
       String where = path.get();
@@ -166,6 +174,40 @@ public final class Toxics {
         return outcome;
       }
     }
+  }
+
+  /**
+   * Lets the traps act on an operation that has passed all other faults. The pages of a memory map
+   * are never held, see {@link Kind#WRITE_MAPPED}; the sync that follows is.
+   */
+  private Outcome trap(long unique, int caller, Kind kind, Supplier<String> path) {
+    for (ActiveToxic trap : active) {
+      boolean springs = trap.isTrap() && trap.springsAt(kind, path);
+      if (!springs && !(trap.isSprung() && kind.upstream())) {
+        continue;
+      }
+      String where = path.get();
+      Supplier<Outcome> hold =
+          () -> {
+            if (springs) {
+              trap.hit(kind, where, 0, ToxicEvidence.Sample.TRAPPED);
+            }
+            return kind == Kind.WRITE_MAPPED
+                ? Outcome.PASSED
+                : delay(trap, unique, caller, kind, where, 0);
+          };
+      if (springs && Boolean.TRUE.equals(trap.spec.attributes().get("after"))) {
+        // Even a caller that is killed gets the true answer, or the kernel's caches would be wrong.
+        return new Outcome(
+            Verdict.PASS,
+            0,
+            () -> {
+              Outcome _ = hold.get();
+            });
+      }
+      return hold.get();
+    }
+    return Outcome.PASSED;
   }
 
   /** Of the faults in force at this moment, one that an operation has yet to pass. */

@@ -37,10 +37,14 @@ public record MatrixCell(Topology topology, Flush flush, String fault) {
 
   /** Returns whether its brokers run on fault disks. */
   boolean needsFaultDisks() {
-    List<String> names = FaultRequest.parse(words()).stream().map(FaultRequest::fault).toList();
-    return FaultRegistry.all().stream()
+    return FaultRequest.parse(words()).stream()
         .anyMatch(
-            known -> names.contains(known.name()) && known.needs().contains(FaultRequirement.DISK));
+            request ->
+                FaultRegistry.all().stream()
+                    .filter(known -> known.name().equals(request.fault()))
+                    .anyMatch(
+                        known ->
+                            known.needs(request.attributes()).contains(FaultRequirement.DISK)));
   }
 
   /** Returns a file name for a seed of this cell in a configuration, and for no other run. */

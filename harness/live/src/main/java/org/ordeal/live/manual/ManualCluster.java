@@ -2,6 +2,7 @@ package org.ordeal.live.manual;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
@@ -68,7 +69,7 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
         fault.description(),
         fault.targets().stream().map(FaultTarget::toString).toList(),
         fault.attributes(),
-        faults.refusal(fault).orElse(null));
+        faults.refusal(fault, Map.of()).orElse(null));
   }
 
   @Override

@@ -124,7 +124,7 @@ final class ManualFaults {
 
   private void check(Fault fault, @Nullable FaultTarget target, Map<String, Object> settings) {
     Optional<String> refused =
-        refusal(fault)
+        refusal(fault, settings)
             .or(
                 () ->
                     target == null
@@ -141,8 +141,8 @@ final class ManualFaults {
   }
 
   /** Returns why this cluster cannot have a fault at all, as a sentence; empty where it can. */
-  Optional<String> refusal(Fault fault) {
-    return fault.needs().stream()
+  Optional<String> refusal(Fault fault, Map<String, Object> settings) {
+    return fault.needs(settings).stream()
         .filter(need -> !cluster.offers().contains(need))
         .findFirst()
         .map(

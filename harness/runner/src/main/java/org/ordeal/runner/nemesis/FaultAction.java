@@ -126,7 +126,11 @@ public final class FaultAction {
 
   /** Returns when it began to act on the system, if it did, also without a complete injection. */
   OptionalLong actedNanos() {
-    return brokeSystem ? OptionalLong.of(begunNanos) : startNanos();
+    Injection present = injection;
+    if (brokeSystem) {
+      return OptionalLong.of(begunNanos);
+    }
+    return present == null ? OptionalLong.empty() : OptionalLong.of(present.orderedNanos());
   }
 
   /** Returns the nodes that it hits, or is planned to hit. */

@@ -40,7 +40,7 @@ public record FaultNeeds(
     Set<String> systems = new LinkedHashSet<>();
     for (Schedule.Entry entry : schedule.faults()) {
       Fault fault = catalogue.named(entry.fault());
-      fault.needs().forEach(need -> requirements.putIfAbsent(need, fault.name()));
+      fault.needs(entry.attributes()).forEach(need -> requirements.putIfAbsent(need, fault.name()));
       fault.diskSetup(entry.attributes()).ifPresent(setups::add);
       if (fault.needs().contains(FaultRequirement.UPGRADE)) {
         systems.add(String.valueOf(entry.attributes().get(UpgradeFault.TO)));

@@ -3,6 +3,7 @@ package org.ordeal.runner.plan;
 import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.ordeal.model.run.FaultRequest;
 
 /**
  * Short sequences of faults that are known to break replicated logs. Most bugs of replication need
@@ -31,7 +32,9 @@ enum FaultPattern {
   /** Leaders stall one after the other, so that a process leads for a second time. */
   FLAPPING_LEADER(3),
   /** Of the two members that have the newest entries, one dies and the other loses its disk. */
-  EMPTIED_VOTER(3);
+  EMPTIED_VOTER(3),
+  /** All brokers lose power at an I/O operation, or the leader crashes again in its recovery. */
+  CRASH_AT_OPERATION(1);
 
   /**
    * One fault of a pattern.
@@ -40,7 +43,11 @@ enum FaultPattern {
    * @param delayMillis time since the start of the step before
    * @param millis how long it is in force
    */
-  record Step(String fault, long delayMillis, long millis) {}
+  record Step(String fault, long delayMillis, long millis) {
+    FaultRequest request() {
+      return FaultRequest.parse(List.of(fault)).getFirst();
+    }
+  }
 
   private final int leastBrokers;
 
@@ -85,6 +92,18 @@ enum FaultPattern {
               new Step("kill:follower", 0, 4_500),
               new Step("kill:leader", 2_500, 2_000 + away),
               new Step("disk-loss:another", soon, 500));
+      case CRASH_AT_OPERATION -> round(new Step(atOperation(random), 0, down));
+    };
+  }
+
+  /** Draws only operations that Apache RocketMQ and the reference make under any workload. */
+  private static String atOperation(RandomGenerator random) {
+    String moment = random.nextBoolean() ? "@moment=before" : "@moment=after";
+    return switch (random.nextInt(4)) {
+      case 0 -> "power-loss:all@keep=0.5@operation=write@nth=" + random.nextInt(1, 4) + moment;
+      case 1 -> "power-loss:all@keep=0.5@operation=fsync@nth=" + random.nextInt(1, 4) + moment;
+      case 2 -> "power-loss:all@keep=0.5@operation=create" + moment;
+      default -> "kill:leader@during=start@operation=fsync" + moment;
     };
   }
 

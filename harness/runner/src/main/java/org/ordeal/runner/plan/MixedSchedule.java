@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
@@ -24,6 +25,7 @@ final class MixedSchedule {
   /** Operations that must succeed after a round before the next one. */
   private static final long OPERATIONS_BETWEEN_FAULTS = 20;
 
+  private final FaultCatalogue catalogue;
   private final long seed;
   private final long durationMillis;
   private final SeededRandom random;
@@ -32,7 +34,8 @@ final class MixedSchedule {
   private @Nullable Trigger next;
 
   /** Creates a schedule whose first fault comes {@code firstMillis} into the load. */
-  MixedSchedule(long seed, long firstMillis, long durationMillis) {
+  MixedSchedule(FaultCatalogue catalogue, long seed, long firstMillis, long durationMillis) {
+    this.catalogue = catalogue;
     this.seed = seed;
     this.durationMillis = durationMillis;
     this.random = new SeededRandom(seed).split("mixed");
@@ -54,11 +57,19 @@ final class MixedSchedule {
   private void add(List<Step> round) {
     int first = entries.size();
     int lastHealed = first;
-    boolean cut = round.stream().anyMatch(step -> step.fault().startsWith("power-loss"));
+    boolean cut =
+        round.stream()
+            .map(Step::request)
+            .anyMatch(
+                fault ->
+                    catalogue
+                        .named(fault.fault())
+                        .traits(fault.attributes())
+                        .has(Trait.DROPS_UNSYNCED));
     long at = cut ? Math.max(nextMillis, Planner.WRITE_BACK) : nextMillis;
     long end = at;
     for (Step step : round) {
-      FaultRequest fault = FaultRequest.parse(List.of(step.fault())).getFirst();
+      FaultRequest fault = step.request();
       int number = entries.size();
       at += step.delayMillis();
       entries.add(

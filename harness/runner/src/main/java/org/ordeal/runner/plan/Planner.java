@@ -100,7 +100,8 @@ public final class Planner {
       }
       int brokers = Selection.of(members, NodeKind.BROKER).size();
       return declare(
-          new MixedSchedule(seed, before(durationMillis, chosen), durationMillis).draw(brokers));
+          new MixedSchedule(catalogue, seed, before(durationMillis, chosen), durationMillis)
+              .draw(brokers));
     }
     SeededRandom random = new SeededRandom(seed);
     List<SlotContent> acts = acts(random.split("order"), chosen, durationMillis);
@@ -180,7 +181,7 @@ public final class Planner {
   private ValidRequest choose(FaultRequest request) {
     Fault fault = catalogue.named(request.fault());
     Map<String, Object> attributes = complete(fault, request.attributes());
-    for (FaultRequirement need : fault.needs()) {
+    for (FaultRequirement need : fault.needs(attributes)) {
       if (!offers.contains(need)) {
         String sentence =
             "The fault %s needs %s, which this run cannot have here. %s"
@@ -201,6 +202,10 @@ public final class Planner {
             targets.stream().map(FaultTarget::toString).toList());
       }
       Optional<String> refusal = fault.refusal(members, request.target());
+      if (fault.needs(attributes).contains(FaultRequirement.DISK)
+          && request.target().kind() != NodeKind.BROKER) {
+        refusal = Optional.of("Only brokers have fault disks.");
+      }
       if (refusal.isPresent()) {
         throw new ImpossibleException(
             "The fault %s cannot be: %s".formatted(request, refusal.get()));

@@ -87,7 +87,12 @@ class MixedScheduleTest {
     return LongStream.of(seeds)
         .mapToObj(seed -> planner(3, ALL).plan(seed, millis, MIXED))
         .flatMap(schedule -> schedule.faults().stream())
-        .map(entry -> new FaultRequest(entry.fault(), entry.target(), entry.attributes()))
+        // One pattern draws its operation, and with it its fault.
+        .map(
+            entry ->
+                entry.attributes().containsKey("operation")
+                    ? new FaultRequest("at an operation", null, Map.of())
+                    : new FaultRequest(entry.fault(), entry.target(), entry.attributes()))
         .toList();
   }
 
