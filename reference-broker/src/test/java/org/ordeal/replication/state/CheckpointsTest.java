@@ -65,6 +65,25 @@ class CheckpointsTest {
   }
 
   @Test
+  void shouldServeEveryUnitAfterAPowerLossAtEachStep() throws Exception {
+    var saved = false;
+    for (var step = 1; !saved; step++) {
+      var disk = new SimulatedDisk();
+      try (var store = open(disk)) {
+        apply(store, 1, 5);
+        disk.losePowerAt(disk.operations() + step);
+        saved = checkpoint(store);
+      }
+      try (var store = open(disk.powerLoss(new Random(step), 0))) {
+        if (store.applied().appliedIndex() > 0) {
+          var found = store.files().reader().fetch("T", 0, 0, 9, 1 << 20, Replica.TagFilter.ALL);
+          assertThat(found.count()).as("step %d", step).isEqualTo(5);
+        }
+      }
+    }
+  }
+
+  @Test
   void shouldGoOnAfterAFailedWriteAndKeepNothingInMemory() throws Exception {
     var disk = new SimulatedDisk();
     try (var store = open(disk)) {
