@@ -1,0 +1,160 @@
+package org.ordeal.verdict.sabotage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.Judge;
+
+/**
+ * Real runs of every workload pass, and none passes once it is damaged. {@code record.sh}, beside
+ * the runs, makes them anew. Set {@code ordeal.seed} for other damage.
+ */
+@Tag("generated")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SabotageTest {
+  private static final boolean EXHAUSTIVE = Boolean.getBoolean("ordeal.exhaustive");
+
+  /** Damaged runs for each sabotage. */
+  private static final int CASES = EXHAUSTIVE ? 26 : 2;
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * A stored run.
+   *
+   * @param taken the oracle's objections to it: what its fault really took
+   */
+  private record Run(Path path, List<Line> history, Set<String> taken) {
+    @Override
+    public String toString() {
+      return path.getFileName().toString();
+    }
+  }
+
+  private final List<Run> runs = new ArrayList<>();
+  private final Map<Line, String> texts = new IdentityHashMap<>();
+  private int judged;
+
+  @BeforeAll
+  void readTheRuns() throws IOException {
+    Path corpus = Path.of(System.getProperty("ordeal.home"), "harness/verdict/src/test/runs");
+    try (Stream<Path> paths = Files.list(corpus)) {
+      for (Path path : paths.filter(Files::isDirectory).sorted().toList()) {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(path.resolve("history.jsonl.gz")))) {
+          List<Line> history = JSON.readerFor(Line.class).<Line>readValues(in).readAll();
+          for (Line line : history) {
+            texts.put(line, JSON.writeValueAsString(line));
+          }
+          runs.add(new Run(path, history, Oracle.objections(history, history)));
+        }
+      }
+    }
+  }
+
+  @AfterAll
+  void reportTheNumber() {
+    System.out.println(judged + " sabotaged runs were judged.");
+  }
+
+  @Test
+  void shouldPassTheUndamagedRuns(@TempDir Path directory) throws IOException {
+    for (Run run : runs) {
+      Results results = judge(run, run.history, directory);
+      assertThat(results.verdict()).as("%s: %s", run, results.reason()).isEqualTo(Verdict.PASS);
+      boolean lossy = run.toString().startsWith("waived-");
+      assertThat(run.taken).as("%s", run).allMatch(what -> lossy && what.startsWith("gone"));
+      long lost =
+          run.taken.stream()
+              .filter(what -> what.startsWith("gone [acknowledged"))
+              .map(what -> what.split(", ", -1)[1])
+              .distinct()
+              .count();
+      assertThat(results.messages().lost()).as("%s", run).isEqualTo(lost);
+      assertThat(lost > 0).as("%s has lost messages", run).isEqualTo(lossy);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldNotPassADamagedRun(Sabotage sabotage, @TempDir Path directory) throws IOException {
+    Random random = new Random(Long.getLong("ordeal.seed", 1) * 31 + sabotage.name().hashCode());
+    List<Run> order = new ArrayList<>(runs);
+    Collections.shuffle(order, random);
+    Set<String> passed = new TreeSet<>();
+    Set<List<Object>> seen = new HashSet<>();
+    for (int attempt = 0; seen.size() < CASES && attempt < 40 * order.size(); attempt++) {
+      Run run = order.get(attempt % order.size());
+      Victim victim = new Victim(run.history, random);
+      try {
+        sabotage.damage(victim);
+      } catch (NoSuchElementException doesNotApply) {
+        continue;
+      }
+      List<Object> identity = List.of(run.path, victim.lines.hashCode());
+      if (seen.contains(identity) || victim.lines.equals(run.history)) {
+        continue;
+      }
+      Set<String> harm = Oracle.objections(victim.lines, run.history);
+      harm.removeAll(run.taken);
+      if (harm.isEmpty()) {
+        continue;
+      }
+      seen.add(identity);
+      Results results = judge(run, victim.lines, directory);
+      assertThat(results.reason()).as("%s", run).doesNotContain("cannot be read");
+      if (results.verdict() == Verdict.PASS) {
+        passed.add(run + ": " + harm.iterator().next());
+      }
+    }
+    judged += seen.size();
+    assertThat(seen).as("attempts that did harm").isNotEmpty();
+    assertThat(passed).as("damaged runs that passed").isEmpty();
+  }
+
+  /** Judges a run with another history. The clients' own count of acknowledgements betrays nothing. */
+  private Results judge(Run run, List<Line> history, Path scratch) throws IOException {
+    Path copy = Files.createTempDirectory(scratch, "run");
+    Files.copy(run.path.resolve("run.json"), copy.resolve("run.json"));
+    ObjectNode evidence = (ObjectNode) JSON.readTree(run.path.resolve("evidence.json").toFile());
+    evidence.put("acknowledged", history.stream().filter(line -> line.ok("send")).count());
+    JSON.writeValue(copy.resolve("evidence.json").toFile(), evidence);
+    try (Writer out = Files.newBufferedWriter(copy.resolve("history.jsonl"))) {
+      int index = 0;
+      for (Line line : history) {
+        String text = texts.containsKey(line) ? texts.get(line) : JSON.writeValueAsString(line);
+        out.append("{\"index\":" + index++ + ",").append(text, 1, text.length()).append('\n');
+      }
+    }
+    return Judge.of(new RunDirectory(copy)).judge(CheckBudget.standard());
+  }
+}
