@@ -1,14 +1,14 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunInfo;
 
 /**
  * The runs of one build of a system.
@@ -21,34 +21,24 @@ import org.ordeal.model.failure.UsageException;
  */
 public record Build(String system, String digest, String from, String to, int runs) {
 
-  private static final Comparator<StoredRun> BY_START =
-      Comparator.comparing(run -> run.info().origin().startedAt());
-
-  static Build of(Collection<StoredRun> runs) {
-    StoredRun last = runs.stream().max(BY_START).orElseThrow();
-    return new Build(
-        last.info().system(),
-        last.info().systemDigest(),
-        date(runs.stream().min(BY_START).orElseThrow()),
-        date(last),
-        runs.size());
+  private static Build of(List<StoredRun> newestFirst) {
+    RunInfo last = newestFirst.getFirst().info();
+    String from = started(newestFirst.getLast()).split("T", -1)[0];
+    String to = started(newestFirst.getFirst()).split("T", -1)[0];
+    return new Build(last.system(), last.systemDigest(), from, to, newestFirst.size());
   }
 
-  private static String date(StoredRun run) {
-    return run.info().origin().startedAt().split("T", -1)[0];
+  private static String started(StoredRun run) {
+    return run.info().origin().startedAt();
   }
 
   /** Returns the builds of these runs, newest first. */
   static List<Build> all(Collection<StoredRun> runs) {
-    Map<String, List<StoredRun>> byDigest = new TreeMap<>();
-    for (StoredRun run : runs) {
-      byDigest.computeIfAbsent(identity(run), d -> new ArrayList<>()).add(run);
-    }
-    return byDigest.values().stream()
-        .sorted(
-            Comparator.comparing(
-                    (List<StoredRun> build) -> build.stream().max(BY_START).orElseThrow(), BY_START)
-                .reversed())
+    return runs.stream()
+        .sorted(Comparator.comparing(Build::started).reversed())
+        .collect(Collectors.groupingBy(Build::identity, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
         .map(Build::of)
         .toList();
   }

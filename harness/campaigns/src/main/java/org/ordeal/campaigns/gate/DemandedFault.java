@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultProof.Role;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits.Trait;
@@ -80,9 +81,13 @@ record DemandedFault(String name, @Nullable FaultTarget target) {
     }
     boolean silences = proof.traits().has(Trait.ENDS_PROCESS, Trait.SILENCES, Trait.UNKNOWN);
     // No broker can take over from a majority, and the loss of its data is the harder test.
-    boolean outage =
-        proof.traits().destroys()
-            && proof.nodes().stream().filter(hit -> !hit.group().isEmpty()).count() * 2 > groupSize;
+    long most =
+        proof.nodes().stream()
+            .filter(hit -> hit.role() == Role.LEADER)
+            .mapToLong(l -> proof.nodes().stream().filter(n -> n.group().equals(l.group())).count())
+            .max()
+            .orElse(0);
+    boolean outage = proof.traits().destroys() && most * 2 > groupSize;
     return elects && groupSize > 1 && silences && !outage && !proof.leaderChanged()
         ? Optional.of("the leader was not replaced")
         : Optional.empty();

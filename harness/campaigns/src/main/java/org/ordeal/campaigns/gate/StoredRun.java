@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,20 +30,16 @@ record StoredRun(Path path, RunInfo info) {
       if (!Files.isDirectory(path)) {
         throw new UsageException("There is no run at %s.".formatted(path));
       }
-      int before = directories.size();
-      MatrixDirectory matrix = new MatrixDirectory(path);
-      if (matrix.plan().isPresent()) {
-        directories.addAll(matrixRuns(matrix));
-        continue;
-      }
+      Set<Path> found = new TreeSet<>();
       try {
-        find(path.toRealPath(), directories);
+        find(path.toRealPath(), found);
       } catch (IOException e) {
-        throw new UsageException("Cannot read %s: %s.".formatted(path, e), e);
+        throw new UsageException("Cannot read the runs of %s: %s.".formatted(path, e), e);
       }
-      if (directories.size() == before) {
+      if (found.isEmpty()) {
         throw new UsageException("There is no run at or below %s.".formatted(path));
       }
+      directories.addAll(found);
     }
     return directories.stream()
         .map(directory -> new StoredRun(directory, RunDirectory.existing(directory).info()))
@@ -60,7 +55,12 @@ record StoredRun(Path path, RunInfo info) {
     }
     MatrixDirectory matrix = new MatrixDirectory(directory);
     if (Files.isDirectory(directory.resolve("entries")) && matrix.plan().isPresent()) {
-      found.addAll(matrixRuns(matrix));
+      if (matrix.runs().isEmpty()) {
+        throw new UsageException("The matrix %s has no run yet.".formatted(directory));
+      }
+      for (Path run : matrix.runs()) {
+        found.add(run.toRealPath());
+      }
       return;
     }
     List<Path> below;
@@ -86,24 +86,6 @@ record StoredRun(Path path, RunInfo info) {
       case RunDirectory.DETECTION -> Files.isDirectory(directory.resolve("trials"));
       default -> false;
     };
-  }
-
-  /** Returns the real paths of the runs that count in the matrix. */
-  private static List<Path> matrixRuns(MatrixDirectory matrix) {
-    List<Path> runs = new ArrayList<>();
-    for (Path run : matrix.runs()) {
-      try {
-        runs.add(run.toRealPath());
-      } catch (IOException gone) {
-        throw new UsageException(
-            "The matrix %s counts the run %s, which is not there.".formatted(matrix.path(), run),
-            gone);
-      }
-    }
-    if (runs.isEmpty()) {
-      throw new UsageException("The matrix %s has no run yet.".formatted(matrix.path()));
-    }
-    return runs;
   }
 
   /** Returns whether the run is of a system; {@code rocketmq} stands for each of its versions. */
