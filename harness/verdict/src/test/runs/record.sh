@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Records the runs that SabotageTest damages. Call it in the root of a built checkout; all runs take about eight minutes.
+# Usage: record.sh [DIRECTORY [NAME...]]
+set -euo pipefail
+target=${1:-$(dirname "$0")}
+names=("${@:2}")
+[ ${#names[@]} -gt 0 ] || names=(durability log queue register cas-register orderly transactions churn batch
+  replica-reads pop delay timers waived-power-loss waived-fail-over)
+store=$(mktemp -d)
+trap 'rm -rf "$store"' EXIT
+status=0
+
+for name in "${names[@]}"; do
+  case $name in
+    waived-power-loss) options=(durability --topology single --flush async --faults power-loss:all --rate 60) ;;
+    waived-fail-over) options=(durability --topology controller --faults partition:leader-site --rate 30) ;;
+    replica-reads) options=("$name" --topology sync-master --faults kill:leader --rate 30) ;;
+    batch) options=("$name" --faults kill:leader --rate 5) ;;
+    *) options=("$name" --faults kill:leader --rate 30) ;;
+  esac
+  [ "$name" = waived-fail-over ] || options+=(--nameservers 1)
+  if ./ordeal run "${options[@]}" --clients 1 --time 9s --seed 1 --store "$store/$name"; then
+    mkdir -p "$target/$name"
+    cp "$store/$name"/latest/{run,evidence}.json "$target/$name"
+    gzip -9n < "$store/$name/latest/history.jsonl" > "$target/$name/history.jsonl.gz"
+  else
+    echo "The run $name did not pass, and is not stored." >&2
+    status=1
+  fi
+done
+exit $status
