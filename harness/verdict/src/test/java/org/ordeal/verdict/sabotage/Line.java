@@ -2,6 +2,7 @@ package org.ordeal.verdict.sabotage;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +28,7 @@ record Line(
     }
 
     Object json() {
-      return java.util.Arrays.asList(offset, value);
+      return Arrays.asList(offset, value);
     }
   }
 

@@ -1,6 +1,7 @@
 package org.ordeal.verdict.sabotage;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -80,7 +81,7 @@ final class Oracle {
 
   private void object(boolean wrong, String what, Object... about) {
     if (wrong) {
-      objections.add(what + " " + java.util.Arrays.toString(about));
+      objections.add(what + " " + Arrays.toString(about));
     }
   }
 

@@ -4,6 +4,7 @@ import static org.ordeal.verdict.sabotage.Victim.drainOf;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -328,7 +329,7 @@ enum Sabotage {
   private static void consumeOutOfOrder(Victim v) {
     Call one = v.any(v.ok("consume"));
     Call other = v.any(v.ok("consume").filter(c -> c.key().equals(one.key()) && c.start() > one.end()));
-    Map<Object, Object> swapped = new java.util.HashMap<>();
+    Map<Object, Object> swapped = new HashMap<>();
     swapped.put(one.invocation().value(), other.invocation().value());
     swapped.put(other.invocation().value(), one.invocation().value());
     v.change(l -> l.f().equals("consume"), l -> l.with(swapped.getOrDefault(l.value(), l.value())));

@@ -141,12 +141,17 @@ class SabotageTest {
     assertThat(passed).as("damaged runs that passed").isEmpty();
   }
 
-  /** Judges a run with another history. The clients' own count of acknowledgements betrays nothing. */
+  private static long refusals(List<Line> history) {
+    return history.stream().filter(line -> line.is("send", "fail")).count();
+  }
+
+  /** Judges a run with another history. The clients do not count a send that is refused now. */
   private Results judge(Run run, List<Line> history, Path scratch) throws IOException {
     Path copy = Files.createTempDirectory(scratch, "run");
     Files.copy(run.path.resolve("run.json"), copy.resolve("run.json"));
     ObjectNode evidence = (ObjectNode) JSON.readTree(run.path.resolve("evidence.json").toFile());
-    evidence.put("acknowledged", history.stream().filter(line -> line.ok("send")).count());
+    long refused = Math.max(0, refusals(history) - refusals(run.history));
+    evidence.put("acknowledged", Math.max(0, evidence.get("acknowledged").asLong() - refused));
     JSON.writeValue(copy.resolve("evidence.json").toFile(), evidence);
     try (Writer out = Files.newBufferedWriter(copy.resolve("history.jsonl"))) {
       int index = 0;

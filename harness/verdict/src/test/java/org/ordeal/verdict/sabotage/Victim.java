@@ -1,6 +1,8 @@
 package org.ordeal.verdict.sabotage;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Random;
@@ -42,7 +44,7 @@ final class Victim {
   }
 
   Stream<Message> messages() {
-    var sends = new java.util.HashMap<String, Call>();
+    var sends = new HashMap<String, Call>();
     ok("send").forEach(send -> sends.put(send.argument(), send));
     return lines.stream()
         .filter(line -> line.ok("drain"))
@@ -93,7 +95,7 @@ final class Victim {
   }
 
   void removeCalls(Predicate<Call> which) {
-    var gone = new java.util.HashSet<Line>();
+    var gone = new HashSet<Line>();
     calls.stream().filter(which).forEach(c -> gone.addAll(List.of(c.invocation(), c.completion())));
     remove(gone::contains);
   }
