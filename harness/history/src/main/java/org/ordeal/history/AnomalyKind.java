@@ -178,10 +178,9 @@ public enum AnomalyKind {
           STALE_READ,
           END_OFFSET_REGRESSION,
           DUPLICATE,
-          DUPLICATE_BY_CLIENT,
-          ABORTED_READ ->
+          DUPLICATE_BY_CLIENT ->
           log;
-      case CONSUMED_THEN_LOST -> drains;
+      case CONSUMED_THEN_LOST, ABORTED_READ -> drains;
       case INCONSISTENT_OFFSET, OFFSET_GAP, DIVERGENCE -> drains || check.equals("displacement");
       case UNEXPECTED ->
           log

@@ -49,6 +49,9 @@ final class DeliveryHistory {
   /** By value: the acknowledgement of its send. */
   private final Map<String, Operation> acknowledged = new LinkedHashMap<>();
 
+  /** By value: the answer to its sends, if each of them certainly failed. */
+  private final Map<String, Optional<Operation>> refused = new HashMap<>();
+
   /** By value: the queues and offsets at which drains returned it. */
   private final Map<String, Set<Place>> stored = new HashMap<>();
 
@@ -123,6 +126,13 @@ final class DeliveryHistory {
       acknowledged.put(
           sent instanceof String alone ? alone : String.valueOf(valueOf(sent)), operation);
     }
+    if (LogOperations.appends(operation.f()) && operation.value() instanceof String value) {
+      if (operation.type() == OperationType.FAIL) {
+        refused.putIfAbsent(value, Optional.of(operation));
+      } else if (operation.type() != OperationType.INVOKE) {
+        refused.put(value, Optional.empty());
+      }
+    }
     if (operation.type() != OperationType.OK || !(operation.value() instanceof List<?> messages)) {
       return;
     }
@@ -171,6 +181,21 @@ final class DeliveryHistory {
                 "Message %s was received by a consumer and is in no queue.".formatted(value),
                 value,
                 read);
+          }
+        });
+  }
+
+  /** Adds messages that are in a queue although the broker had refused them. */
+  private void addRefused() {
+    refused.forEach(
+        (value, refusal) -> {
+          if (refusal.isPresent() && stored.containsKey(value) && !acknowledged.containsKey(value)) {
+            anomalies.add(
+                AnomalyKind.ABORTED_READ,
+                refusal.get().key(),
+                "Message %s is in a queue although its send certainly failed.".formatted(value),
+                Map.of("value", value),
+                refusal.get());
           }
         });
   }
@@ -316,6 +341,7 @@ final class DeliveryHistory {
       inLogs.clear(); // The broker may be about to deliver them again.
     }
     addGone();
+    addRefused();
     addConflicts();
     String undecided = cut != null ? cut : doubt;
     if (!replicas.compare(left()) && undecided == null) {
