@@ -84,7 +84,15 @@ class TrialsTest {
         arguments("faults: power-loss", run("power-loss").replacingNobody(), stayed),
         arguments(
             "faults: kill", run("kill").cluster("controller", "sync").replacingNobody(), stayed),
-        arguments("faults: power-loss", run("power-loss").hitting(FaultTarget.LEADERS, LEADER, new FaultProof.Hit("n3", "g1", FaultProof.Role.LEADER)).replacingNobody(), stayed),
+        arguments(
+            "faults: power-loss",
+            run("power-loss")
+                .hitting(
+                    FaultTarget.LEADERS,
+                    LEADER,
+                    new FaultProof.Hit("n3", "g1", FaultProof.Role.LEADER))
+                .replacingNobody(),
+            stayed),
         arguments("faults: kill", run("kill").nodes(1), "size was 1, not 3"),
         arguments("faults: kill, nodes: 5", run("kill"), "size was 3, not 5"),
         arguments("topology: dledger", run().nodes(1), "size was 1, not 3"),

@@ -189,7 +189,9 @@ final class DeliveryHistory {
   private void addRefused() {
     refused.forEach(
         (value, refusal) -> {
-          if (refusal.isPresent() && stored.containsKey(value) && !acknowledged.containsKey(value)) {
+          if (refusal.isPresent()
+              && stored.containsKey(value)
+              && !acknowledged.containsKey(value)) {
             anomalies.add(
                 AnomalyKind.ABORTED_READ,
                 refusal.get().key(),

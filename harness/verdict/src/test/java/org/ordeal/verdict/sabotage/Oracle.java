@@ -25,7 +25,18 @@ final class Oracle {
 
   /** Operations without which their workload tests nothing. */
   private static final Set<String> ESSENTIAL =
-      Set.of("send", "commit", "committed", "pop", "acknowledge", "lock", "consume", "create", "list", "write", "read");
+      Set.of(
+          "send",
+          "commit",
+          "committed",
+          "pop",
+          "acknowledge",
+          "lock",
+          "consume",
+          "create",
+          "list",
+          "write",
+          "read");
 
   private final List<Line> history;
   private final List<Call> calls;
@@ -94,7 +105,8 @@ final class Oracle {
     keeps(original, line -> line.ok("send"), Line::key, "no message to");
     keeps(original, Line::ofFault, line -> line.field("number"), "no trace of fault");
     keeps(original, line -> line.f().equals("role"), Line::f, "no");
-    keeps(original, line -> line.type().equals("ok") && ESSENTIAL.contains(line.f()), Line::f, "no");
+    keeps(
+        original, line -> line.type().equals("ok") && ESSENTIAL.contains(line.f()), Line::f, "no");
     long healed = original.stream().filter(Line::ofFault).mapToLong(Line::time).max().orElse(0);
     keeps(
         original,
@@ -106,7 +118,11 @@ final class Oracle {
   private void keeps(
       List<Line> original, Predicate<Line> kind, Function<Line, Object> property, String what) {
     Set<Object> left = history.stream().filter(kind).map(property).collect(Collectors.toSet());
-    original.stream().filter(kind).map(property).distinct().forEach(p -> object(!left.contains(p), what, p));
+    original.stream()
+        .filter(kind)
+        .map(property)
+        .distinct()
+        .forEach(p -> object(!left.contains(p), what, p));
   }
 
   /** Replicas agree, have only what was sent, and keep what a consumer has seen. */
@@ -120,7 +136,10 @@ final class Oracle {
           }
           drained.forEach(
               (other, copy) ->
-                  object(other.getFirst().equals(place.getFirst()) && !copy.equals(queue), "replicas differ", place));
+                  object(
+                      other.getFirst().equals(place.getFirst()) && !copy.equals(queue),
+                      "replicas differ",
+                      place));
         });
     for (Call poll : ok("poll")) {
       poll.completion().entries().forEach(entry -> stays(poll.key(), entry, "consumed"));
@@ -132,13 +151,18 @@ final class Oracle {
         (place, queue) ->
             object(
                 place.getFirst().equals(key) && !entry.value().equals(queue.get(entry.offset())),
-                "gone", what, entry.value(), place));
+                "gone",
+                what,
+                entry.value(),
+                place));
   }
 
   /** A message with an acknowledged offset is there, once. */
   private void messages() {
     Map<String, Set<Long>> offsets = new HashMap<>();
-    drained.values().forEach(q -> q.forEach((o, v) -> offsets.computeIfAbsent(v, _ -> new HashSet<>()).add(o)));
+    drained
+        .values()
+        .forEach(q -> q.forEach((o, v) -> offsets.computeIfAbsent(v, _ -> new HashSet<>()).add(o)));
     for (Call send : placed()) {
       stays(send.key(), Entry.of(send.completion().value()), "acknowledged");
       object(offsets.getOrDefault(send.argument(), Set.of()).size() > 1, "twice", send.argument());
@@ -147,7 +171,8 @@ final class Oracle {
 
   private List<Call> placed() {
     return ok("send").stream()
-        .filter(send -> send.completion().value() instanceof List && !send.argument().contains("ms-"))
+        .filter(
+            send -> send.completion().value() instanceof List && !send.argument().contains("ms-"))
         .toList();
   }
 
@@ -164,7 +189,8 @@ final class Oracle {
             placed.stream()
                 .filter(send -> send.key().equals(call.key()) && send.end() < call.start())
                 .anyMatch(send -> Entry.of(send.completion().value()).offset() >= end),
-            "stale read at", call.start());
+            "stale read at",
+            call.start());
       }
     }
   }
@@ -172,12 +198,17 @@ final class Oracle {
   private void delays() {
     long calm = history.stream().filter(Line::ofNemesis).mapToLong(Line::time).max().orElse(0);
     for (Call send : ok("send")) {
-      object(send.argument().contains("ms-") && !served.contains(send.argument()), "gone", "delayed", send.argument());
+      object(
+          send.argument().contains("ms-") && !served.contains(send.argument()),
+          "gone",
+          "delayed",
+          send.argument());
     }
     for (Call poll : ok("poll")) {
       for (Entry entry : poll.completion().entries()) {
         Call send = delayed(entry.value());
-        object(send != null && poll.end() < send.start() + delay(send) - SECOND / 10, "early", entry);
+        object(
+            send != null && poll.end() < send.start() + delay(send) - SECOND / 10, "early", entry);
       }
       Map<Long, String> queue = drained.getOrDefault(place(poll.completion()), Map.of());
       Call next = delayed(queue.get(poll.invocation().number()));
@@ -186,7 +217,8 @@ final class Oracle {
               && next.ok("send")
               && poll.completion().entries().isEmpty()
               && poll.start() > Math.max(calm, next.end() + delay(next)) + 16 * SECOND,
-          "late", poll.key());
+          "late",
+          poll.key());
     }
   }
 
@@ -231,7 +263,8 @@ final class Oracle {
       }
       List<Call> writes =
           calls.stream()
-              .filter(w -> (w.is(write) || w.is("cas")) && !w.failed() && call.key().equals(w.key()))
+              .filter(
+                  w -> (w.is(write) || w.is("cas")) && !w.failed() && call.key().equals(w.key()))
               .filter(w -> w.start() < call.end())
               .toList();
       long overwritten =
@@ -254,13 +287,17 @@ final class Oracle {
   private void pops() {
     Map<String, List<Call>> pops = new HashMap<>();
     for (Call pop : ok("pop")) {
-      pop.completion().entries().forEach(e -> pops.computeIfAbsent(e.value(), _ -> new ArrayList<>()).add(pop));
+      pop.completion()
+          .entries()
+          .forEach(e -> pops.computeIfAbsent(e.value(), _ -> new ArrayList<>()).add(pop));
     }
     if (pops.isEmpty()) {
       return;
     }
     Map<String, Call> acknowledged = new HashMap<>();
-    calls.stream().filter(c -> c.is("acknowledge") && !c.failed()).forEach(c -> acknowledged.putIfAbsent(c.argument(), c));
+    calls.stream()
+        .filter(c -> c.is("acknowledge") && !c.failed())
+        .forEach(c -> acknowledged.putIfAbsent(c.argument(), c));
     List<Call> unanswered =
         calls.stream().filter(call -> call.completion().is("pop", "info")).toList();
     for (Call send : ok("send")) {
@@ -273,9 +310,12 @@ final class Oracle {
       Call first = all.get(0);
       Call second = all.get(1);
       long hidden = first.start() + first.invocation().number() * 1_000_000 - SECOND / 10;
-      boolean done = ack != null && ack.ok("acknowledge") && ack.end() < Math.min(hidden, second.start());
+      boolean done =
+          ack != null && ack.ok("acknowledge") && ack.end() < Math.min(hidden, second.start());
       // A pop without an answer may have taken the message as well.
-      boolean certain = unanswered.stream().noneMatch(p -> p.start() < second.end() && p.end() + 10 * SECOND > send.start());
+      boolean certain =
+          unanswered.stream()
+              .noneMatch(p -> p.start() < second.end() && p.end() + 10 * SECOND > send.start());
       object(certain && (done || second.end() < hidden), "popped again", send.argument());
     }
   }
@@ -288,8 +328,11 @@ final class Oracle {
       } else if (call.ok("lock") && call.completion().value().equals(true)) {
         Call holder = holders.put(List.of(call.key(), call.invocation().part(0)), call);
         object(
-            holder != null && !holder.argument().equals(call.argument()) && call.end() < holder.start() + 25 * SECOND,
-            "two owners", call.start());
+            holder != null
+                && !holder.argument().equals(call.argument())
+                && call.end() < holder.start() + 25 * SECOND,
+            "two owners",
+            call.start());
       }
     }
   }
@@ -297,7 +340,8 @@ final class Oracle {
   /** An orderly group consumes every message, and those of one sender in their order. */
   private void order() {
     Map<String, Long> consumed = new HashMap<>();
-    ok("consume").forEach(call -> consumed.putIfAbsent((String) call.invocation().part(1), call.start()));
+    ok("consume")
+        .forEach(call -> consumed.putIfAbsent((String) call.invocation().part(1), call.start()));
     Map<Object, Long> last = new HashMap<>();
     for (Call send : consumed.isEmpty() ? List.<Call>of() : ok("send")) {
       Long at = consumed.get(send.argument());
@@ -312,14 +356,20 @@ final class Oracle {
       List<?> names = (List<?>) list.completion().value();
       for (Call create : ok("create")) {
         List<Call> deletes =
-            calls.stream().filter(c -> c.is("delete") && c.argument().equals(create.argument())).toList();
+            calls.stream()
+                .filter(c -> c.is("delete") && c.argument().equals(create.argument()))
+                .toList();
         boolean listed = names.contains(create.argument());
         object(
-            !listed && create.end() < list.start() && deletes.stream().allMatch(d -> d.start() > list.end()),
-            "vanished", create.argument());
+            !listed
+                && create.end() < list.start()
+                && deletes.stream().allMatch(d -> d.start() > list.end()),
+            "vanished",
+            create.argument());
         object(
             listed && deletes.stream().anyMatch(d -> d.ok("delete") && d.end() < list.start()),
-            "resurrected", create.argument());
+            "resurrected",
+            create.argument());
       }
     }
   }

@@ -115,7 +115,9 @@ enum Sabotage {
   private static void closeGap(Victim v) {
     Message m = v.message();
     drop(v, m, false);
-    v.edit(drainOf(m.queue()), e -> Stream.of(e.offset() > m.offset() ? new Entry(e.offset() - 1, e.value()) : e));
+    v.edit(
+        drainOf(m.queue()),
+        e -> Stream.of(e.offset() > m.offset() ? new Entry(e.offset() - 1, e.value()) : e));
     v.bounds(drainOf(m.queue()), first -> first, end -> end - 1);
   }
 
@@ -181,7 +183,8 @@ enum Sabotage {
 
   private static void swap(Victim v) {
     Message m = v.message();
-    Message n = v.any(v.messages().filter(o -> o.queue().equals(m.queue()) && o.offset() != m.offset()));
+    Message n =
+        v.any(v.messages().filter(o -> o.queue().equals(m.queue()) && o.offset() != m.offset()));
     Map<Long, String> swapped = Map.of(m.offset(), n.value(), n.offset(), m.value());
     v.edit(
         where(m, v.random.nextBoolean()),
@@ -200,7 +203,11 @@ enum Sabotage {
 
   private static void refuse(Victim v, Call send) {
     v.change(
-        line -> line.f().equals("send") && line.time() == send.end() && line.process().equals(send.completion().process()) && !line.type().equals("invoke"),
+        line ->
+            line.f().equals("send")
+                && line.time() == send.end()
+                && line.process().equals(send.completion().process())
+                && !line.type().equals("invoke"),
         line -> line.failed(send.argument(), "2 SYSTEM_BUSY"));
   }
 
@@ -213,7 +220,8 @@ enum Sabotage {
   }
 
   private static void truncate(Victim v, Predicate<Line> at) {
-    int cut = v.any(IntStream.range(0, v.lines.size()).filter(i -> at.test(v.lines.get(i))).boxed());
+    int cut =
+        v.any(IntStream.range(0, v.lines.size()).filter(i -> at.test(v.lines.get(i))).boxed());
     v.lines.subList(cut, v.lines.size()).clear();
   }
 
@@ -250,7 +258,8 @@ enum Sabotage {
     Message m = delayed(v);
     String[] parts = m.value().split("ms-", -1);
     String longer = (Long.parseLong(parts[0]) + v.any(Stream.of(1_000, 4_000))) + "ms-" + parts[1];
-    v.change(line -> !line.ofNemesis(), line -> line.with(renamed(line.value(), m.value(), longer)));
+    v.change(
+        line -> !line.ofNemesis(), line -> line.with(renamed(line.value(), m.value(), longer)));
   }
 
   private static Object renamed(Object value, String from, String to) {
@@ -264,25 +273,41 @@ enum Sabotage {
     Message m = delayed(v);
     Predicate<Line> polls = line -> line.f().equals("poll") && line.key().equals(m.queue());
     v.drop(polls, entry -> entry.offset() >= m.offset());
-    v.change(polls.and(l -> l.value() instanceof Number), l -> l.with(Math.min(l.number(), m.offset())));
+    v.change(
+        polls.and(l -> l.value() instanceof Number), l -> l.with(Math.min(l.number(), m.offset())));
   }
 
   private static void deliverRolledBack(Victim v) {
-    Call end = v.any(Stream.concat(v.ok("end"), v.ok("answer")).filter(call -> call.invocation().part(1).equals("rollback")));
+    Call end =
+        v.any(
+            Stream.concat(v.ok("end"), v.ok("answer"))
+                .filter(call -> call.invocation().part(1).equals("rollback")));
     v.append(v.message().queue(), (String) end.invocation().part(0));
   }
 
   /** Lets a message that was committed on request change places with one that was read earlier. */
   private static void deliverUncommitted(Victim v) {
     Message late = v.any(v.messages().filter(m -> m.value().startsWith("later.")));
-    Message early = v.any(v.messages().filter(m -> m.queue().equals(late.queue()) && m.offset() < late.offset() && m.send().end() > late.send().end()));
+    Message early =
+        v.any(
+            v.messages()
+                .filter(
+                    m ->
+                        m.queue().equals(late.queue())
+                            && m.offset() < late.offset()
+                            && m.send().end() > late.send().end()));
     Map<String, String> swapped = Map.of(late.value(), early.value(), early.value(), late.value());
-    v.edit(_ -> true, e -> Stream.of(new Entry(e.offset(), swapped.getOrDefault(e.value(), e.value()))));
+    v.edit(
+        _ -> true,
+        e -> Stream.of(new Entry(e.offset(), swapped.getOrDefault(e.value(), e.value()))));
   }
 
   private static void neverAsk(Victim v, Predicate<Object> about) {
     Set<Object> open =
-        v.ok("answer").map(call -> call.invocation().part(0)).filter(about).collect(Collectors.toSet());
+        v.ok("answer")
+            .map(call -> call.invocation().part(0))
+            .filter(about)
+            .collect(Collectors.toSet());
     v.removeCalls(call -> call.is("answer") && open.contains(call.invocation().part(0)));
     v.queues().forEach(queue -> v.erase(queue, open::contains));
   }
@@ -302,7 +327,9 @@ enum Sabotage {
   /** Adds a popped message to one of the next pops of its queue. */
   private static void popAgain(Victim v) {
     Call pop = v.any(v.ok("pop").filter(call -> !call.completion().entries().isEmpty()));
-    Call later = v.any(v.ok("pop").filter(c -> c.key().equals(pop.key()) && c.start() > pop.end()).limit(20));
+    Call later =
+        v.any(
+            v.ok("pop").filter(c -> c.key().equals(pop.key()) && c.start() > pop.end()).limit(20));
     List<Entry> entries = new ArrayList<>(later.completion().entries());
     entries.addFirst(pop.completion().entries().getFirst());
     v.answer(later, entries.stream().map(Entry::json).toList());
@@ -328,7 +355,8 @@ enum Sabotage {
 
   private static void consumeOutOfOrder(Victim v) {
     Call one = v.any(v.ok("consume"));
-    Call other = v.any(v.ok("consume").filter(c -> c.key().equals(one.key()) && c.start() > one.end()));
+    Call other =
+        v.any(v.ok("consume").filter(c -> c.key().equals(one.key()) && c.start() > one.end()));
     Map<Object, Object> swapped = new HashMap<>();
     swapped.put(one.invocation().value(), other.invocation().value());
     swapped.put(other.invocation().value(), one.invocation().value());

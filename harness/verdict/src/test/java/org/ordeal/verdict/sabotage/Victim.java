@@ -52,7 +52,14 @@ final class Victim {
             line ->
                 line.entries().stream()
                     .filter(entry -> sends.containsKey(entry.value()))
-                    .map(e -> new Message(sends.get(e.value()), line.key(), e.offset(), e.value(), line.node())));
+                    .map(
+                        e ->
+                            new Message(
+                                sends.get(e.value()),
+                                line.key(),
+                                e.offset(),
+                                e.value(),
+                                line.node())));
   }
 
   Message message() {
@@ -73,12 +80,13 @@ final class Victim {
 
   /** Returns the offset behind the last message of a queue. */
   long end(String queue) {
-    return 1 + lines.stream()
-        .filter(line -> line.ok("drain") && line.key().equals(queue))
-        .flatMap(line -> line.entries().stream())
-        .mapToLong(Entry::offset)
-        .max()
-        .orElseThrow();
+    return 1
+        + lines.stream()
+            .filter(line -> line.ok("drain") && line.key().equals(queue))
+            .flatMap(line -> line.entries().stream())
+            .mapToLong(Entry::offset)
+            .max()
+            .orElseThrow();
   }
 
   void change(Predicate<Line> which, UnaryOperator<Line> change) {
@@ -125,7 +133,9 @@ final class Victim {
   /** Adds a message behind the last one of a queue, on every node. */
   void append(String queue, String value) {
     long end = end(queue);
-    edit(drainOf(queue), e -> e.offset() == end - 1 ? Stream.of(e, new Entry(end, value)) : Stream.of(e));
+    edit(
+        drainOf(queue),
+        e -> e.offset() == end - 1 ? Stream.of(e, new Entry(end, value)) : Stream.of(e));
     bounds(drainOf(queue), first -> first, _ -> end + 1);
   }
 
@@ -141,13 +151,19 @@ final class Victim {
             .toList();
     LongUnaryOperator moved = offset -> offset - holes.stream().filter(h -> h < offset).count();
     Predicate<Line> here = line -> queue.equals(line.key());
-    edit(here, e -> gone.test(e.value()) ? Stream.empty() : Stream.of(new Entry(moved.applyAsLong(e.offset()), e.value())));
+    edit(
+        here,
+        e ->
+            gone.test(e.value())
+                ? Stream.empty()
+                : Stream.of(new Entry(moved.applyAsLong(e.offset()), e.value())));
     change(
         here.and(line -> line.value() instanceof Number && !line.f().equals("pop")),
         line -> line.with(moved.applyAsLong(line.number())));
     change(
         here.and(line -> line.ok("send") && line.value() instanceof List),
-        line -> line.with(List.of(moved.applyAsLong(Entry.of(line.value()).offset()), line.part(1))));
+        line ->
+            line.with(List.of(moved.applyAsLong(Entry.of(line.value()).offset()), line.part(1))));
     bounds(here, first -> first, moved);
   }
 
