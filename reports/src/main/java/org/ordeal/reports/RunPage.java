@@ -1,5 +1,7 @@
 package org.ordeal.reports;
 
+import org.ordeal.history.FaultProof;
+import java.util.Locale;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -75,6 +77,7 @@ final class RunPage {
     header(html);
     html.open("main", "id", "main");
     notes(html);
+    proven(html);
     counts(html);
     timeline.write(html);
     history.writes().write(html);
@@ -213,6 +216,22 @@ final class RunPage {
     }
   }
 
+  /** Shows how every acknowledgement ended, and what each fault proved. */
+  private void proven(Html html) throws IOException {
+    Results results = run.results();
+    if (results.obligations().opened() == 0) {
+      return;
+    }
+    html.section("proven", "Proven");
+    html.lead("Acknowledged in all: " + String.join("; ", results.obligations().lines()) + ".");
+    for (FaultProof proof : results.proven()) {
+      html.open("p", "class", "card");
+      Badges.icon(html, proof.verdict());
+      html.text(" " + proof.verdict().name().toLowerCase(Locale.ROOT) + ": " + proof.sentence()).close("p");
+    }
+    html.close("section");
+  }
+
   private void counts(Html html) throws IOException {
     MessageCounts counts = run.results().messages();
     html.section("counts", "Messages");
@@ -220,7 +239,7 @@ final class RunPage {
         "Each acknowledged message is in exactly one of the five classes that follow the total.");
     html.open("ul", "class", "tiles");
     tile(html, "Acknowledged", counts.acknowledged(), "", "answered SEND_OK");
-    tile(html, "Served by all", Math.max(0, counts.served()), "", "returned by every replica");
+    tile(html, "Served by all", Math.max(0, counts.served()), "", "on every replica, or rolled back");
     tile(html, "Served by some", counts.partlyServed(), "", "missing on at least one replica");
     tile(
         html,

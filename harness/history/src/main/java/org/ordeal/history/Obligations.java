@@ -87,7 +87,12 @@ public record Obligations(@JsonValue List<Count> counts) {
    * @param reason the anomaly of those that are broken or waived, or why they are untested; may be
    *     empty
    */
-  public record Count(Kind kind, State state, String reason, long count) {}
+  public record Count(Kind kind, State state, String reason, long count) {
+
+    private String words() {
+      return count + " " + state.label() + (reason.isEmpty() ? "" : " (" + reason + ")");
+    }
+  }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public Obligations {
@@ -123,6 +128,25 @@ public record Obligations(@JsonValue List<Count> counts) {
   /** Returns the number of those that ended in a state. */
   public long count(State state) {
     return only(count -> count.state == state).opened();
+  }
+
+  /** Returns the obligations of a run without a verdict, in which none counts as broken. */
+  public Obligations inDoubt() {
+    return new Obligations(
+        counts.stream()
+            .map(one -> one.state == State.BROKEN ? new Count(one.kind, State.UNTESTED, one.reason, one.count) : one)
+            .toList());
+  }
+
+  /** Returns a line for each kind, such as {@code 412 messages: 400 met, 12 waived (lost)}. */
+  public List<String> lines() {
+    return counts.stream().map(Count::kind).distinct()
+        .map(kind -> only(count -> count.kind == kind))
+        .map(
+            some ->
+                some.counts.get(0).kind.words(some.opened())
+                    + some.counts.stream().map(Count::words).collect(Collectors.joining(", ", ": ", "")))
+        .toList();
   }
 
   /** Returns some of the obligations. */

@@ -1,5 +1,7 @@
 package org.ordeal.verdict;
 
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.Obligations;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +31,9 @@ import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.Causes;
-import org.ordeal.verdict.evidence.Exposure;
-import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.verdict.evidence.Accounts;
+import org.ordeal.verdict.evidence.Service;
+import org.ordeal.verdict.evidence.Proofs;
 import org.ordeal.verdict.promise.Excuses;
 
 /**
@@ -91,10 +94,8 @@ public final class Judge {
       List<Doubt> doubts = new ArrayList<>(evidence.doubts());
       String why = "The history cannot be read: %s".formatted(unreadable.getMessage());
       doubts.add(new Doubt(Doubt.Kind.HARNESS, why));
-      return results(
-          weigh(Excuses.of(info), Map.of(), MissingMessages.NONE, doubts),
-          MessageCounts.of(Map.of()),
-          List.of());
+      Judgement judgement = weigh(Excuses.of(info), Map.of(), evidence.nodes().unrecovered(), List.of(), doubts);
+      return results(judgement, "", MessageCounts.of(Map.of()), Obligations.NONE, List.of(), List.of());
     }
   }
 
@@ -122,46 +123,78 @@ public final class Judge {
                     results.checks(),
                     results.faults(),
                     results.unrecovered(),
-                    MissingMessages.NONE,
-                    results.doubts()))
+                    List.of(),
+ results.doubts()))
             .verdict()
         == Verdict.PASS;
   }
 
   private Results results(CheckBudget budget, Supplier<Map<String, CheckResult>> checking)
       throws IOException {
-    Exposure exposure = Exposure.of(history, evidence.faults());
-    Excuses excuses = Excuses.of(info).in(exposure.groups());
+    Service service = Service.of(history, evidence.faults());
+    Excuses excuses = Excuses.of(info).in(service.groups());
     // If the load never began, the harness's doubts explain more than the checks could.
     Map<String, CheckResult> found =
-        new TreeMap<>(
-            exposure.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
-    MissingMessages missing =
-        found.values().stream().anyMatch(WorkloadChecks::missesMessages)
-            ? MissingMessages.in(history)
-            : MissingMessages.NONE;
+        new TreeMap<>(service.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
+    long floor = info.criteria().floor();
+    Proofs proofs = new Proofs(evidence.faults(), service, floor, info.topology().elects());
+    Accounts accounts = new Accounts(service, excuses, evidence.faults());
+    accounts.add(history, found.values(), proofs);
     found.replaceAll((_, result) -> withLateReads(result, excuses, budget));
     if (info.traits().lineage() == SystemTraits.Lineage.UNDECLARED) {
       found.replaceAll((_, result) -> ofUndeclaredSystem(result, excuses, budget));
     }
-    List<Doubt> doubts = doubts(exposure);
+    List<String> unrecovered = new ArrayList<>(evidence.nodes().unrecovered());
+    List<Doubt> doubts = new ArrayList<>(evidence.doubts());
+    List<String> needNoDrain = new ArrayList<>(evidence.nodes().withoutMessages());
+    needNoDrain.addAll(unrecovered);
+    doubts.addAll(service.gaps(evidence.acknowledged(), needNoDrain));
+    List<String> behind = unrecovered.stream().filter(service::isUpAndBehind).toList();
+    unrecovered.removeAll(behind);
+    service
+        .failure(behind, !doubts.isEmpty() || info.audit() != null)
+        .ifPresent(failure -> found.put(failure.check(), failure));
+    // Each reason for doubt would cause the later ones too.
+    if (doubts.isEmpty()) {
+      doubts.addAll(service.doubts(floor, checks.names().contains(CONSUMPTION)));
+    }
+    List<Doubt> ofFaults = List.of();
+    if (doubts.isEmpty() && found.values().stream().noneMatch(one -> one.verdict() == Verdict.UNKNOWN)) {
+      accounts.doubt(floor).ifPresent(doubts::add);
+      ofFaults = doubts.isEmpty() ? proofs.doubts() : ofFaults;
+      doubts.addAll(ofFaults);
+    }
     if (!found.isEmpty() || !doubts.isEmpty()) {
       // Only beside other checks: a correct disk proves nothing about the system that runs on it.
       evidence.proofs().forEach(proof -> found.put(proof.check(), proof));
     }
-    Judgement judgement = weigh(excuses, found, missing, doubts);
+    Judgement judgement = weigh(excuses, found, unrecovered, accounts.lapses(), doubts);
+    List<Long> failedAt = judgement.failedBeside(accounts.lapses());
+    List<Doubt> ofRun = new ArrayList<>(judgement.doubts());
+    ofRun.removeAll(ofFaults);
+    ofRun.removeIf(doubt -> doubt.kind() == Doubt.Kind.FAULT_WITHOUT_EVIDENCE);
+    List<FaultProof> proven =
+        proofs.proven(judgement.verdict() == Verdict.FAIL, failedAt, ofRun.isEmpty() && failedAt.isEmpty() && accounts.lapses().stream().allMatch(Accounts.Lapse::attributed));
+    MessageCounts messages = accounts.messages(found.values());
     return results(
         judgement,
-        MessageTotals.of(judgement.checks(), exposure.sends(), exposure.sendsAcknowledged()),
-        exposure.sendsAcknowledged() == 0 ? List.of() : unavailability());
+        judgement.verdict() == Verdict.PASS ? proofs.summary(proven, accounts.obligations()) : "",
+        messages,
+        accounts.obligations(),
+        proven,
+        messages.acknowledged() == 0 ? List.of() : unavailability());
   }
 
   private Results results(
-      Judgement judgement, MessageCounts messages, List<Unavailability> unavailability) {
-    List<String> sentences = new ArrayList<>();
-    sentences.add(judgement.reason());
+      Judgement judgement, String summary, MessageCounts messages, Obligations obligations,
+      List<FaultProof> proven, List<Unavailability> unavailability) {
+    List<String> sentences = new ArrayList<>(List.of(judgement.reason()));
+    // A permitted loss is the news.
+    sentences.add(obligations.count(Obligations.State.WAIVED) > 0 ? 1 : 0, summary);
+    sentences.removeIf(String::isEmpty);
     sentences.add("System under test: %s.".formatted(info.traits().title()));
-    if (judgement.verdict() == Verdict.FAIL) {
+    List<String> unrecovered = judgement.unrecovered();
+    if (judgement.verdict() == Verdict.FAIL && !unrecovered.isEmpty()) {
       sentences.addAll(evidence.nodes().reasons());
     }
     return new Results(
@@ -169,7 +202,9 @@ public final class Judge {
         judgement.verdict().exitCode(),
         String.join(" ", sentences),
         messages,
-        evidence.nodes().unrecovered(),
+        judgement.verdict() == Verdict.FAIL ? obligations : obligations.inDoubt(),
+        proven,
+        unrecovered,
         unavailability,
         judgement.checks(),
         evidence.faults(),
@@ -179,40 +214,8 @@ public final class Judge {
   }
 
   private Judgement weigh(
-      Excuses excuses,
-      Map<String, CheckResult> found,
-      MissingMessages missing,
-      List<Doubt> doubts) {
-    return Judgement.of(
-        new Judgement.Evidence(
-            excuses, found, evidence.faults(), evidence.nodes().unrecovered(), missing, doubts));
-  }
-
-  /** Returns the harness's doubts, and those that the history raises beside its checks. */
-  private List<Doubt> doubts(Exposure exposure) {
-    List<Doubt> doubts = new ArrayList<>(evidence.doubts());
-    if (exposure.sendsAcknowledged() < evidence.acknowledged()) {
-      doubts.add(
-          new Doubt(
-              Doubt.Kind.INCOMPLETE_HISTORY,
-              "The history has %d acknowledged sends, and the clients had counted %d: some were not recorded."
-                  .formatted(exposure.sendsAcknowledged(), evidence.acknowledged())));
-    }
-    // A replica that was not read may lack messages, or have others.
-    Set<String> unread = new TreeSet<>(exposure.notDrained());
-    evidence.nodes().unrecovered().forEach(unread::remove);
-    evidence.nodes().withoutMessages().forEach(unread::remove);
-    if (!unread.isEmpty() && doubts.stream().noneMatch(d -> d.kind() == Doubt.Kind.NOT_DRAINED)) {
-      String why = "The history has no drain of %s.".formatted(String.join(", ", unread));
-      doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, why));
-    }
-    exposure
-        .truncated()
-        .ifPresent(why -> doubts.add(new Doubt(Doubt.Kind.INCOMPLETE_HISTORY, why)));
-    // A failure of the harness already explains why too little was tested.
-    return doubts.isEmpty()
-        ? exposure.doubts(info.criteria().floor(), checks.names().contains(CONSUMPTION))
-        : doubts;
+      Excuses excuses, Map<String, CheckResult> found, List<String> unrecovered, List<Accounts.Lapse> lapses, List<Doubt> doubts) {
+    return Judgement.of(new Judgement.Evidence(excuses, found, evidence.faults(), unrecovered, lapses, doubts));
   }
 
   /**

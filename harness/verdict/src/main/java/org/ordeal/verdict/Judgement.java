@@ -1,5 +1,7 @@
 package org.ordeal.verdict;
 
+import org.ordeal.history.Operation;
+import org.ordeal.history.Obligations.State;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -16,7 +18,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Verdict;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
-import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.promise.Excuses;
 
 /**
@@ -49,7 +51,8 @@ public record Judgement(
           AnomalyKind.OFFSET_GAP,
           AnomalyKind.CONSUMED_THEN_LOST,
           AnomalyKind.NEVER_DELIVERED,
-          AnomalyKind.COMMITTED_MISSING);
+          AnomalyKind.COMMITTED_MISSING,
+          AnomalyKind.NEVER_ASKED);
 
   private static final Set<Doubt.Kind> NOT_READ =
       EnumSet.of(Doubt.Kind.NOT_DRAINED, Doubt.Kind.INCOMPLETE_HISTORY);
@@ -70,7 +73,7 @@ public record Judgement(
    * @param checks results of the checks that must hold, by name
    * @param faults every planned fault
    * @param unrecovered nodes and groups that never came back
-   * @param missing acknowledged messages that no drain returned
+   * @param lapses obligations that did not hold
    * @param doubts reasons why the run proves nothing, beside those of the checks and faults
    */
   public record Evidence(
@@ -78,7 +81,7 @@ public record Judgement(
       Map<String, CheckResult> checks,
       List<FaultRecord> faults,
       List<String> unrecovered,
-      MissingMessages missing,
+      List<Accounts.Lapse> lapses,
       List<Doubt> doubts) {}
 
   public static Judgement of(Evidence evidence) {
@@ -114,7 +117,7 @@ public record Judgement(
                 doubts.add(
                     new Doubt(Doubt.Kind.UNDECIDED_CHECK, name + ": " + sentence(judged.reason())));
               }
-              checks.put(name, judged);
+              checks.put(name, judged.ending(null));
             });
     evidence.faults().stream()
         .filter(fault -> !fault.took())
@@ -122,7 +125,7 @@ public record Judgement(
     if (checks.isEmpty() && doubts.isEmpty()) {
       doubts.add(new Doubt(Doubt.Kind.UNDECIDED_CHECK, "No check was run."));
     }
-    Causes causes = new Causes(evidence.faults(), evidence.missing());
+    Causes causes = new Causes(evidence.faults(), evidence.lapses());
     // Findings about messages come first: an unrecovered node may be their consequence.
     List<Failure> failures = new ArrayList<>(causes.of(failed));
     failures.addAll(causes.ofUnrecovered(evidence.unrecovered()));
@@ -135,6 +138,9 @@ public record Judgement(
     if (!failures.isEmpty() && unlikeReality.isEmpty()) {
       return new Judgement(Verdict.FAIL, sentences(failures), checks, failures, doubts);
     }
+    if (doubts.isEmpty() && evidence.lapses().stream().anyMatch(lapse -> lapse.count().state() == State.BROKEN)) {
+      doubts.add(new Doubt(Doubt.Kind.UNDECIDED_CHECK, "An obligation is broken, and no check failed."));
+    }
     if (!doubts.isEmpty()) {
       return new Judgement(
           Verdict.UNKNOWN,
@@ -146,10 +152,31 @@ public record Judgement(
     }
     String reason =
         excused.isEmpty()
-            ? "Every promise that was tested held. " + evidence.excuses().promise().sentence()
+            ? evidence.excuses().promise().sentence()
             : "%s This is permitted: %s"
                 .formatted(sentences(causes.of(excused)), String.join(" ", excuses));
     return new Judgement(Verdict.PASS, reason, checks, failures, doubts);
+  }
+
+  /** Returns the nodes and groups whose absence fails the run. */
+  List<String> unrecovered() {
+    return failures.stream().flatMap(failure -> failure.unrecovered().stream()).toList();
+  }
+
+  /** Returns when each failure showed that broke no obligation; the end of time if not known. */
+  List<Long> failedBeside(List<Accounts.Lapse> lapses) {
+    return failures.stream()
+        .filter(failure -> lapses.stream().noneMatch(lapse -> lapse.anomaly() != null && failure.anomalies().containsKey(lapse.anomaly())))
+        .map(
+            failure ->
+                checks.values().stream()
+                    .flatMap(check -> check.anomalies().stream())
+                    .filter(anomaly -> failure.anomalies().containsKey(anomaly.kind()))
+                    .flatMap(anomaly -> anomaly.operations().reversed().stream())
+                    .map(Operation::time)
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE))
+        .toList();
   }
 
   /** Leaves out what is permitted beside a failure. Missing messages are reported together. */

@@ -66,6 +66,7 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
   public static boolean missesDeliveries(CheckResult result) {
     return result.count(AnomalyKind.NEVER_DELIVERED) > 0
         || result.count(AnomalyKind.COMMITTED_MISSING) > 0
+        || result.count(AnomalyKind.NEVER_ASKED) > 0
         || result.count(AnomalyKind.CONSUMED_THEN_LOST) > 0;
   }
 

@@ -24,7 +24,6 @@ import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.Promise;
-import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.promise.Excuses;
 
 /** Tests the limits of permitted losses. */
@@ -121,8 +120,7 @@ class JudgementTest {
     Map<String, Long> lost = Map.of("lost", 3L);
     assertThat(judgement(MAY, lost, lost).reason())
         .isEqualTo(
-            "The power of n0 was cut at 0.0 s. 3 messages that had been acknowledged are gone. This"
-                + " is permitted: It may lose.");
+            "3 acknowledged messages are lost. This is permitted: It may lose.");
   }
 
   @Test
@@ -214,7 +212,7 @@ class JudgementTest {
             Map.of("durability", check),
             faults,
             List.of(),
-            new MissingMessages(Map.of()),
+            List.of(),
             doubts));
   }
 }

@@ -158,7 +158,7 @@ public final class TransactionCheck extends DescribedCheck {
     private void absent(DeliveryHistory history, String value, Operation half) {
       Operation commit = committed.get(value);
       if (commit == null && rolledBack.containsKey(value)) {
-        history.end(value, Ending.of(State.MET, "rolled-back"));
+        history.end(value, Ending.of(State.MET, "rolled back"));
       } else if (!settled) {
         history.end(value, Ending.untested("nobody waited long enough for the broker to ask"));
       } else {

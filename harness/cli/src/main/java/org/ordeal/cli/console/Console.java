@@ -1,5 +1,6 @@
 package org.ordeal.cli.console;
 
+import org.ordeal.history.FaultProof;
 import java.io.PrintWriter;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -88,19 +89,11 @@ public final class Console implements Output {
     lines.println("%s: %s".formatted(colour.name(results.verdict()), results.reason()));
     results.notes().forEach(note -> lines.println("note: " + note.sentence()));
     MessageCounts messages = results.messages();
-    lines.println(
-        "acknowledged %d of %d: served by every replica %d, by some %d, unreadable %d, lost %d, undecided %d"
-            .formatted(
-                messages.acknowledged(),
-                messages.attempted(),
-                messages.served(),
-                messages.partlyServed(),
-                messages.unreadable(),
-                messages.lost(),
-                messages.undecided()));
+    lines.println("acknowledged %d of %d".formatted(messages.acknowledged(), messages.attempted()));
+    results.obligations().lines().forEach(line -> lines.println("  " + line));
     if (results.followerOnly() > 0) {
       lines.println(
-          "of those served by some, the leader lacks %d".formatted(results.followerOnly()));
+          "of the partly served, the leader lacks %d".formatted(results.followerOnly()));
     }
     lines.println(
         "duplicated %d, recovered %d, failed %d, indeterminate %d"
@@ -113,6 +106,11 @@ public final class Console implements Output {
         "faults %d, with evidence %d"
             .formatted(
                 results.faults().size(), results.faults().stream().filter(f -> f.took()).count()));
+    for (FaultProof proof : results.proven()) {
+      if (!results.reason().contains(proof.sentence())) {
+        lines.println("  %s: %s".formatted(colour.name(proof.verdict()), proof.sentence()));
+      }
+    }
     boolean report = java.nio.file.Files.exists(outcome.directory().report());
     lines.println(
         "%s %s"

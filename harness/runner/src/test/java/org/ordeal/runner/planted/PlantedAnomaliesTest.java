@@ -28,7 +28,6 @@ import org.ordeal.model.run.Promise;
 import org.ordeal.runner.planted.Plants.Plant;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.evidence.Causes;
-import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.promise.Excuses;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -143,7 +142,7 @@ class PlantedAnomaliesTest {
             Map.of(result.check(), result),
             List.of(powerLoss),
             List.of(),
-            new MissingMessages(Map.of()),
+            List.of(),
             List.of()));
   }
 

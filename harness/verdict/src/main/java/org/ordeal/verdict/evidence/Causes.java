@@ -1,5 +1,6 @@
 package org.ordeal.verdict.evidence;
 
+import org.ordeal.verdict.evidence.Accounts.Lapse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,23 +41,24 @@ public final class Causes {
           AnomalyKind.OFFSET_GAP,
           AnomalyKind.DIVERGENCE,
           AnomalyKind.NEVER_DELIVERED,
-          AnomalyKind.COMMITTED_MISSING);
+          AnomalyKind.COMMITTED_MISSING,
+          AnomalyKind.NEVER_ASKED);
 
   /** Anomalies that are reported but fail no run. */
   private static final Set<AnomalyKind> HARMLESS = EnumSet.of(AnomalyKind.DUPLICATE_BY_CLIENT);
 
   private final List<FaultRecord> faults;
-  private final MissingMessages missing;
+  private final List<Lapse> lapses;
 
   /**
    * Prepares the analysis of a run.
    *
    * @param faults of the run, in order of the schedule
-   * @param missing of its history
+   * @param lapses its obligations that did not hold
    */
-  public Causes(List<FaultRecord> faults, MissingMessages missing) {
+  public Causes(List<FaultRecord> faults, List<Lapse> lapses) {
     this.faults = List.copyOf(faults);
-    this.missing = missing;
+    this.lapses = lapses;
   }
 
   /** Returns the anomalies that a check found and that are wrong, also those without an example. */
@@ -99,7 +101,6 @@ public final class Causes {
     Map<AnomalyKind, Long> found = new EnumMap<>(AnomalyKind.class);
     Map<AnomalyKind, Long> explained = new EnumMap<>(AnomalyKind.class);
     Map<AnomalyKind, Anomaly> examples = new EnumMap<>(AnomalyKind.class);
-    List<Explanation> explanations = new ArrayList<>();
     List<Failure> failures = new ArrayList<>();
     for (CheckResult check : failed) {
       check.anomalies().forEach(anomaly -> examples.putIfAbsent(anomaly.kind(), anomaly));
@@ -109,12 +110,11 @@ public final class Causes {
         found.merge(kind, Math.max(1, check.count(kind)), Math::max);
         explained.merge(kind, explained(check, kind), Math::max);
       }
-      explanations.addAll(check.explanations());
       if (kinds.isEmpty()) {
         failures.add(new Failure(check.check() + ": " + sentence(check.reason()), Map.of()));
       }
     }
-    failures.addAll(0, missing(found, explained, explanations, failed));
+    failures.addAll(0, missing(found, explained, failed));
     found.forEach(
         (kind, count) -> {
           Anomaly example = examples.get(kind);
@@ -122,7 +122,7 @@ public final class Causes {
             String sentence =
                 example == null
                     ? "%s was found %d times: %s".formatted(kind.id(), count, kind.meaning())
-                    : cause(example, explanations, most(failed, kind.inLog()) > 0)
+                    : cause(kind)
                         + sentence(example, count);
             failures.add(new Failure(sentence, Map.of(kind, count)));
           }
@@ -139,9 +139,8 @@ public final class Causes {
   private List<Failure> missing(
       Map<AnomalyKind, Long> found,
       Map<AnomalyKind, Long> explained,
-      List<Explanation> explanations,
       Collection<CheckResult> failed) {
-    Losses losses = new Losses(faults, missing, explanations);
+    Losses losses = new Losses(faults, lapses);
     List<Failure> failures = new ArrayList<>();
     for (AnomalyKind kind : List.of(AnomalyKind.LOST, AnomalyKind.UNREADABLE)) {
       Long count = found.remove(kind);
@@ -190,13 +189,11 @@ public final class Causes {
   /**
    * Returns the sentence of the fault that took a message which is missing in the end, or nothing.
    */
-  private String cause(Anomaly example, List<Explanation> explanations, boolean inLog) {
-    if (!SHOWN_BY_DRAIN.contains(example.kind()) || example.operations().isEmpty()) {
-      return "";
-    }
-    return new Losses(faults, missing, explanations)
-        .cause(
-            inLog ? AnomalyKind.UNREADABLE : example.kind(), example.operations().getFirst().time())
+  private String cause(AnomalyKind kind) {
+    return lapses.stream()
+        .filter(lapse -> lapse.anomaly() == kind && SHOWN_BY_DRAIN.contains(kind))
+        .flatMap(lapse -> Losses.cause(lapse).stream())
+        .findFirst()
         .map(fault -> FaultWords.sentence(fault) + " ")
         .orElse("");
   }

@@ -1,5 +1,7 @@
 package org.ordeal.verdict.evidence;
 
+import org.ordeal.history.FaultProof.Hit;
+import org.ordeal.history.FaultProof.Role;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -19,6 +21,14 @@ final class FaultWords {
   /** Returns a sentence that says what a fault did to which nodes, and when. */
   static String sentence(FaultRecord fault) {
     return fill(Objects.requireNonNullElse(fault.traits().wording(), GENERAL), fault);
+  }
+
+  /** Returns the same sentence with the role of a leader: "n0 (the master) was killed ...". */
+  static String sentence(FaultRecord fault, List<Hit> hits) {
+    List<String> nodes =
+        hits.stream().map(hit -> hit.node() + (hit.role() == Role.LEADER ? " (the master)" : "")).toList();
+    String wording = Objects.requireNonNullElse(fault.traits().wording(), GENERAL);
+    return fill(wording.replace("{nodes}", names(nodes)), fault);
   }
 
   private static String fill(String template, FaultRecord fault) {

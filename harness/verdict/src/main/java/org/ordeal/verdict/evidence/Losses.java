@@ -14,106 +14,59 @@ import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
-import org.ordeal.verdict.evidence.MissingMessages.Acknowledgement;
+import org.ordeal.verdict.evidence.Accounts.Lapse;
+import org.ordeal.history.Obligations.State;
 
 /**
  * Missing messages by the fault that took them, a sentence each: the cause, then the messages with
  * the time of their acknowledgement.
  *
  * @param faults of the run
- * @param missing acknowledged messages that no drain returned
- * @param explanations of all anomalies
+ * @param lapses the obligations that did not hold
  */
-record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanation> explanations) {
-
-  /** Time after a healing in which a deposed master may still acknowledge. */
-  private static final long DEPOSED_NANOS = 1_000_000_000L;
+record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
 
   /**
-   * Returns a failure for each fault that took messages, and one for what no fault explains.
+   * Returns a failure for each fault that took messages, and one for what no fault explains. A
+   * fault that took only what it may is left out if another took more.
    *
    * @param kind {@code lost} or {@code unreadable}
-   * @param found number of such messages that the checks found, at least 1
+   * @param found number of such messages that the checks found, for results without obligations
    */
   List<Failure> of(AnomalyKind kind, long found) {
-    List<Explanation.Candidate> candidates = candidates(kind);
-    List<Acknowledgement> gone =
-        missing.acknowledged().values().stream()
-            .filter(message -> message.inFiles() == (kind == AnomalyKind.UNREADABLE))
-            .sorted(Comparator.comparingLong(Acknowledgement::nanos))
-            .toList();
-    Map<Optional<FaultRecord>, List<Acknowledgement>> byCause = new LinkedHashMap<>();
-    if (gone.size() == found) {
-      gone.forEach(
-          message ->
-              byCause
-                  .computeIfAbsent(cause(kind, message, candidates), c -> new ArrayList<>())
-                  .add(message));
-    } else {
-      // The checks count by finer rules, such as copies of one message, so report no times.
-      List<FaultRecord> possible = records(candidates);
-      byCause.put(
-          possible.isEmpty() ? Optional.empty() : Optional.of(possible.getLast()), List.of());
+    Map<Optional<FaultRecord>, List<Lapse>> byCause = new LinkedHashMap<>();
+    for (Lapse lapse : lapses) {
+      if (lapse.count().reason().equals(kind.id())) {
+        byCause.computeIfAbsent(cause(lapse), _ -> new ArrayList<>()).add(lapse);
+      }
+    }
+    if (byCause.isEmpty()) {
+      String sentence = "%d acknowledged messages are %s.".formatted(found, kind.id());
+      return List.of(new Failure(sentence, Map.of(kind, found)));
+    }
+    if (byCause.values().stream().anyMatch(gone -> waived(gone) < gone.size())) {
+      byCause.values().removeIf(gone -> waived(gone) == gone.size());
     }
     List<Failure> failures = new ArrayList<>();
     byCause.forEach(
-        (cause, messages) -> {
-          long count = messages.isEmpty() ? found : messages.size();
-          Failure.Span span =
-              messages.isEmpty()
-                  ? null
-                  : new Failure.Span(messages.getFirst().nanos(), messages.getLast().nanos());
-          failures.add(
-              new Failure(
-                  sentence(kind, cause, count, messages), Map.of(kind, count), List.of(), span));
-        });
+        (cause, gone) ->
+            failures.add(
+                new Failure(
+                    sentence(kind, cause, gone),
+                    Map.of(kind, (long) gone.size()),
+                    List.of(),
+                    new Failure.Span(gone.getFirst().nanos(), gone.getLast().nanos()))));
     return failures;
   }
 
-  private List<Explanation.Candidate> candidates(AnomalyKind kind) {
-    return explanations.stream()
-        .filter(explanation -> explanation.anomaly() == kind)
-        .flatMap(explanation -> explanation.faults().stream())
-        .distinct()
-        .toList();
+  private static long waived(List<Lapse> gone) {
+    return gone.stream().filter(lapse -> lapse.count().state() == State.WAIVED).count();
   }
 
-  /**
-   * Returns the fault that took a message which was there at a time, in nanoseconds since the start
-   * of the run.
-   */
-  Optional<FaultRecord> cause(AnomalyKind kind, long nanos) {
-    return cause(kind, new Acknowledgement(nanos, null, false, false), candidates(kind));
-  }
-
-  /**
-   * Returns the fault that took a message: of those whose window covers it, the first after its
-   * acknowledgement, or the last where all had begun by then. One that destroys data is named
-   * before one that only keeps a replica away.
-   */
-  private Optional<FaultRecord> cause(
-      AnomalyKind kind, Acknowledgement message, List<Explanation.Candidate> candidates) {
-    if (kind == AnomalyKind.UNREADABLE) {
-      // Nothing excuses it, so no check explains it: name the first fault that came after it.
-      return faults.stream()
-          .filter(fault -> fault.took() && end(fault) >= message.nanos())
-          .min(
-              Comparator.comparing((FaultRecord fault) -> !destroys(fault))
-                  .thenComparing(fault -> !fault.traits().takes(LossCause.UNREPLICATED))
-                  .thenComparingLong(FaultRecord::startNanos));
-    }
-    List<FaultRecord> possible =
-        records(
-            candidates.stream()
-                .filter(
-                    candidate ->
-                        candidate.fromNanos() <= message.nanos()
-                            && message.nanos() <= candidate.toNanos())
-                .toList());
-    return possible.stream()
-        .filter(fault -> end(fault) >= message.nanos() - (destroys(fault) ? 0 : DEPOSED_NANOS))
-        .min(Comparator.comparing(fault -> !destroys(fault)))
-        .or(() -> possible.isEmpty() ? Optional.empty() : Optional.of(possible.getLast()));
+  /** Returns the fault to name. Nothing excuses an unreadable message, so no check explains it. */
+  static Optional<FaultRecord> cause(Lapse lapse) {
+    return Optional.ofNullable(lapse.fault())
+        .filter(_ -> lapse.explained() || lapse.count().reason().equals(AnomalyKind.UNREADABLE.id()));
   }
 
   private static boolean destroys(FaultRecord fault) {
@@ -138,24 +91,14 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
         + String.join(" and ", others.stream().map(FaultWords::state).distinct().toList());
   }
 
-  /** Returns the faults in order of their start. */
-  private List<FaultRecord> records(List<Explanation.Candidate> candidates) {
-    return candidates.stream()
-        .map(candidate -> candidate.among(faults))
-        .flatMap(Optional::stream)
-        .distinct()
-        .sorted(Comparator.comparingLong(FaultRecord::startNanos))
-        .toList();
-  }
-
   /** Returns the end of a fault; for a fault that was never healed, the end of the run. */
-  private static long end(FaultRecord fault) {
+  static long end(FaultRecord fault) {
     return Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE);
   }
 
   private String sentence(
-      AnomalyKind kind, Optional<FaultRecord> cause, long count, List<Acknowledgement> messages) {
-    String effect = effect(kind, cause, count, messages);
+      AnomalyKind kind, Optional<FaultRecord> cause, List<Lapse> messages) {
+    String effect = effect(kind, cause, messages);
     if (cause.isEmpty()) {
       return "No fault explains it: " + effect;
     }
@@ -177,7 +120,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
   /**
    * Returns whether a broker acknowledged messages after its disk had reported a sync as failed.
    */
-  private static boolean afterFailedSync(FaultRecord cause, List<Acknowledgement> messages) {
+  private static boolean afterFailedSync(FaultRecord cause, List<Lapse> messages) {
     return cause.evidence().stream()
         .filter(seen -> seen.fact() == FaultRecord.Fact.DROPPED_BY_FAILED_SYNC)
         .anyMatch(
@@ -191,7 +134,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
 
   /** Returns whether a broker acknowledged messages while its disk refused to keep them. */
   private static boolean acknowledgedDespiteDiskError(
-      FaultRecord cause, List<Acknowledgement> messages) {
+      FaultRecord cause, List<Lapse> messages) {
     return cause.traits().has(Trait.FAILS_SYNCS)
         && messages.stream()
             .anyMatch(
@@ -204,7 +147,8 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
 
   /** Says which messages are gone: "364 messages that it had acknowledged between ... are gone." */
   private static String effect(
-      AnomalyKind kind, Optional<FaultRecord> cause, long count, List<Acknowledgement> messages) {
+      AnomalyKind kind, Optional<FaultRecord> cause, List<Lapse> messages) {
+    long count = messages.size();
     boolean one = count == 1;
     String what = one ? "1 message" : count + " messages";
     String fate =
@@ -212,12 +156,9 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
             + (kind == AnomalyKind.LOST
                 ? "gone"
                 : "in a node's files, and no node serves " + (one ? "it" : "them"));
-    if (messages.isEmpty()) {
-      return "%s that had been acknowledged %s.".formatted(what, fate);
-    }
     List<String> nodes =
         messages.stream()
-            .map(Acknowledgement::node)
+            .map(Lapse::node)
             .flatMap(node -> Optional.ofNullable(node).stream())
             .distinct()
             .sorted()
@@ -229,8 +170,9 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
         FaultWords.number(first).equals(FaultWords.number(last))
             ? "at " + FaultWords.seconds(first)
             : "between %s and %s".formatted(FaultWords.number(first), FaultWords.seconds(last));
-    long consumed = messages.stream().filter(Acknowledgement::consumed).count();
-    return "%s that %s had acknowledged %s %s%s."
+    long consumed = messages.stream().filter(Lapse::consumed).count();
+    long waived = waived(messages);
+    return "%s that %s had acknowledged %s %s%s.%s"
         .formatted(
             what,
             same ? "it" : FaultWords.names(nodes),
@@ -240,6 +182,7 @@ record Losses(List<FaultRecord> faults, MissingMessages missing, List<Explanatio
                 ? ""
                 : one
                     ? "; a consumer had read it"
-                    : "; consumers had read %d of them".formatted(consumed));
+                    : "; consumers had read %d of them".formatted(consumed),
+            waived == 0 || waived == count ? "" : " The fault excuses only %d of them.".formatted(waived));
   }
 }

@@ -3,9 +3,8 @@ package org.ordeal.verdict.evidence;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.LogOperations;
@@ -17,32 +16,14 @@ import org.ordeal.history.format.HistorySource;
 /**
  * The messages that a history acknowledges and no drain returned.
  *
- * @param acknowledged by value
+ * @param consumed those of the values that a consumer had received
  */
-public record MissingMessages(Map<String, Acknowledgement> acknowledged) {
-
-  /** No message is missing. */
-  public static final MissingMessages NONE = new MissingMessages(Map.of());
-
-  /**
-   * The acknowledgement of a message that is missing.
-   *
-   * @param nanos when it came, in nanoseconds since the start of the run
-   * @param node the broker that gave it, where that is known
-   * @param consumed whether a consumer had received the message
-   * @param inFiles whether the message was found in the files of a node
-   */
-  record Acknowledgement(long nanos, @Nullable String node, boolean consumed, boolean inFiles) {}
-
-  public MissingMessages {
-    acknowledged = Map.copyOf(acknowledged);
-  }
+public record MissingMessages(Set<String> values, Set<String> consumed) {
 
   /** Reads the history once; memory grows with what is acknowledged and not yet drained. */
   public static MissingMessages in(HistorySource history) throws IOException {
-    Map<String, Operation> missing = new TreeMap<>();
+    Set<String> missing = new TreeSet<>();
     Set<String> consumed = new HashSet<>();
-    Set<String> found = new HashSet<>();
     Set<String> rolledBack = new HashSet<>();
     try (OperationStream operations = history.open()) {
       while (operations.hasNext()) {
@@ -50,63 +31,27 @@ public record MissingMessages(Map<String, Acknowledgement> acknowledged) {
         if (operation.byNemesis() || operation.type() != OperationType.OK) {
           continue;
         }
+        List<?> list = operation.value() instanceof List<?> values ? values : List.of();
         switch (operation.f()) {
-          case LogOperations.SEND, LogOperations.APPEND -> {
-            // Delayed and transactional messages are acknowledged without an offset.
-            String value =
-                operation.value() instanceof String alone ? alone : valueOf(operation.value());
-            if (value != null) {
-              missing.put(value, operation);
-            }
-          }
-          case LogOperations.POLL -> valuesOf(operation.value()).forEach(consumed::add);
-          case LogOperations.DRAIN ->
-              valuesOf(operation.value())
-                  .forEach(
-                      value -> {
-                        missing.remove(value);
-                        consumed.remove(value);
-                      });
+          case LogOperations.SEND, LogOperations.APPEND -> missing.add(valueOf(operation.value()));
+          case LogOperations.POLL -> list.forEach(pair -> consumed.add(valueOf(pair)));
+          case LogOperations.DRAIN -> list.forEach(pair -> missing.remove(valueOf(pair)));
           case DeliveryOperations.END, DeliveryOperations.ANSWER -> {
-            if (operation.value() instanceof List<?> decision
-                && DeliveryOperations.ROLLBACK.equals(valueOf(decision))) {
-              rolledBack.add(String.valueOf(decision.getFirst()));
-            }
-          }
-          case LogOperations.FOUND_IN_FILES -> {
-            if (operation.value() instanceof List<?> values) {
-              values.forEach(value -> found.add(String.valueOf(value)));
+            if (valueOf(list).equals(DeliveryOperations.ROLLBACK)) {
+              rolledBack.add(String.valueOf(list.getFirst()));
             }
           }
           default -> {}
         }
       }
     }
-    missing.keySet().removeAll(rolledBack);
-    Map<String, Acknowledgement> acknowledged = new TreeMap<>();
-    missing.forEach(
-        (value, send) ->
-            acknowledged.put(
-                value,
-                new Acknowledgement(
-                    send.time(), send.node(), consumed.contains(value), found.contains(value))));
-    return new MissingMessages(acknowledged);
+    missing.removeAll(rolledBack);
+    consumed.retainAll(missing);
+    return new MissingMessages(missing, consumed);
   }
 
-  private static List<String> valuesOf(@Nullable Object pairs) {
-    return pairs instanceof List<?> list
-        ? list.stream().map(MissingMessages::valueOf).filter(value -> value != null).toList()
-        : List.of();
-  }
-
-  private static @Nullable String valueOf(@Nullable Object value) {
-    return value instanceof List<?> pair && pair.size() == 2 && pair.get(1) != null
-        ? String.valueOf(pair.get(1))
-        : null;
-  }
-
-  /** Returns the values of the messages. */
-  public Set<String> values() {
-    return acknowledged.keySet();
+  /** Returns the value of {@code [offset, value]}; a message that is held back has no offset. */
+  static String valueOf(@Nullable Object message) {
+    return String.valueOf(message instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : message);
   }
 }

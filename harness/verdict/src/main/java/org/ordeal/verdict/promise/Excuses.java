@@ -227,6 +227,11 @@ public record Excuses(
         && (waived(anomaly) || explained(result, anomaly, fault -> mayLoseTo(fault, faults)));
   }
 
+  /** Returns whether the occurrences that an explanation counts are permitted. */
+  public boolean waives(Explanation explanation, List<FaultRecord> faults) {
+    return !promise.keeps() && explanation.holdsWith(fault -> mayLoseTo(fault, faults));
+  }
+
   private boolean waived(AnomalyKind anomaly) {
     return promise.waived() && MISSING.contains(anomaly);
   }

@@ -2,6 +2,16 @@ package org.ordeal.verdict.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.history.Endings;
+import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.Obligations.Count;
+import org.ordeal.history.Obligations.Kind;
+import org.ordeal.history.Obligations.State;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,7 +91,7 @@ class CausesTest {
             AnomalyKind.CONSUMED_THEN_LOST,
             AnomalyKind.STALE_READ);
     List<Failure> failures =
-        new Causes(List.of(CUT), MissingMessages.in(history.in(directory))).of(List.of(check));
+        failures(history, List.of(CUT), check);
     assertThat(failures)
         .extracting(Failure::anomalies)
         .containsExactly(
@@ -119,11 +129,10 @@ class CausesTest {
   /** Just after a restart, a client may not know which node it sends to. */
   @Test
   void shouldExplainALossWhoseBrokerIsUnknown() {
-    var missing =
-        new MissingMessages(
-            Map.of("m0", new MissingMessages.Acknowledgement(30 * SECOND, null, false, true)));
+    Count count = new Count(Kind.SEND, State.BROKEN, "unreadable", 1);
+    var lapse = new Accounts.Lapse(count, AnomalyKind.UNREADABLE, 30 * SECOND, null, failing(), false, false);
 
-    assertThat(new Losses(List.of(failing()), missing, List.of()).of(AnomalyKind.UNREADABLE, 1))
+    assertThat(new Losses(List.of(failing()), List.of(lapse)).of(AnomalyKind.UNREADABLE, 1))
         .extracting(Failure::sentence)
         .singleElement()
         .asString()
@@ -164,7 +173,7 @@ class CausesTest {
 
   @Test
   void shouldNameTheFaultAfterWhichANodeStayedAway() {
-    Causes causes = new Causes(List.of(CUT), new MissingMessages(Map.of()));
+    Causes causes = new Causes(List.of(CUT), List.of());
     assertThat(causes.ofUnrecovered(List.of("n0")))
         .extracting(Failure::sentence)
         .containsExactly(
@@ -183,8 +192,24 @@ class CausesTest {
                 new Explanation.Candidate(
                     LossCause.UNSYNCED, faults.getFirst().fault(), 0, 20 * SECOND, 41 * SECOND)));
     CheckResult check = check(Map.of(kind.id(), count), List.of(explanation), kind);
-    return new Causes(faults, MissingMessages.in(history.in(directory)))
-        .of(List.of(check)).stream().map(Failure::sentence).toList();
+    return failures(history, faults, check).stream().map(Failure::sentence).toList();
+  }
+
+  /** Lets the first anomaly of a check break every send, and explains it from 20 s on. */
+  private List<Failure> failures(Histories written, List<FaultRecord> faults, CheckResult check) throws IOException {
+    AnomalyKind kind = check.anomalies().getFirst().kind();
+    Explanation why = check.explanations().isEmpty() ? null : check.explanations().getFirst();
+    Endings endings =
+        new Endings(
+            send ->
+                Optional.of(
+                    new Ending(State.BROKEN, kind.id(), kind, send.time() > 20 * SECOND ? why : null)));
+    HistorySource history = written.in(directory);
+    Service service = Service.of(history, faults);
+    Excuses none = new Excuses(SystemTraits.reference("reference"), new Promise(true, "It keeps."), false, false);
+    Accounts accounts = new Accounts(service, none, faults);
+    accounts.add(history, List.of(check.ending(endings)), new Proofs(faults, service, 1, false));
+    return new Causes(faults, accounts.lapses()).of(List.of(check));
   }
 
   private static Explanation explained(AnomalyKind kind, long count) {
@@ -250,8 +275,7 @@ class CausesTest {
     CheckResult check = check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST);
     Histories history = new Histories().sent(28, 0).sent(30.5, 1);
     assertThat(
-            new Causes(List.of(pause, cut), MissingMessages.in(history.in(directory)))
-                .of(List.of(check)))
+            failures(history, List.of(pause, cut), check))
         .extracting(Failure::sentence)
         .containsExactly(
             "The power of n0 and n1 was cut at 31.0 s"
@@ -263,7 +287,7 @@ class CausesTest {
   @Test
   void shouldNameAnAnomalyOfWhichNoExampleWasKept() throws Exception {
     CheckResult check = check(Map.of("duplicate", 2L), List.of());
-    assertThat(new Causes(List.of(), new MissingMessages(Map.of())).of(List.of(check)))
+    assertThat(new Causes(List.of(), List.of()).of(List.of(check)))
         .singleElement()
         .satisfies(
             failure -> {
@@ -305,25 +329,17 @@ class CausesTest {
                 new Explanation.Candidate(LossCause.UNREPLICATED, "partition", 1, 0, 50 * SECOND)));
     Histories history = new Histories().sent(28, 0).sent(30.5, 1);
     assertThat(
-            new Causes(faults, MissingMessages.in(history.in(directory)))
-                .of(List.of(check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST))))
+            failures(history, faults, check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST)))
         .extracting(Failure::acknowledged)
         .containsExactly(new Failure.Span(28_001_000_000L, 30_501_000_000L));
   }
 
   @Test
-  void shouldNameTheFaultThatTookACommittedMessage() {
-    Causes causes = new Causes(List.of(CUT), new MissingMessages(Map.of()));
+  void shouldNameTheFaultThatTookACommittedMessage() throws IOException {
     AnomalyKind kind = AnomalyKind.COMMITTED_MISSING;
-    Map<String, Long> one = Map.of(kind.id(), 1L);
-    for (CheckResult check :
-        List.of(
-            check(one, List.of(explained(kind, 1)), kind),
-            check(Map.of(kind.id(), 1L, kind.inLog(), 1L), List.of(), kind))) {
-      assertThat(causes.of(List.of(check)).getFirst().sentence())
-          .startsWith("The power of n0 was cut at 31.2 s. When the queues");
-    }
-    assertThat(causes.of(List.of(check(one, List.of(), kind))).getFirst().sentence())
+    assertThat(sentences(new Histories().sent(30, 0), 1, List.of(CUT), kind).getFirst())
+        .startsWith("The power of n0 was cut at 31.2 s. When the queues");
+    assertThat(sentences(new Histories().sent(5, 0), 1, List.of(CUT), kind).getFirst())
         .startsWith("When the queues");
   }
 

@@ -48,7 +48,7 @@ class DiskFactsTest {
                 new CheckResult("durability", check, "Judged.", 1, 0, Map.of(), lost, Map.of())),
             List.of(fault),
             List.of(),
-            new MissingMessages(Map.of()),
+            List.of(),
             List.of()));
   }
 

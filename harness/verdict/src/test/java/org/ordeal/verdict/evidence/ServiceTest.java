@@ -15,103 +15,26 @@ import org.ordeal.history.OlderFaults;
 import org.ordeal.history.OperationType;
 
 /** Tests each floor below which a run proves nothing: one history below it, one above. */
-class ExposureTest {
+class ServiceTest {
 
   private static final long SECOND = 1_000_000_000L;
   private static final FaultRecord KILL = fault("kill", 10, 12);
-  private static final FaultRecord CUT = fault("power-loss", 10, 12);
 
   @TempDir private Path directory;
 
   @Test
-  void shouldAskForSendsBeforeDuringAndAfterTheFaults() throws Exception {
+  void shouldAskForSendsAfterTheFaults() throws Exception {
     Histories all = history().sent(5, 0).sent(11, 1).sent(20, 2);
     assertThat(doubts(all, false, KILL)).isEmpty();
 
     Histories polls = history().sent(5, 0).sent(11, 1).read(20, "poll", 0, 2);
     assertThat(doubts(polls, false, KILL)).singleElement().asString().contains("after the faults");
-    Histories quiet = history().sent(5, 0).sent(20, 1);
-    assertThat(doubts(quiet, false, KILL)).singleElement().asString().contains("attempted during");
-    Histories late = history().sent(11, 0).sent(20, 1);
-    assertThat(doubts(late, false, KILL)).singleElement().asString().contains("before the faults");
-  }
-
-  @Test
-  void shouldTakeAnAttemptForEnoughWhileABrokerIsDown() throws Exception {
-    Histories refused =
-        history().sent(5, 0).add(11, "send", "m1", OperationType.FAIL, "m1").sent(20, 1);
-    assertThat(doubts(refused, false, KILL)).isEmpty();
   }
 
   @Test
   void shouldDoubtARunThatAcknowledgedNothing() throws Exception {
     Histories refused = history().add(5, "send", "m1", OperationType.FAIL, "m1");
     assertThat(doubts(refused, false)).containsExactly("Not one message was acknowledged.");
-  }
-
-  @Test
-  void shouldAskForUnsyncedMessagesBeforeAPowerLoss() throws Exception {
-    Histories recent = history().sent(9.5, 0).sent(11, 1).sent(20, 2);
-    assertThat(doubts(recent, false, CUT)).isEmpty();
-    Histories old = history().sent(8.5, 0).sent(11, 1).sent(20, 2);
-    assertThat(doubts(old, false, CUT))
-        .singleElement()
-        .asString()
-        .contains("nothing unsynced was at stake");
-    assertThat(doubts(old, false, KILL)).isEmpty();
-  }
-
-  @Test
-  void shouldAskForUnsyncedMessagesInTheGroupThatLosesPower() throws Exception {
-    for (String group : List.of("a", "b")) {
-      Histories history =
-          new Histories().member("n0", "a").member("n1", group).read(0, "read", 0, 1);
-      history.sent(9.5, 0).sent(11, 1).sent(20, 2);
-      FaultRecord cut =
-          new FaultRecord(
-              "power-loss",
-              OlderFaults.traits("power-loss", Map.of()),
-              FaultTarget.ONE,
-              List.of("n1"),
-              Map.of(),
-              10 * SECOND,
-              12 * SECOND,
-              true,
-              List.of());
-      assertThat(doubts(history, false, cut)).as(group).hasSize(group.equals("a") ? 0 : 1);
-    }
-  }
-
-  @Test
-  void shouldDoubtAPowerLossThatDropsNothing() throws Exception {
-    Histories recent = history().sent(9.5, 0).sent(11, 1).sent(20, 2);
-    for (double torn : new double[] {0, 0.25}) {
-      FaultRecord gentle =
-          new FaultRecord(
-              "power-loss",
-              OlderFaults.traits("power-loss", Map.of("keep", 1.0, "torn", torn)),
-              FaultTarget.ONE,
-              List.of("n0"),
-              Map.of("keep", 1.0, "torn", torn),
-              10 * SECOND,
-              12 * SECOND,
-              true,
-              List.of());
-      assertThat(doubts(recent, false, gentle)).hasSize(torn == 0 ? 1 : 0);
-    }
-  }
-
-  @Test
-  void shouldCountWhatWasAcknowledgedSinceSyncsWereHeldUp() throws Exception {
-    Histories held = history().sent(5, 0).sent(7, 1).sent(11, 2).sent(20, 3);
-    assertThat(doubts(held, false, fault("slow-fsync", 6, 12), CUT)).isEmpty();
-    assertThat(doubts(held, false, fault("slow-fsync", 6, 8), CUT)).hasSize(1);
-  }
-
-  @Test
-  void shouldAskForOneOfSeveralPowerLossesOnly() throws Exception {
-    Histories second = history().sent(5, 0).sent(29.5, 1).sent(40, 2);
-    assertThat(doubts(second, false, CUT, fault("power-loss", 30, 32))).isEmpty();
   }
 
   @Test
@@ -137,7 +60,7 @@ class ExposureTest {
   @Test
   void shouldDoubtARunWhoseConsumersAreServedNothing() throws Exception {
     Histories nothing = sent(5);
-    for (int i = 0; i < Exposure.ATTEMPTS; i++) {
+    for (int i = 0; i < Service.ATTEMPTS; i++) {
       nothing.read(6 + i, "poll", 0, 0);
     }
     assertThat(doubts(nothing, false))
@@ -175,24 +98,9 @@ class ExposureTest {
   }
 
   @Test
-  void shouldNotCountCommitsThatAFaultRefused() throws Exception {
-    Histories during =
-        history()
-            .sent(5, 0)
-            .read(6, "poll", 0, 1)
-            .committed(7, 1)
-            .sent(11, 1)
-            .add(11.2, "commit", 1L, OperationType.FAIL, 1L)
-            .add(11.5, "commit", 1L, OperationType.FAIL, 1L)
-            .sent(20, 2)
-            .read(21, "poll", 1, 3);
-    assertThat(doubts(during, true, KILL)).isEmpty();
-  }
-
-  @Test
   void shouldAskThatEachOperationSucceededOnce() throws Exception {
     Histories refused = sent(5);
-    for (int i = 0; i < Exposure.ATTEMPTS; i++) {
+    for (int i = 0; i < Service.ATTEMPTS; i++) {
       refused.add(5 + i, "max-offset", null, OperationType.FAIL, null);
     }
     assertThat(doubts(refused, false))
@@ -205,20 +113,14 @@ class ExposureTest {
   @Test
   void shouldAskThatEachQueueTookAMessage() throws Exception {
     Histories refused = history().sent(1, 0).on("q1");
-    for (int i = 0; i < Exposure.ATTEMPTS; i++) {
+    for (int i = 0; i < Service.ATTEMPTS; i++) {
       refused.add(5 + i, "send", "x" + i, OperationType.FAIL, "x" + i);
     }
     assertThat(doubts(refused, false))
-        .containsExactly("1 of 2 queues took no message in the whole run, such as q1.");
-    assertThat(doubts(refused.sent(40, 0), false)).isEmpty();
-  }
-
-  @Test
-  void shouldAskThatSomethingWasReadBack() throws Exception {
-    Histories written = new Histories().add(5, "write", 1L, OperationType.OK, 1L);
-    assertThat(doubts(written, false))
-        .containsExactly("Nothing was read back, so that no loss could show.");
-    assertThat(doubts(written.add(6, "read", null, OperationType.OK, 1L), false)).isEmpty();
+        .contains("The queue q1 took no message in 20 attempts.");
+    assertThat(doubts(refused.sent(40, 0), false))
+.noneMatch(why -> why.contains("q1"))
+.contains("With no fault in force, only 2 of 22 sends were acknowledged.");
   }
 
   /** A history in which something was read. */
@@ -236,8 +138,7 @@ class ExposureTest {
 
   private List<String> doubts(Histories history, boolean consumes, FaultRecord... faults)
       throws IOException {
-    List<Doubt> doubts = Exposure.of(history.in(directory), List.of(faults)).doubts(1, consumes);
-    assertThat(doubts).allMatch(doubt -> doubt.kind() == Doubt.Kind.NOTHING_AT_STAKE);
+    List<Doubt> doubts = Service.of(history.in(directory), List.of(faults)).doubts(1, consumes);
     return doubts.stream().map(Doubt::sentence).toList();
   }
 

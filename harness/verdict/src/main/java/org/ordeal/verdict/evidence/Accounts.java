@@ -1,0 +1,238 @@
+package org.ordeal.verdict.evidence;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.checks.metadata.MetadataOperations;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.Explanation;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.LossCause;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Count;
+import org.ordeal.history.Obligations.Kind;
+import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.verdict.promise.Excuses;
+
+/**
+ * The one sum of a run. Reads the history, opens an obligation for every acknowledgement, and ends
+ * it as the worst that any check says of it. One that no check has looked at is untested, so a
+ * workload cannot forget to test what it asks for. For one thread.
+ */
+public final class Accounts {
+
+  private static final Ending UNSEEN = Ending.untested("no check saw whether they held");
+
+  /**
+   * An obligation that did not hold.
+   *
+   * @param count its kind, its state and the reason
+   * @param nanos when {@code node} acknowledged it
+   * @param fault to which it is attributed; null where the run had none
+   * @param explained whether a check says that this fault can have caused it
+   * @param consumed whether a consumer had received the message
+   */
+  public record Lapse(
+      Count count,
+      @Nullable AnomalyKind anomaly,
+      long nanos,
+      @Nullable String node,
+      @Nullable FaultRecord fault,
+      boolean explained,
+      boolean consumed) {
+
+    /** Returns whether nothing but the fault that is named can be to blame. */
+    public boolean attributed() {
+      return explained || count.state() == State.WAIVED;
+    }
+  }
+
+  private final Service service;
+  private final Excuses excuses;
+  private final List<FaultRecord> faults;
+  private final Map<Count, Long> sums = new HashMap<>();
+  private final List<Lapse> lapses = new ArrayList<>();
+
+  /** By check and anomaly: whether every occurrence is permitted. */
+  private final Map<List<?>, Boolean> permitted = new HashMap<>();
+
+  /** Begins with no obligation. */
+  public Accounts(Service service, Excuses excuses, List<FaultRecord> faults) {
+    this.service = service;
+    this.excuses = excuses;
+    this.faults = faults;
+  }
+
+  /** Returns the obligation that an event opens. A new kind needs a line here, and a check. */
+  private @Nullable Kind opens(Operation event) {
+    if (event.byNemesis() || event.type() != OperationType.OK) {
+      return null;
+    }
+    return switch (event.f()) {
+      // A broker that holds a message back has no offset for it yet.
+      case LogOperations.SEND, LogOperations.APPEND ->
+          event.value() instanceof List
+              ? Kind.SEND
+              : service.attempts(DeliveryOperations.END).begun > 0 ? Kind.HALF_MESSAGE : Kind.DELAYED_SEND;
+      case LogOperations.COMMIT -> Kind.OFFSET_COMMIT;
+      case DeliveryOperations.ACKNOWLEDGE -> Kind.POP_ACKNOWLEDGEMENT;
+      case DeliveryOperations.LOCK -> Boolean.TRUE.equals(event.value()) ? Kind.LOCK : null;
+      case MetadataOperations.CREATE, MetadataOperations.DELETE -> Kind.NAME_CHANGE;
+      case "write", "cas" -> Kind.WRITE;
+      default -> null;
+    };
+  }
+
+  /**
+   * Ends every obligation of a history, and tells each to the proofs. Call it once.
+   *
+   * @param checks as they found it, before any excuse
+   */
+  public void add(HistorySource history, Collection<CheckResult> checks, Proofs proofs)
+      throws IOException {
+    Set<String> consumed =
+        checks.stream().anyMatch(check -> check.count(AnomalyKind.LOST) + check.count(AnomalyKind.UNREADABLE) > 0)
+            ? MissingMessages.in(history).consumed()
+            : Set.of();
+    try (OperationStream operations = history.open()) {
+      while (operations.hasNext()) {
+        Operation event = operations.next();
+        Kind kind = opens(event);
+        if (kind == null) {
+          continue;
+        }
+        Ending ending =
+            checks.stream().flatMap(check -> ruled(check, event).stream()).reduce(Ending::or).orElse(UNSEEN);
+        Count one = new Count(kind, ending.state(), ending.reason(), 1);
+        sums.merge(one, 1L, Long::sum);
+        FaultRecord blamed = null;
+        if (ending.anomaly() != null) {
+          blamed = blame(ending, event.time());
+          lapses.add(
+              new Lapse(one, ending.anomaly(), event.time(), event.node(), blamed, ending.explanation() != null,
+                  consumed.contains(MissingMessages.valueOf(event.value()))));
+        }
+        proofs.take(event, one, blamed);
+      }
+    }
+    long sends = obligations().only(count -> count.kind().isMessage()).opened();
+    if (sends + service.attempts("write").succeeded != service.writes.succeeded) {
+      throw new IOException("it changed while it was judged");
+    }
+  }
+
+  /** Returns the ending that a check gives an obligation, waived if its anomaly is permitted. */
+  private Optional<Ending> ruled(CheckResult check, Operation acknowledgement) {
+    return Optional.ofNullable(check.endings())
+        .flatMap(endings -> endings.of(acknowledgement))
+        .map(
+            ending -> {
+              AnomalyKind anomaly = ending.anomaly();
+              Explanation why = ending.explanation();
+              boolean waived =
+                  anomaly != null
+                      && (permitted.computeIfAbsent(
+                              List.of(check.check(), anomaly),
+                              _ -> excuses.of(check, Set.of(anomaly), faults).isPresent())
+                          || (why != null && excuses.waives(why, faults)));
+              return waived ? new Ending(State.WAIVED, ending.reason(), anomaly, why) : ending;
+            });
+  }
+
+  /**
+   * Returns the fault that undid an acknowledgement: of those that explain it, or else of all, the
+   * first that was not over by then. One that destroys data comes before one that ends a
+   * leadership, and that one before the rest.
+   */
+  private @Nullable FaultRecord blame(Ending ending, long nanos) {
+    Explanation why = ending.explanation();
+    List<FaultRecord> suspects =
+        (why == null ? faults.stream() : why.faults().stream().flatMap(one -> one.among(faults).stream()))
+            .filter(FaultRecord::took)
+            .sorted(Comparator.comparingLong(FaultRecord::startNanos))
+            .toList();
+    // A deposed master may acknowledge for a moment after the healing.
+    return suspects.stream()
+        .filter(fault -> Losses.end(fault) >= nanos - (fault.traits().destroys() ? 0 : Proofs.SECOND))
+        .min(
+            Comparator.comparing((FaultRecord fault) -> !fault.traits().destroys())
+                .thenComparing(fault -> !fault.traits().takes(LossCause.UNREPLICATED)))
+        .orElse(suspects.isEmpty() ? null : suspects.getLast());
+  }
+
+  /** Returns all obligations. */
+  public Obligations obligations() {
+    return sum(sums);
+  }
+
+  static Obligations sum(Map<Count, Long> ones) {
+    return new Obligations(
+        ones.entrySet().stream()
+            .map(one -> new Count(one.getKey().kind(), one.getKey().state(), one.getKey().reason(), one.getValue()))
+            .toList());
+  }
+
+  /** Returns the obligations that an anomaly broke, waived or not, in order of time. */
+  public List<Lapse> lapses() {
+    return lapses;
+  }
+
+  /** Returns the classes of the messages; the checks add what they saw of unacknowledged ones. */
+  public MessageCounts messages(Collection<CheckResult> checks) {
+    Map<String, Long> counts = new HashMap<>();
+    checks.forEach(check -> check.counts().forEach((name, n) -> counts.merge(name, n, Math::max)));
+    List<String> classes = List.of(AnomalyKind.LOST.id(), AnomalyKind.UNREADABLE.id(), MessageCounts.PARTLY_SERVED);
+    classes.forEach(counts::remove);
+    counts.remove(MessageCounts.UNDECIDED);
+    Obligations messages = obligations().only(count -> count.kind().isMessage());
+    for (Count count : messages.counts()) {
+      if (classes.contains(count.reason())) {
+        counts.merge(count.reason(), count.count(), Long::sum);
+      } else if (count.state() == State.UNTESTED) {
+        counts.merge(MessageCounts.UNDECIDED, count.count(), Long::sum);
+      }
+    }
+    Service.Attempts sends = service.writes;
+    counts.put("attempted", sends.begun);
+    counts.put("acknowledged", sends.succeeded - messages.count(State.EXPIRED));
+    counts.put("weaker", sends.weaker);
+    counts.put("failed", sends.failed);
+    counts.put("indeterminate", sends.begun - sends.succeeded - sends.weaker - sends.failed);
+    return MessageCounts.of(counts);
+  }
+
+  /**
+   * Returns a doubt unless every message is decided, an obligation of each kind was met, and at
+   * least {@code floor} in all.
+   */
+  public Optional<Doubt> doubt(long floor) {
+    Obligations all = obligations();
+    long met = all.count(State.MET);
+    return all.counts().stream()
+        .filter(
+            count ->
+                (count.kind().isMessage() && count.state() == State.UNTESTED)
+                    || all.only(other -> other.kind() == count.kind()).count(State.MET) == 0)
+        .findFirst()
+        .map(count -> "%s: %s (%s).".formatted(count.kind().words(count.count()), count.state().label(), count.reason()))
+        .or(() -> Optional.of("Only %d acknowledgements were seen to hold, fewer than the floor of %d.".formatted(met, floor)).filter(_ -> met < floor))
+        .map(why -> new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why));
+  }
+}

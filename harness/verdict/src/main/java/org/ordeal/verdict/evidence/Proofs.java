@@ -1,0 +1,280 @@
+package org.ordeal.verdict.evidence;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultProof.Hit;
+import org.ordeal.history.FaultProof.Role;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.LossCause;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Count;
+import org.ordeal.history.Obligations.Kind;
+import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Operation;
+import org.ordeal.history.Verdict;
+
+/**
+ * The obligations that each fault of a run put at risk, and what the fault proved. For one thread.
+ *
+ * <p>A fault proves something if a group that it hit acknowledged during it or in the second before
+ * it, and a floor of the exposed obligations was met. If the last second has too few, as under a
+ * light load or a permitted loss, the exposure reaches further back, up to a broker's longest flush
+ * interval.
+ */
+public final class Proofs {
+
+  static final long SECOND = 1_000_000_000L;
+
+  /** Seconds before a fault in which an acknowledgement is exposed; the first that suffices. */
+  private static final List<Integer> REACHES = List.of(1, 2, 5, 10);
+
+  /** Time after the healing in which an election still counts as the fault's. */
+  private static final long ELECTION_NANOS = 15 * SECOND;
+
+  private final List<FaultRecord> faults;
+  private final List<Exposure> exposures;
+  private final Service service;
+  private final long floor;
+  private final boolean elects;
+
+  /**
+   * Begins with nothing exposed.
+   *
+   * @param floor least number of met obligations for each fault
+   * @param elects whether the topology replaces a leader by itself
+   */
+  public Proofs(List<FaultRecord> faults, Service service, long floor, boolean elects) {
+    this.faults = faults;
+    this.service = service;
+    this.floor = floor;
+    this.elects = elects;
+    this.exposures = faults.stream().map(Exposure::new).toList();
+  }
+
+  /** Takes an obligation; one that is attributed to a fault counts for that fault alone. */
+  void take(Operation acknowledgement, Count one, @Nullable FaultRecord blamed) {
+    String group = service.roles.groups.get(String.valueOf(acknowledgement.node()));
+    exposures.forEach(exposure -> exposure.take(acknowledgement.time(), group, one, blamed));
+  }
+
+  private Stream<FaultRecord> took() {
+    return faults.stream().filter(FaultRecord::took);
+  }
+
+  private final class Exposure {
+    final FaultRecord fault;
+    final long start;
+    final List<Hit> hits;
+
+    /** The groups that it hit; all of them if it hit no known broker. */
+    final Set<String> groups = new HashSet<>();
+
+    final Map<Integer, Map<Count, Long>> byReach = new HashMap<>();
+    final Optional<Roles.TakeOver> takeOver;
+
+    /** The end of the earlier faults, and the obligations that were met since. */
+    final long calmSince;
+
+    long metSince;
+
+    /** The time in which an acknowledgement was in danger, and whether there was one. */
+    final long dangerFrom;
+
+    final long dangerTo;
+    boolean atStake;
+
+    Exposure(FaultRecord fault) {
+      this.fault = fault;
+      start = fault.startNanos();
+      // Some faults are in force only once another node leads.
+      long ordered =
+          service.ordered.headMap(start, true).entrySet().stream()
+              .filter(order -> order.getValue().contains(fault.fault()))
+              .mapToLong(Map.Entry::getKey)
+              .max()
+              .orElse(start);
+      hits = fault.nodes().stream().map(node -> service.roles.hit(node, ordered)).toList();
+      hits.stream().map(Hit::group).filter(group -> !group.isEmpty()).forEach(groups::add);
+      if (groups.isEmpty()) {
+        groups.addAll(service.roles.groups.values());
+      }
+      long end = Losses.end(fault);
+      long until =
+          took().mapToLong(FaultRecord::startNanos).filter(next -> next > end)
+              .reduce(Math.max(end, end + ELECTION_NANOS), Math::min);
+      takeOver =
+          service.roles.takeOvers.stream()
+              .filter(change -> groups.contains(change.group()))
+              .filter(change -> ordered <= change.nanos() && change.nanos() <= until)
+              .filter(change -> !hitLeader() || fault.nodes().contains(change.former()))
+              .findFirst();
+      calmSince = took().filter(other -> other.startNanos() < start).mapToLong(Losses::end).max().orElse(-1);
+      // Whatever was acknowledged since syncs were held up may still be unsynced.
+      dangerFrom =
+          took()
+              .filter(other -> fault.traits().dropsUnsynced() && Losses.end(other) >= start - SECOND)
+              .filter(other -> other.traits().has(Trait.SLOWS_SYNCS, Trait.STALLS_SYNCS, Trait.SLOWS_DISK))
+              .mapToLong(FaultRecord::startNanos)
+              .reduce(ordered - SECOND, Math::min);
+      boolean spares = number("keep") >= 1 && number("torn") <= 0;
+      dangerTo =
+          !fault.traits().has(Trait.DROPS_UNSYNCED) ? end : spares ? -1 : start + (long) (number("last_sync_ms") * 1e6);
+    }
+
+    private double number(String attribute) {
+      return fault.attributes().get(attribute) instanceof Number number ? number.doubleValue() : 0;
+    }
+
+    boolean hitLeader() {
+      return hits.stream().anyMatch(hit -> hit.role() == Role.LEADER);
+    }
+
+    void take(long nanos, @Nullable String group, Count one, @Nullable FaultRecord blamed) {
+      boolean own = (group == null || groups.contains(group)) && nanos <= Losses.end(fault);
+      atStake |= own && dangerFrom <= nanos && nanos <= dangerTo;
+      metSince += own && one.state() == State.MET && calmSince < nanos && nanos < start ? 1 : 0;
+      for (int reach : REACHES) {
+        if (blamed == null ? own && nanos >= start - reach * SECOND : blamed.startNanos() == start && blamed.equals(fault)) {
+          byReach.computeIfAbsent(reach, _ -> new HashMap<>()).merge(one, 1L, Long::sum);
+        }
+      }
+    }
+
+    int reach() {
+      return REACHES.stream().filter(reach -> exposed(reach).count(State.MET) >= floor).findFirst().orElse(REACHES.getLast());
+    }
+
+    Obligations exposed(int reach) {
+      return Accounts.sum(byReach.getOrDefault(reach, Map.of()));
+    }
+
+    List<Integer> sizes() {
+      return groups.stream().map(group -> Collections.frequency(service.roles.groups.values(), group)).distinct().sorted().toList();
+    }
+
+    boolean leaderStayed() {
+      return elects && hitLeader() && takeOver.isEmpty() && sizes().getFirst() > 1;
+    }
+
+    /** Returns why the fault proves nothing, though it took. */
+    Optional<String> lack() {
+      long met = exposed(reach()).count(State.MET);
+      if (!atStake) {
+        return Optional.of(
+            fault.traits().has(Trait.DROPS_UNSYNCED)
+                ? "Nothing unsynced was at stake, so it proves nothing."
+                : "Nothing was acknowledged during it or in the second before, so it proves nothing.");
+      }
+      if (met < floor) {
+        return Optional.of("Only %d acknowledgements of that time were seen to hold, fewer than the floor of %d.".formatted(met, floor));
+      }
+      return Optional.of("It can do nothing but replace a leader, so it proves nothing.")
+          .filter(_ -> leaderStayed() && fault.target().aimsAtLeader() && fault.traits().effects().equals(Set.of(Trait.DEPOSES_LEADER)));
+    }
+
+    String happened() {
+      String sentence = FaultWords.sentence(fault, hits);
+      return takeOver
+          .map(change -> "%s %s took over.".formatted(sentence, change.next()))
+          .orElse(
+              leaderStayed() && fault.traits().takes(LossCause.UNREPLICATED)
+                  ? sentence + " No other broker took over, so this was no test of a fail-over."
+                  : sentence);
+    }
+
+    FaultProof proof(int number, Verdict verdict) {
+      Obligations exposed = verdict == Verdict.FAIL ? exposed(reach()) : exposed(reach()).inDoubt();
+      String outcome =
+          "Of what was acknowledged during it or up to %d s before, %s".formatted(reach(), outcome(exposed, sizes()));
+      String sentence =
+          !fault.took()
+              ? "There is no evidence that the fault %s took.".formatted(fault.fault())
+              : happened() + " " + lack().filter(_ -> verdict != Verdict.FAIL).orElse(outcome);
+      return new FaultProof(
+          fault.fault(), number, fault.traits(), hits, sizes().isEmpty() ? 0 : sizes().getFirst(),
+          takeOver.isPresent(), exposed, verdict,
+          verdict == Verdict.FAIL ? sentence + " A promise was broken." : sentence);
+    }
+  }
+
+  /** Says how obligations ended: "412 messages are on all 3 replicas; 12 messages: waived (lost)." */
+  private static String outcome(Obligations obligations, List<Integer> groupSizes) {
+    String stored =
+        groupSizes.size() > 1 ? "on every replica" : groupSizes.isEmpty() || groupSizes.getFirst() == 1 ? "still served" : "on all %d replicas".formatted(groupSizes.getFirst());
+    List<String> parts = new ArrayList<>();
+    for (Count count : obligations.counts()) {
+      String some = count.kind().words(count.count()) + (count.count() == 1 ? " is " : " are ");
+      switch (count.state()) {
+        case MET -> parts.add(some + (!count.reason().isEmpty() ? count.reason() : count.kind().isMessage() ? stored : "kept"));
+        case WAIVED, BROKEN -> parts.add("%s%s (%s)".formatted(some, count.state().label(), count.reason()));
+        case EXPIRED, UNTESTED -> {}
+      }
+    }
+    return (parts.isEmpty() ? "nothing was seen to hold" : FaultWords.names(parts)) + ".";
+  }
+
+  /**
+   * Returns a doubt for each fault that proves nothing. A fault that came while the cluster was
+   * still down from another is no doubt, unless no fault that drops unsynced data proves anything.
+   */
+  public List<Doubt> doubts() {
+    List<Exposure> acted = exposures.stream().filter(one -> one.fault.took()).toList();
+    boolean dropped = acted.stream().anyMatch(one -> one.fault.traits().dropsUnsynced() && one.lack().isEmpty());
+    return acted.stream()
+        .filter(one -> one.calmSince < 0 || one.metSince >= floor || (one.fault.traits().dropsUnsynced() && !dropped))
+        .flatMap(one -> one.lack().map(why -> one.happened() + " " + why).stream())
+        .map(why -> new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why))
+        .toList();
+  }
+
+  /**
+   * Returns what each fault proved.
+   *
+   * @param failedAt the times at which promises were seen to break that are no obligations; each is
+   *     attributed to the last fault before it
+   * @param sound whether nothing puts the whole run in doubt
+   */
+  public List<FaultProof> proven(boolean failed, List<Long> failedAt, boolean sound) {
+    Set<FaultRecord> last = new HashSet<>();
+    for (long nanos : failedAt) {
+      took().filter(fault -> fault.startNanos() <= nanos).max(Comparator.comparingLong(FaultRecord::startNanos)).ifPresent(last::add);
+    }
+    List<FaultProof> proofs = new ArrayList<>();
+    for (Exposure one : exposures) {
+      Verdict verdict = sound && one.fault.took() && one.lack().isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
+      if (one.exposed(one.reach()).count(State.BROKEN) > 0 || last.contains(one.fault)) {
+        verdict = failed ? Verdict.FAIL : Verdict.UNKNOWN;
+      }
+      proofs.add(one.proof(proofs.size(), verdict));
+    }
+    return proofs;
+  }
+
+  /** Says what a run that passed has proven, fault by fault if that is short. */
+  public String summary(List<FaultProof> proven, Obligations all) {
+    if (!proven.isEmpty() && proven.size() <= 2 && all.count(State.WAIVED) == 0) {
+      return String.join(" ", proven.stream().map(FaultProof::sentence).toList());
+    }
+    long proving = proven.stream().filter(proof -> proof.verdict() == Verdict.PASS).count();
+    String under =
+        proven.isEmpty()
+            ? "With no fault"
+            : "After %s (%d with messages at risk, %d with a change of leader)"
+                .formatted(proven.size() == 1 ? "1 fault" : proven.size() + " faults", proving, proven.stream().filter(FaultProof::leaderChanged).count());
+    Collection<String> groups = service.roles.groups.values();
+    return under + ", " + outcome(all, groups.stream().map(group -> Collections.frequency(groups, group)).distinct().toList());
+  }
+}

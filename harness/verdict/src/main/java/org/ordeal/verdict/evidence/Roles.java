@@ -1,0 +1,49 @@
+package org.ordeal.verdict.evidence;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.ordeal.history.BrokerRole;
+import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.FaultProof.Hit;
+import org.ordeal.history.FaultProof.Role;
+import org.ordeal.history.NodeKind;
+
+/** The roles of the brokers over the time of a history. Not thread-safe. */
+final class Roles {
+
+  /** A broker became the leader of a group that another had led. */
+  record TakeOver(long nanos, String group, String former, String next) {}
+
+  final Map<String, String> groups = new TreeMap<>();
+  final List<TakeOver> takeOvers = new ArrayList<>();
+  private final Map<String, NavigableMap<Long, BrokerRole>> roles = new HashMap<>();
+  private final Map<String, String> leaders = new HashMap<>();
+
+  void take(RoleChanged change, long nanos) {
+    groups.put(change.node(), change.group());
+    roles.computeIfAbsent(change.node(), _ -> new TreeMap<>()).put(nanos, change.role());
+    if (change.role() == BrokerRole.LEADER) {
+      String former = leaders.put(change.group(), change.node());
+      if (former != null && !former.equals(change.node())) {
+        takeOvers.add(new TakeOver(nanos, change.group(), former, change.node()));
+      }
+    }
+  }
+
+  /** Returns a node with the role that it had just before a time. */
+  Hit hit(String node, long nanos) {
+    var last = roles.getOrDefault(node, Collections.emptyNavigableMap()).lowerEntry(nanos);
+    Role role =
+        switch (last == null ? BrokerRole.DOWN : last.getValue()) {
+          case LEADER -> Role.LEADER;
+          case FOLLOWER -> Role.FOLLOWER;
+          case DOWN -> NodeKind.isNoBroker(node) ? Role.NO_BROKER : Role.UNKNOWN;
+        };
+    return new Hit(node, groups.getOrDefault(node, ""), role);
+  }
+}

@@ -1,0 +1,337 @@
+package org.ordeal.verdict.evidence;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.LossCause;
+import org.ordeal.history.NodeKind;
+import org.ordeal.history.Obligations.Kind;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
+
+/**
+ * The service that a cluster gave in a run: which requests it answered, and which servers stayed
+ * up. A cluster that serves nothing loses nothing, so serving is a promise too. For one thread.
+ */
+public final class Service {
+
+  /** Attempts after which an operation must have succeeded once for its promise to be tested. */
+  static final long ATTEMPTS = 20;
+
+  /** Time for which a cluster without a fault must refuse every send to fail. */
+  private static final long REFUSING_NANOS = 10_000_000_000L;
+
+  /** Operations that clients began, and how they ended. */
+  static final class Attempts {
+    long begun;
+    long succeeded;
+    long failed;
+    long weaker;
+
+    void count(Operation operation) {
+      switch (operation.type()) {
+        case INVOKE -> begun++;
+        case OK -> succeeded++;
+        case FAIL -> failed++;
+        case INFO -> weaker += String.valueOf(operation.error()).startsWith(LogOperations.WEAKER) ? 1 : 0;
+      }
+    }
+  }
+
+  /** A stretch of the run with no fault in force: before the first, or after a recovery. */
+  private static final class Calm {
+    final Attempts sends = new Attempts();
+    final Attempts commits = new Attempts();
+
+    /** The first of the refusals since the last acknowledgement, and their number. */
+    @Nullable Operation refusal;
+
+    long refusals;
+    boolean reported;
+  }
+
+  final Roles roles = new Roles();
+
+  /** Sends, and writes of registers. */
+  final Attempts writes = new Attempts();
+
+  /** The names of the faults of the history, by the time at which each was ordered. */
+  final NavigableMap<Long, Set<String>> ordered = new TreeMap<>();
+
+  private final List<FaultRecord> faults;
+  private final long lastHealNanos;
+  private final Map<String, Attempts> operations = new TreeMap<>();
+  private final Map<String, Attempts> sendsByQueue = new TreeMap<>();
+  private final Map<String, QueueConsumption> queues = new TreeMap<>();
+  private final List<Calm> calms = new ArrayList<>(List.of(new Calm()));
+  private @Nullable Calm calm = calms.getFirst();
+
+  /** By node and queue: the end of the last drain. */
+  private final Map<String, Map<String, Operation>> drains = new TreeMap<>();
+
+  private final List<Anomaly> broken = new ArrayList<>();
+  private final Set<String> stayedDown = new HashSet<>();
+  private boolean restarting;
+  private boolean received;
+  private long acknowledgedAfter;
+  private @Nullable String truncated;
+
+  private Service(List<FaultRecord> faults) {
+    this.faults = faults.stream().filter(FaultRecord::took).toList();
+    this.lastHealNanos = Phases.of(this.faults, Long.MAX_VALUE).lastHealNanos();
+  }
+
+  /**
+   * Reads a history once.
+   *
+   * @throws IOException if the history cannot be read
+   * @throws org.ordeal.history.HistoryFormatException if it is corrupt
+   */
+  public static Service of(HistorySource history, List<FaultRecord> faults) throws IOException {
+    Service service = new Service(faults);
+    try (OperationStream operations = history.open()) {
+      operations.forEachRemaining(service::take);
+      service.truncated = operations.truncated().orElse(null);
+    }
+    return service;
+  }
+
+  private void take(Operation operation) {
+    String f = operation.f();
+    String key = String.valueOf(operation.key());
+    if (operation.byNemesis()) {
+      event(operation);
+      return;
+    }
+    operations.computeIfAbsent(f, _ -> new Attempts()).count(operation);
+    queues.computeIfAbsent(key, _ -> new QueueConsumption()).take(operation);
+    boolean ok = operation.type() == OperationType.OK;
+    received |= ok && f.equals(LogOperations.POLL) && !List.of().equals(operation.value());
+    if (f.equals(LogOperations.DRAIN_END) && operation.node() != null) {
+      drains.computeIfAbsent(operation.node(), _ -> new TreeMap<>()).put(key, operation);
+    } else if (f.equals(LogOperations.COMMIT) && calm != null) {
+      calm.commits.count(operation);
+    } else if (LogOperations.writes(f)) {
+      writes.count(operation);
+      sendsByQueue.computeIfAbsent(key, _ -> new Attempts()).count(operation);
+      if (calm != null) {
+        sent(calm, operation);
+      }
+    }
+    if (ok && (LogOperations.writes(f) || f.equals("cas")) && operation.time() > lastHealNanos) {
+      acknowledgedAfter++;
+    }
+  }
+
+  private void sent(Calm now, Operation send) {
+    now.sends.count(send);
+    if (send.type() == OperationType.OK) {
+      now.refusal = null;
+      now.refusals = 0;
+    } else if (send.type() == OperationType.FAIL && now.sends.succeeded > 0 && !now.reported) {
+      Operation first = Objects.requireNonNullElse(now.refusal, send);
+      now.refusal = first;
+      now.reported = ++now.refusals >= ATTEMPTS && send.time() - first.time() >= REFUSING_NANOS;
+      if (now.reported) {
+        String words = "The cluster began to refuse every send for 10 s or more, with no fault in force (%s).";
+        broken.add(anomaly(AnomalyKind.NOT_SERVING, words.formatted(first.error()), first));
+      }
+    }
+  }
+
+  private void event(Operation operation) {
+    switch (ClusterEvent.of(operation)) {
+      case RoleChanged change -> roles.take(change, operation.time());
+      case ClusterEvent.FaultChanged change -> {
+        calm = null;
+        if (change.stage() == ClusterEvent.Stage.BEGINNING) {
+          ordered.computeIfAbsent(operation.time(), _ -> new HashSet<>()).add(change.fault().name());
+        }
+      }
+      case ClusterEvent.RecoveryEnded recovery -> {
+        stayedDown.addAll(recovery.unrecovered());
+        if (recovery.recovered() && calm == null) {
+          calm = new Calm();
+          calms.add(calm);
+        }
+      }
+      case ClusterEvent.BrokersRestarted restart -> restarting = !restart.complete();
+      case ClusterEvent.NodeStarted start when !restarting && !mayEnd(start.node()) ->
+          broken.add(
+              anomaly(AnomalyKind.NOT_SERVING, start.node() + " had ended by itself.", operation));
+      default -> {}
+    }
+  }
+
+  /** Returns whether a node is a client, or did right to stop: its disk was failing or damaged. */
+  private boolean mayEnd(String node) {
+    return NodeKind.CLIENT.names(node)
+        || faults.stream()
+            .filter(fault -> fault.nodes().contains(node))
+            .map(FaultRecord::traits)
+            .anyMatch(
+                traits ->
+                    traits.takes(LossCause.DAMAGED)
+                        || traits.has(Trait.FAILS_SYNCS, Trait.STALLS_SYNCS, Trait.FILLS_DISK, Trait.DEPOSES_LEADER));
+  }
+
+  private static Anomaly anomaly(AnomalyKind kind, String summary, Operation witness) {
+    return new Anomaly(kind, witness.key(), summary, List.of(witness), Map.of());
+  }
+
+  Attempts attempts(String f) {
+    return operations.getOrDefault(f, new Attempts());
+  }
+
+  /** Returns whether the clients did nothing at all. */
+  public boolean isEmpty() {
+    return operations.isEmpty();
+  }
+
+  /** Returns the names of broker groups by node, as far as the history tells them. */
+  public Map<String, String> groups() {
+    return Map.copyOf(roles.groups);
+  }
+
+  /** Returns whether a broker came back, answered for every queue, and ends one before the others. */
+  public boolean isUpAndBehind(String node) {
+    Collection<Operation> ends = drains.getOrDefault(node, Map.of()).values();
+    return !stayedDown.contains(node)
+        && ends.stream().anyMatch(Service::endsShort)
+        && ends.stream().allMatch(end -> end.type() == OperationType.OK || endsShort(end));
+  }
+
+  private static boolean endsShort(Operation end) {
+    return String.valueOf(end.error()).startsWith(LogOperations.ENDS_SHORT);
+  }
+
+  /**
+   * Returns the failure of a cluster that did not serve, in the form of a check; else empty.
+   *
+   * @param behind nodes of which {@link #isUpAndBehind} holds
+   * @param ours whether refusals and exits may be the harness's doing, or nobody knows the faults
+   */
+  public Optional<CheckResult> failure(List<String> behind, boolean ours) {
+    List<Anomaly> found = new ArrayList<>(ours ? List.of() : broken);
+    for (String node : behind) {
+      Operation end =
+          drains.getOrDefault(node, Map.of()).values().stream().filter(Service::endsShort).findFirst().orElseThrow();
+      String how = String.valueOf(end.error()).substring(LogOperations.ENDS_SHORT.length());
+      String words = "%s is up, and serves other messages than the rest of its group: %s";
+      found.add(anomaly(AnomalyKind.DIVERGENCE, words.formatted(node, how), end));
+    }
+    Map<String, Long> counts =
+        found.stream().collect(Collectors.groupingBy(one -> one.kind().id(), Collectors.counting()));
+    return found.stream()
+        .findFirst()
+        .map(first -> new CheckResult("serving", Verdict.FAIL, first.summary(), writes.begun, 0, counts, found, Map.of()));
+  }
+
+  /**
+   * Returns the ways in which the history lacks what the harness saw.
+   *
+   * @param acknowledged sends that the clients had counted
+   * @param excepted brokers that need no drain
+   */
+  public List<Doubt> gaps(long acknowledged, Collection<String> excepted) {
+    List<Doubt> doubts = new ArrayList<>();
+    Consumer<String> lacks = why -> doubts.add(new Doubt(Doubt.Kind.INCOMPLETE_HISTORY, why));
+    if (writes.succeeded < acknowledged) {
+      lacks.accept(
+          "The history has %d acknowledged sends, and the clients had counted %d: some were not recorded."
+              .formatted(writes.succeeded, acknowledged));
+    }
+    // A replica that was not read may lack messages, or have others.
+    Set<String> unread = new TreeSet<>(roles.groups.keySet());
+    unread.removeIf(node -> drains.containsKey(node) || excepted.contains(node));
+    if (!unread.isEmpty()) {
+      String why = "The history has no drain of %s.".formatted(String.join(", ", unread));
+      doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, why));
+    }
+    if (!faults.isEmpty() && ordered.isEmpty()) {
+      lacks.accept("The history has none of the run's faults.");
+    }
+    if (truncated != null) {
+      lacks.accept("The history was cut short: %s.".formatted(truncated));
+    }
+    return doubts;
+  }
+
+  /**
+   * Returns the reasons why the cluster served too little for the run to prove anything.
+   *
+   * @param floor least number of acknowledgements after the last fault
+   * @param consumes whether the run is to show something about consumers
+   */
+  public List<Doubt> doubts(long floor, boolean consumes) {
+    List<String> reasons = new ArrayList<>();
+    if (writes.succeeded + attempts("cas").succeeded == 0) {
+      return List.of(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, "Not one message was acknowledged."));
+    }
+    broken.forEach(anomaly -> reasons.add(anomaly.summary()));
+    for (Calm stretch : calms) {
+      Attempts sends = stretch.sends;
+      if (sends.begun >= ATTEMPTS && sends.succeeded * 2 < sends.begun) {
+        reasons.add("With no fault in force, only %d of %d sends were acknowledged.".formatted(sends.succeeded, sends.begun));
+      }
+    }
+    if (!faults.isEmpty() && acknowledgedAfter < floor) {
+      reasons.add("Only %d sends were acknowledged after the faults, fewer than the floor of %d.".formatted(acknowledgedAfter, floor));
+    }
+    if (consumes) {
+      consumption(reasons);
+    } else if (attempts(LogOperations.POLL).succeeded >= ATTEMPTS && !received) {
+      reasons.add(
+          "Consumers received nothing in %d polls, though messages were acknowledged."
+              .formatted(attempts(LogOperations.POLL).succeeded));
+    }
+    neverSucceeded(operations, "Not one of %d operations '%s' succeeded: what they were to show was not tested.", reasons);
+    neverSucceeded(sendsByQueue, "The queue %2$s took no message in %1$d attempts.", reasons);
+    return reasons.stream().map(reason -> new Doubt(Doubt.Kind.NOT_SERVING, reason)).toList();
+  }
+
+  private static void neverSucceeded(Map<String, Attempts> by, String words, List<String> reasons) {
+    by.entrySet().stream()
+        .filter(one -> one.getValue().begun >= ATTEMPTS && one.getValue().succeeded == 0)
+        .findFirst()
+        .ifPresent(one -> reasons.add(words.formatted(one.getValue().begun, one.getKey())));
+  }
+
+  private void consumption(List<String> reasons) {
+    long missing = queues.values().stream().mapToLong(QueueConsumption::missing).sum();
+    if (missing > 0) {
+      reasons.add(
+          "Consumers never received %d of %d messages that they could have had."
+              .formatted(missing, queues.values().stream().mapToLong(QueueConsumption::visibleEnd).sum()));
+    }
+    long done = calms.stream().mapToLong(stretch -> stretch.commits.succeeded).sum();
+    long tried = calms.stream().mapToLong(stretch -> stretch.commits.begun).sum();
+    if (done == 0 || done * 2 < tried) {
+      reasons.add("Only %d of %d commits of a group's offset succeeded with no fault in force.".formatted(done, tried));
+    }
+  }
+}
