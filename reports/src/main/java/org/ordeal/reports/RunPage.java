@@ -1,18 +1,18 @@
 package org.ordeal.reports;
 
-import org.ordeal.history.FaultProof;
-import java.util.Locale;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Failure;
+import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Note;
@@ -227,7 +227,8 @@ final class RunPage {
     for (FaultProof proof : results.proven()) {
       html.open("p", "class", "card");
       Badges.icon(html, proof.verdict());
-      html.text(" " + proof.verdict().name().toLowerCase(Locale.ROOT) + ": " + proof.sentence()).close("p");
+      html.text(" " + proof.verdict().name().toLowerCase(Locale.ROOT) + ": " + proof.sentence())
+          .close("p");
     }
     html.close("section");
   }
@@ -239,7 +240,12 @@ final class RunPage {
         "Each acknowledged message is in exactly one of the five classes that follow the total.");
     html.open("ul", "class", "tiles");
     tile(html, "Acknowledged", counts.acknowledged(), "", "answered SEND_OK");
-    tile(html, "Served by all", Math.max(0, counts.served()), "", "on every replica, or rolled back");
+    tile(
+        html,
+        "Served by all",
+        Math.max(0, counts.served()),
+        "",
+        "on every replica, or rolled back");
     tile(html, "Served by some", counts.partlyServed(), "", "missing on at least one replica");
     tile(
         html,

@@ -134,18 +134,26 @@ public record Obligations(@JsonValue List<Count> counts) {
   public Obligations inDoubt() {
     return new Obligations(
         counts.stream()
-            .map(one -> one.state == State.BROKEN ? new Count(one.kind, State.UNTESTED, one.reason, one.count) : one)
+            .map(
+                one ->
+                    one.state == State.BROKEN
+                        ? new Count(one.kind, State.UNTESTED, one.reason, one.count)
+                        : one)
             .toList());
   }
 
   /** Returns a line for each kind, such as {@code 412 messages: 400 met, 12 waived (lost)}. */
   public List<String> lines() {
-    return counts.stream().map(Count::kind).distinct()
+    return counts.stream()
+        .map(Count::kind)
+        .distinct()
         .map(kind -> only(count -> count.kind == kind))
         .map(
             some ->
                 some.counts.get(0).kind.words(some.opened())
-                    + some.counts.stream().map(Count::words).collect(Collectors.joining(", ", ": ", "")))
+                    + some.counts.stream()
+                        .map(Count::words)
+                        .collect(Collectors.joining(", ", ": ", "")))
         .toList();
   }
 

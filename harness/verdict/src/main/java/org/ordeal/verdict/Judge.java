@@ -1,14 +1,11 @@
 package org.ordeal.verdict;
 
-import org.ordeal.history.FaultProof;
-import org.ordeal.history.Obligations;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
@@ -18,8 +15,10 @@ import org.ordeal.checks.log.EarlierReads;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
+import org.ordeal.history.FaultProof;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
@@ -30,10 +29,10 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.Accounts;
-import org.ordeal.verdict.evidence.Service;
+import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.Proofs;
+import org.ordeal.verdict.evidence.Service;
 import org.ordeal.verdict.promise.Excuses;
 
 /**
@@ -94,8 +93,10 @@ public final class Judge {
       List<Doubt> doubts = new ArrayList<>(evidence.doubts());
       String why = "The history cannot be read: %s".formatted(unreadable.getMessage());
       doubts.add(new Doubt(Doubt.Kind.HARNESS, why));
-      Judgement judgement = weigh(Excuses.of(info), Map.of(), evidence.nodes().unrecovered(), List.of(), doubts);
-      return results(judgement, "", MessageCounts.of(Map.of()), Obligations.NONE, List.of(), List.of());
+      Judgement judgement =
+          weigh(Excuses.of(info), Map.of(), evidence.nodes().unrecovered(), List.of(), doubts);
+      return results(
+          judgement, "", MessageCounts.of(Map.of()), Obligations.NONE, List.of(), List.of());
     }
   }
 
@@ -124,7 +125,7 @@ public final class Judge {
                     results.faults(),
                     results.unrecovered(),
                     List.of(),
- results.doubts()))
+                    results.doubts()))
             .verdict()
         == Verdict.PASS;
   }
@@ -135,7 +136,8 @@ public final class Judge {
     Excuses excuses = Excuses.of(info).in(service.groups());
     // If the load never began, the harness's doubts explain more than the checks could.
     Map<String, CheckResult> found =
-        new TreeMap<>(service.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
+        new TreeMap<>(
+            service.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
     long floor = info.criteria().floor();
     Proofs proofs = new Proofs(evidence.faults(), service, floor, info.topology().elects());
     Accounts accounts = new Accounts(service, excuses, evidence.faults());
@@ -159,7 +161,8 @@ public final class Judge {
       doubts.addAll(service.doubts(floor, checks.names().contains(CONSUMPTION)));
     }
     List<Doubt> ofFaults = List.of();
-    if (doubts.isEmpty() && found.values().stream().noneMatch(one -> one.verdict() == Verdict.UNKNOWN)) {
+    if (doubts.isEmpty()
+        && found.values().stream().noneMatch(one -> one.verdict() == Verdict.UNKNOWN)) {
       accounts.doubt(floor).ifPresent(doubts::add);
       ofFaults = doubts.isEmpty() ? proofs.doubts() : ofFaults;
       doubts.addAll(ofFaults);
@@ -174,7 +177,12 @@ public final class Judge {
     ofRun.removeAll(ofFaults);
     ofRun.removeIf(doubt -> doubt.kind() == Doubt.Kind.FAULT_WITHOUT_EVIDENCE);
     List<FaultProof> proven =
-        proofs.proven(judgement.verdict() == Verdict.FAIL, failedAt, ofRun.isEmpty() && failedAt.isEmpty() && accounts.lapses().stream().allMatch(Accounts.Lapse::attributed));
+        proofs.proven(
+            judgement.verdict() == Verdict.FAIL,
+            failedAt,
+            ofRun.isEmpty()
+                && failedAt.isEmpty()
+                && accounts.lapses().stream().allMatch(Accounts.Lapse::attributed));
     MessageCounts messages = accounts.messages(found.values());
     return results(
         judgement,
@@ -186,8 +194,12 @@ public final class Judge {
   }
 
   private Results results(
-      Judgement judgement, String summary, MessageCounts messages, Obligations obligations,
-      List<FaultProof> proven, List<Unavailability> unavailability) {
+      Judgement judgement,
+      String summary,
+      MessageCounts messages,
+      Obligations obligations,
+      List<FaultProof> proven,
+      List<Unavailability> unavailability) {
     List<String> sentences = new ArrayList<>(List.of(judgement.reason()));
     // A permitted loss is the news.
     sentences.add(obligations.count(Obligations.State.WAIVED) > 0 ? 1 : 0, summary);
@@ -214,8 +226,13 @@ public final class Judge {
   }
 
   private Judgement weigh(
-      Excuses excuses, Map<String, CheckResult> found, List<String> unrecovered, List<Accounts.Lapse> lapses, List<Doubt> doubts) {
-    return Judgement.of(new Judgement.Evidence(excuses, found, evidence.faults(), unrecovered, lapses, doubts));
+      Excuses excuses,
+      Map<String, CheckResult> found,
+      List<String> unrecovered,
+      List<Accounts.Lapse> lapses,
+      List<Doubt> doubts) {
+    return Judgement.of(
+        new Judgement.Evidence(excuses, found, evidence.faults(), unrecovered, lapses, doubts));
   }
 
   /**

@@ -1,7 +1,5 @@
 package org.ordeal.verdict;
 
-import org.ordeal.history.Operation;
-import org.ordeal.history.Obligations.State;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -15,10 +13,12 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
+import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
-import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.promise.Excuses;
 
 /**
@@ -138,8 +138,10 @@ public record Judgement(
     if (!failures.isEmpty() && unlikeReality.isEmpty()) {
       return new Judgement(Verdict.FAIL, sentences(failures), checks, failures, doubts);
     }
-    if (doubts.isEmpty() && evidence.lapses().stream().anyMatch(lapse -> lapse.count().state() == State.BROKEN)) {
-      doubts.add(new Doubt(Doubt.Kind.UNDECIDED_CHECK, "An obligation is broken, and no check failed."));
+    if (doubts.isEmpty()
+        && evidence.lapses().stream().anyMatch(lapse -> lapse.count().state() == State.BROKEN)) {
+      doubts.add(
+          new Doubt(Doubt.Kind.UNDECIDED_CHECK, "An obligation is broken, and no check failed."));
     }
     if (!doubts.isEmpty()) {
       return new Judgement(
@@ -166,7 +168,13 @@ public record Judgement(
   /** Returns when each failure showed that broke no obligation; the end of time if not known. */
   List<Long> failedBeside(List<Accounts.Lapse> lapses) {
     return failures.stream()
-        .filter(failure -> lapses.stream().noneMatch(lapse -> lapse.anomaly() != null && failure.anomalies().containsKey(lapse.anomaly())))
+        .filter(
+            failure ->
+                lapses.stream()
+                    .noneMatch(
+                        lapse ->
+                            lapse.anomaly() != null
+                                && failure.anomalies().containsKey(lapse.anomaly())))
         .map(
             failure ->
                 checks.values().stream()

@@ -119,8 +119,7 @@ class JudgementTest {
   void shouldSayInItsReasonWhatItPermitted() {
     Map<String, Long> lost = Map.of("lost", 3L);
     assertThat(judgement(MAY, lost, lost).reason())
-        .isEqualTo(
-            "3 acknowledged messages are lost. This is permitted: It may lose.");
+        .isEqualTo("3 acknowledged messages are lost. This is permitted: It may lose.");
   }
 
   @Test

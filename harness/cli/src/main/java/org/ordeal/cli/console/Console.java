@@ -1,12 +1,12 @@
 package org.ordeal.cli.console;
 
-import org.ordeal.history.FaultProof;
 import java.io.PrintWriter;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ordeal.campaigns.Output;
 import org.ordeal.campaigns.Trials;
+import org.ordeal.history.FaultProof;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.model.configuration.SystemTraits;
@@ -92,8 +92,7 @@ public final class Console implements Output {
     lines.println("acknowledged %d of %d".formatted(messages.acknowledged(), messages.attempted()));
     results.obligations().lines().forEach(line -> lines.println("  " + line));
     if (results.followerOnly() > 0) {
-      lines.println(
-          "of the partly served, the leader lacks %d".formatted(results.followerOnly()));
+      lines.println("of the partly served, the leader lacks %d".formatted(results.followerOnly()));
     }
     lines.println(
         "duplicated %d, recovered %d, failed %d, indeterminate %d"

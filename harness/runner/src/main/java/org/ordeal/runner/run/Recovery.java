@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -24,13 +25,16 @@ import org.ordeal.workloads.control.Reply;
 /**
  * Waits, within a bound, for a cluster to come back after its faults were healed.
  *
- * <p>A node that has ended by itself is started again once, as an operator would: the exit is
- * reported, but only a node that does not come back breaks the promise.
+ * <p>A node that has ended by itself is started again once, as an operator would, so that its
+ * messages can be read. The history has the start, by which the verdict knows of the exit.
  */
 final class Recovery {
 
   private static final int LOG_LINES = 15;
   private static final int GROUP_LOG_LINES = 5;
+
+  /** Exit codes after SIGKILL and SIGTERM, which no process sends to itself. */
+  private static final Set<Integer> SIGNALLED = Set.of(137, 143);
 
   private final RunningCluster cluster;
   private final Fleet fleet;
@@ -81,6 +85,11 @@ final class Recovery {
                         ? "exit code " + node.exitCode().getAsInt()
                         : "exit code unknown");
         ended.add(sentence);
+        if (SIGNALLED.contains(node.exitCode().orElse(0))
+            && node.member().kind() != NodeKind.CLIENT) {
+          harness =
+              sentence + " Something else on this machine killed it, perhaps for want of memory.";
+        }
         progress.say(sentence + " Starting it again.");
         start(node);
       }

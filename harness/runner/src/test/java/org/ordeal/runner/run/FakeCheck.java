@@ -3,14 +3,18 @@ package org.ordeal.runner.run;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -67,21 +71,30 @@ final class FakeCheck implements HistoryCheck {
             .limit(3)
             .map(o -> new Anomaly(AnomalyKind.LOST, o.key(), "It is gone.", List.of(o), Map.of()))
             .toList();
+    Explanation why =
+        new Explanation(
+            AnomalyKind.LOST,
+            Math.max(1, missing.size()),
+            List.of(new Explanation.Candidate(LossCause.UNSYNCED, fault, 0, 0, 1)));
+    Ending lost = new Ending(Obligations.State.BROKEN, "lost", AnomalyKind.LOST, why);
     return new CheckResult(
-        name(),
-        missing.isEmpty() ? Verdict.PASS : Verdict.FAIL,
-        missing.size() + " acknowledged messages are lost",
-        attempted,
-        0.01,
-        Map.of("attempted", attempted, "acknowledged", acknowledged, "lost", (long) missing.size()),
-        anomalies,
-        Map.of(),
-        missing.isEmpty()
-            ? List.of()
-            : List.of(
-                new Explanation(
-                    AnomalyKind.LOST,
-                    missing.size(),
-                    List.of(new Explanation.Candidate(LossCause.UNSYNCED, fault, 0, 0, 1)))));
+            name(),
+            missing.isEmpty() ? Verdict.PASS : Verdict.FAIL,
+            missing.size() + " acknowledged messages are lost",
+            attempted,
+            0.01,
+            Map.of(
+                "attempted",
+                attempted,
+                "acknowledged",
+                acknowledged,
+                "lost",
+                (long) missing.size()),
+            anomalies,
+            Map.of(),
+            missing.isEmpty() ? List.of() : List.of(why))
+        .ending(
+            new Endings(
+                send -> Optional.of(missing.containsKey(send.value()) ? lost : Ending.MET)));
   }
 }

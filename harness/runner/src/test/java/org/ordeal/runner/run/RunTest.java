@@ -371,7 +371,7 @@ class RunTest {
   }
 
   @Test
-  void shouldStartABrokerAgainThatEndedByItselfAndSaySo() {
+  void shouldFailABrokerThatEndedByItself() {
     RunOutcome outcome =
         run(
             new FakeWorld(Flaw.A_BROKER_ENDS_BY_ITSELF),
@@ -379,7 +379,8 @@ class RunTest {
             KILL,
             Requirement.DOCUMENTED,
             Flush.SYNC);
-    assertThat(outcome.exitCode()).isEqualTo(ExitCode.PASS);
+    assertThat(outcome.exitCode()).isEqualTo(ExitCode.BROKEN);
+    assertThat(outcome.results().broken()).containsExactly("not-serving");
     assertThat(outcome.results().notes())
         .extracting(Note::sentence)
         .anyMatch(note -> note.contains("n1 had ended by itself (exit code 3)"));

@@ -88,9 +88,11 @@ public final class Accounts {
     return switch (event.f()) {
       // A broker that holds a message back has no offset for it yet.
       case LogOperations.SEND, LogOperations.APPEND ->
-          event.value() instanceof List
+          !(event.value() instanceof String)
               ? Kind.SEND
-              : service.attempts(DeliveryOperations.END).begun > 0 ? Kind.HALF_MESSAGE : Kind.DELAYED_SEND;
+              : service.attempts(DeliveryOperations.END).begun > 0
+                  ? Kind.HALF_MESSAGE
+                  : Kind.DELAYED_SEND;
       case LogOperations.COMMIT -> Kind.OFFSET_COMMIT;
       case DeliveryOperations.ACKNOWLEDGE -> Kind.POP_ACKNOWLEDGEMENT;
       case DeliveryOperations.LOCK -> Boolean.TRUE.equals(event.value()) ? Kind.LOCK : null;
@@ -108,7 +110,10 @@ public final class Accounts {
   public void add(HistorySource history, Collection<CheckResult> checks, Proofs proofs)
       throws IOException {
     Set<String> consumed =
-        checks.stream().anyMatch(check -> check.count(AnomalyKind.LOST) + check.count(AnomalyKind.UNREADABLE) > 0)
+        checks.stream()
+                .anyMatch(
+                    check ->
+                        check.count(AnomalyKind.LOST) + check.count(AnomalyKind.UNREADABLE) > 0)
             ? MissingMessages.in(history).consumed()
             : Set.of();
     try (OperationStream operations = history.open()) {
@@ -119,14 +124,23 @@ public final class Accounts {
           continue;
         }
         Ending ending =
-            checks.stream().flatMap(check -> ruled(check, event).stream()).reduce(Ending::or).orElse(UNSEEN);
+            checks.stream()
+                .flatMap(check -> ruled(check, event).stream())
+                .reduce(Ending::or)
+                .orElse(UNSEEN);
         Count one = new Count(kind, ending.state(), ending.reason(), 1);
         sums.merge(one, 1L, Long::sum);
         FaultRecord blamed = null;
         if (ending.anomaly() != null) {
           blamed = blame(ending, event.time());
           lapses.add(
-              new Lapse(one, ending.anomaly(), event.time(), event.node(), blamed, ending.explanation() != null,
+              new Lapse(
+                  one,
+                  ending.anomaly(),
+                  event.time(),
+                  event.node(),
+                  blamed,
+                  ending.explanation() != null,
                   consumed.contains(MissingMessages.valueOf(event.value()))));
         }
         proofs.take(event, one, blamed);
@@ -164,13 +178,16 @@ public final class Accounts {
   private @Nullable FaultRecord blame(Ending ending, long nanos) {
     Explanation why = ending.explanation();
     List<FaultRecord> suspects =
-        (why == null ? faults.stream() : why.faults().stream().flatMap(one -> one.among(faults).stream()))
+        (why == null
+                ? faults.stream()
+                : why.faults().stream().flatMap(one -> one.among(faults).stream()))
             .filter(FaultRecord::took)
             .sorted(Comparator.comparingLong(FaultRecord::startNanos))
             .toList();
     // A deposed master may acknowledge for a moment after the healing.
     return suspects.stream()
-        .filter(fault -> Losses.end(fault) >= nanos - (fault.traits().destroys() ? 0 : Proofs.SECOND))
+        .filter(
+            fault -> Losses.end(fault) >= nanos - (fault.traits().destroys() ? 0 : Proofs.SECOND))
         .min(
             Comparator.comparing((FaultRecord fault) -> !fault.traits().destroys())
                 .thenComparing(fault -> !fault.traits().takes(LossCause.UNREPLICATED)))
@@ -185,7 +202,13 @@ public final class Accounts {
   static Obligations sum(Map<Count, Long> ones) {
     return new Obligations(
         ones.entrySet().stream()
-            .map(one -> new Count(one.getKey().kind(), one.getKey().state(), one.getKey().reason(), one.getValue()))
+            .map(
+                one ->
+                    new Count(
+                        one.getKey().kind(),
+                        one.getKey().state(),
+                        one.getKey().reason(),
+                        one.getValue()))
             .toList());
   }
 
@@ -198,7 +221,8 @@ public final class Accounts {
   public MessageCounts messages(Collection<CheckResult> checks) {
     Map<String, Long> counts = new HashMap<>();
     checks.forEach(check -> check.counts().forEach((name, n) -> counts.merge(name, n, Math::max)));
-    List<String> classes = List.of(AnomalyKind.LOST.id(), AnomalyKind.UNREADABLE.id(), MessageCounts.PARTLY_SERVED);
+    List<String> classes =
+        List.of(AnomalyKind.LOST.id(), AnomalyKind.UNREADABLE.id(), MessageCounts.PARTLY_SERVED);
     classes.forEach(counts::remove);
     counts.remove(MessageCounts.UNDECIDED);
     Obligations messages = obligations().only(count -> count.kind().isMessage());
@@ -231,8 +255,17 @@ public final class Accounts {
                 (count.kind().isMessage() && count.state() == State.UNTESTED)
                     || all.only(other -> other.kind() == count.kind()).count(State.MET) == 0)
         .findFirst()
-        .map(count -> "%s: %s (%s).".formatted(count.kind().words(count.count()), count.state().label(), count.reason()))
-        .or(() -> Optional.of("Only %d acknowledgements were seen to hold, fewer than the floor of %d.".formatted(met, floor)).filter(_ -> met < floor))
+        .map(
+            count ->
+                "%s: %s (%s)."
+                    .formatted(
+                        count.kind().words(count.count()), count.state().label(), count.reason()))
+        .or(
+            () ->
+                Optional.of(
+                        "Only %d acknowledgements were seen to hold, fewer than the floor of %d."
+                            .formatted(met, floor))
+                    .filter(_ -> met < floor))
         .map(why -> new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why));
   }
 }

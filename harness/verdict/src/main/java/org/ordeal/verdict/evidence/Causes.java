@@ -1,6 +1,5 @@
 package org.ordeal.verdict.evidence;
 
-import org.ordeal.verdict.evidence.Accounts.Lapse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -18,6 +17,7 @@ import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
+import org.ordeal.verdict.evidence.Accounts.Lapse;
 
 /**
  * Groups the findings of failed checks by cause, a sentence each. What follows from a loss, such as
@@ -122,8 +122,7 @@ public final class Causes {
             String sentence =
                 example == null
                     ? "%s was found %d times: %s".formatted(kind.id(), count, kind.meaning())
-                    : cause(kind)
-                        + sentence(example, count);
+                    : cause(kind) + sentence(example, count);
             failures.add(new Failure(sentence, Map.of(kind, count)));
           }
         });

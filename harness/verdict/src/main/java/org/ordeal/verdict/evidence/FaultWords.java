@@ -1,12 +1,12 @@
 package org.ordeal.verdict.evidence;
 
-import org.ordeal.history.FaultProof.Hit;
-import org.ordeal.history.FaultProof.Role;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ordeal.history.FaultProof.Hit;
+import org.ordeal.history.FaultProof.Role;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 
@@ -26,7 +26,9 @@ final class FaultWords {
   /** Returns the same sentence with the role of a leader: "n0 (the master) was killed ...". */
   static String sentence(FaultRecord fault, List<Hit> hits) {
     List<String> nodes =
-        hits.stream().map(hit -> hit.node() + (hit.role() == Role.LEADER ? " (the master)" : "")).toList();
+        hits.stream()
+            .map(hit -> hit.node() + (hit.role() == Role.LEADER ? " (the master)" : ""))
+            .toList();
     String wording = Objects.requireNonNullElse(fault.traits().wording(), GENERAL);
     return fill(wording.replace("{nodes}", names(nodes)), fault);
   }

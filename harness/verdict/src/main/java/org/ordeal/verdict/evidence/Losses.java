@@ -2,20 +2,18 @@ package org.ordeal.verdict.evidence;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Explanation;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
-import org.ordeal.verdict.evidence.Accounts.Lapse;
 import org.ordeal.history.Obligations.State;
+import org.ordeal.verdict.evidence.Accounts.Lapse;
 
 /**
  * Missing messages by the fault that took them, a sentence each: the cause, then the messages with
@@ -66,7 +64,8 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
   /** Returns the fault to name. Nothing excuses an unreadable message, so no check explains it. */
   static Optional<FaultRecord> cause(Lapse lapse) {
     return Optional.ofNullable(lapse.fault())
-        .filter(_ -> lapse.explained() || lapse.count().reason().equals(AnomalyKind.UNREADABLE.id()));
+        .filter(
+            _ -> lapse.explained() || lapse.count().reason().equals(AnomalyKind.UNREADABLE.id()));
   }
 
   private static boolean destroys(FaultRecord fault) {
@@ -96,8 +95,7 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
     return Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE);
   }
 
-  private String sentence(
-      AnomalyKind kind, Optional<FaultRecord> cause, List<Lapse> messages) {
+  private String sentence(AnomalyKind kind, Optional<FaultRecord> cause, List<Lapse> messages) {
     String effect = effect(kind, cause, messages);
     if (cause.isEmpty()) {
       return "No fault explains it: " + effect;
@@ -133,8 +131,7 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
   }
 
   /** Returns whether a broker acknowledged messages while its disk refused to keep them. */
-  private static boolean acknowledgedDespiteDiskError(
-      FaultRecord cause, List<Lapse> messages) {
+  private static boolean acknowledgedDespiteDiskError(FaultRecord cause, List<Lapse> messages) {
     return cause.traits().has(Trait.FAILS_SYNCS)
         && messages.stream()
             .anyMatch(
@@ -183,6 +180,8 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
                 : one
                     ? "; a consumer had read it"
                     : "; consumers had read %d of them".formatted(consumed),
-            waived == 0 || waived == count ? "" : " The fault excuses only %d of them.".formatted(waived));
+            waived == 0 || waived == count
+                ? ""
+                : " The fault excuses only %d of them.".formatted(waived));
   }
 }

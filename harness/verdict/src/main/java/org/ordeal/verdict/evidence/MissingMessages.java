@@ -52,6 +52,7 @@ public record MissingMessages(Set<String> values, Set<String> consumed) {
 
   /** Returns the value of {@code [offset, value]}; a message that is held back has no offset. */
   static String valueOf(@Nullable Object message) {
-    return String.valueOf(message instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : message);
+    return String.valueOf(
+        message instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : message);
   }
 }

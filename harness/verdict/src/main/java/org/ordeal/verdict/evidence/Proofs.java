@@ -21,7 +21,6 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Count;
-import org.ordeal.history.Obligations.Kind;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
@@ -113,7 +112,9 @@ public final class Proofs {
       }
       long end = Losses.end(fault);
       long until =
-          took().mapToLong(FaultRecord::startNanos).filter(next -> next > end)
+          took()
+              .mapToLong(FaultRecord::startNanos)
+              .filter(next -> next > end)
               .reduce(Math.max(end, end + ELECTION_NANOS), Math::min);
       takeOver =
           service.roles.takeOvers.stream()
@@ -121,17 +122,27 @@ public final class Proofs {
               .filter(change -> ordered <= change.nanos() && change.nanos() <= until)
               .filter(change -> !hitLeader() || fault.nodes().contains(change.former()))
               .findFirst();
-      calmSince = took().filter(other -> other.startNanos() < start).mapToLong(Losses::end).max().orElse(-1);
+      calmSince =
+          took()
+              .filter(other -> other.startNanos() < start)
+              .mapToLong(Losses::end)
+              .max()
+              .orElse(-1);
       // Whatever was acknowledged since syncs were held up may still be unsynced.
       dangerFrom =
           took()
-              .filter(other -> fault.traits().dropsUnsynced() && Losses.end(other) >= start - SECOND)
-              .filter(other -> other.traits().has(Trait.SLOWS_SYNCS, Trait.STALLS_SYNCS, Trait.SLOWS_DISK))
+              .filter(
+                  other -> fault.traits().dropsUnsynced() && Losses.end(other) >= start - SECOND)
+              .filter(
+                  other ->
+                      other.traits().has(Trait.SLOWS_SYNCS, Trait.STALLS_SYNCS, Trait.SLOWS_DISK))
               .mapToLong(FaultRecord::startNanos)
               .reduce(ordered - SECOND, Math::min);
       boolean spares = number("keep") >= 1 && number("torn") <= 0;
       dangerTo =
-          !fault.traits().has(Trait.DROPS_UNSYNCED) ? end : spares ? -1 : start + (long) (number("last_sync_ms") * 1e6);
+          !fault.traits().has(Trait.DROPS_UNSYNCED)
+              ? end
+              : spares ? -1 : start + (long) (number("last_sync_ms") * 1e6);
     }
 
     private double number(String attribute) {
@@ -147,14 +158,19 @@ public final class Proofs {
       atStake |= own && dangerFrom <= nanos && nanos <= dangerTo;
       metSince += own && one.state() == State.MET && calmSince < nanos && nanos < start ? 1 : 0;
       for (int reach : REACHES) {
-        if (blamed == null ? own && nanos >= start - reach * SECOND : blamed.startNanos() == start && blamed.equals(fault)) {
+        if (blamed == null
+            ? own && nanos >= start - reach * SECOND
+            : blamed.startNanos() == start && blamed.equals(fault)) {
           byReach.computeIfAbsent(reach, _ -> new HashMap<>()).merge(one, 1L, Long::sum);
         }
       }
     }
 
     int reach() {
-      return REACHES.stream().filter(reach -> exposed(reach).count(State.MET) >= floor).findFirst().orElse(REACHES.getLast());
+      return REACHES.stream()
+          .filter(reach -> exposed(reach).count(State.MET) >= floor)
+          .findFirst()
+          .orElse(REACHES.getLast());
     }
 
     Obligations exposed(int reach) {
@@ -162,7 +178,11 @@ public final class Proofs {
     }
 
     List<Integer> sizes() {
-      return groups.stream().map(group -> Collections.frequency(service.roles.groups.values(), group)).distinct().sorted().toList();
+      return groups.stream()
+          .map(group -> Collections.frequency(service.roles.groups.values(), group))
+          .distinct()
+          .sorted()
+          .toList();
     }
 
     boolean leaderStayed() {
@@ -179,10 +199,16 @@ public final class Proofs {
                 : "Nothing was acknowledged during it or in the second before, so it proves nothing.");
       }
       if (met < floor) {
-        return Optional.of("Only %d acknowledgements of that time were seen to hold, fewer than the floor of %d.".formatted(met, floor));
+        return Optional.of(
+            "Only %d acknowledgements of that time were seen to hold, fewer than the floor of %d."
+                .formatted(met, floor));
       }
       return Optional.of("It can do nothing but replace a leader, so it proves nothing.")
-          .filter(_ -> leaderStayed() && fault.target().aimsAtLeader() && fault.traits().effects().equals(Set.of(Trait.DEPOSES_LEADER)));
+          .filter(
+              _ ->
+                  leaderStayed()
+                      && fault.target().aimsAtLeader()
+                      && fault.traits().effects().equals(Set.of(Trait.DEPOSES_LEADER)));
     }
 
     String happened() {
@@ -198,28 +224,47 @@ public final class Proofs {
     FaultProof proof(int number, Verdict verdict) {
       Obligations exposed = verdict == Verdict.FAIL ? exposed(reach()) : exposed(reach()).inDoubt();
       String outcome =
-          "Of what was acknowledged during it or up to %d s before, %s".formatted(reach(), outcome(exposed, sizes()));
+          "Of what was acknowledged during it or up to %d s before, %s"
+              .formatted(reach(), outcome(exposed, sizes()));
       String sentence =
           !fault.took()
               ? "There is no evidence that the fault %s took.".formatted(fault.fault())
               : happened() + " " + lack().filter(_ -> verdict != Verdict.FAIL).orElse(outcome);
       return new FaultProof(
-          fault.fault(), number, fault.traits(), hits, sizes().isEmpty() ? 0 : sizes().getFirst(),
-          takeOver.isPresent(), exposed, verdict,
+          fault.fault(),
+          number,
+          fault.traits(),
+          hits,
+          sizes().isEmpty() ? 0 : sizes().getFirst(),
+          takeOver.isPresent(),
+          exposed,
+          verdict,
           verdict == Verdict.FAIL ? sentence + " A promise was broken." : sentence);
     }
   }
 
-  /** Says how obligations ended: "412 messages are on all 3 replicas; 12 messages: waived (lost)." */
+  /**
+   * Says how obligations ended: "412 messages are on all 3 replicas; 12 messages: waived (lost)."
+   */
   private static String outcome(Obligations obligations, List<Integer> groupSizes) {
     String stored =
-        groupSizes.size() > 1 ? "on every replica" : groupSizes.isEmpty() || groupSizes.getFirst() == 1 ? "still served" : "on all %d replicas".formatted(groupSizes.getFirst());
+        groupSizes.size() > 1
+            ? "on every replica"
+            : groupSizes.isEmpty() || groupSizes.getFirst() == 1
+                ? "still served"
+                : "on all %d replicas".formatted(groupSizes.getFirst());
     List<String> parts = new ArrayList<>();
     for (Count count : obligations.counts()) {
       String some = count.kind().words(count.count()) + (count.count() == 1 ? " is " : " are ");
       switch (count.state()) {
-        case MET -> parts.add(some + (!count.reason().isEmpty() ? count.reason() : count.kind().isMessage() ? stored : "kept"));
-        case WAIVED, BROKEN -> parts.add("%s%s (%s)".formatted(some, count.state().label(), count.reason()));
+        case MET ->
+            parts.add(
+                some
+                    + (!count.reason().isEmpty()
+                        ? count.reason()
+                        : count.kind().isMessage() ? stored : "kept"));
+        case WAIVED, BROKEN ->
+            parts.add("%s%s (%s)".formatted(some, count.state().label(), count.reason()));
         case EXPIRED, UNTESTED -> {}
       }
     }
@@ -232,9 +277,14 @@ public final class Proofs {
    */
   public List<Doubt> doubts() {
     List<Exposure> acted = exposures.stream().filter(one -> one.fault.took()).toList();
-    boolean dropped = acted.stream().anyMatch(one -> one.fault.traits().dropsUnsynced() && one.lack().isEmpty());
+    boolean dropped =
+        acted.stream().anyMatch(one -> one.fault.traits().dropsUnsynced() && one.lack().isEmpty());
     return acted.stream()
-        .filter(one -> one.calmSince < 0 || one.metSince >= floor || (one.fault.traits().dropsUnsynced() && !dropped))
+        .filter(
+            one ->
+                one.calmSince < 0
+                    || one.metSince >= floor
+                    || (one.fault.traits().dropsUnsynced() && !dropped))
         .flatMap(one -> one.lack().map(why -> one.happened() + " " + why).stream())
         .map(why -> new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why))
         .toList();
@@ -250,11 +300,15 @@ public final class Proofs {
   public List<FaultProof> proven(boolean failed, List<Long> failedAt, boolean sound) {
     Set<FaultRecord> last = new HashSet<>();
     for (long nanos : failedAt) {
-      took().filter(fault -> fault.startNanos() <= nanos).max(Comparator.comparingLong(FaultRecord::startNanos)).ifPresent(last::add);
+      took()
+          .filter(fault -> fault.startNanos() <= nanos)
+          .max(Comparator.comparingLong(FaultRecord::startNanos))
+          .ifPresent(last::add);
     }
     List<FaultProof> proofs = new ArrayList<>();
     for (Exposure one : exposures) {
-      Verdict verdict = sound && one.fault.took() && one.lack().isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
+      Verdict verdict =
+          sound && one.fault.took() && one.lack().isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
       if (one.exposed(one.reach()).count(State.BROKEN) > 0 || last.contains(one.fault)) {
         verdict = failed ? Verdict.FAIL : Verdict.UNKNOWN;
       }
@@ -273,8 +327,15 @@ public final class Proofs {
         proven.isEmpty()
             ? "With no fault"
             : "After %s (%d with messages at risk, %d with a change of leader)"
-                .formatted(proven.size() == 1 ? "1 fault" : proven.size() + " faults", proving, proven.stream().filter(FaultProof::leaderChanged).count());
+                .formatted(
+                    proven.size() == 1 ? "1 fault" : proven.size() + " faults",
+                    proving,
+                    proven.stream().filter(FaultProof::leaderChanged).count());
     Collection<String> groups = service.roles.groups.values();
-    return under + ", " + outcome(all, groups.stream().map(group -> Collections.frequency(groups, group)).distinct().toList());
+    return under
+        + ", "
+        + outcome(
+            all,
+            groups.stream().map(group -> Collections.frequency(groups, group)).distinct().toList());
   }
 }

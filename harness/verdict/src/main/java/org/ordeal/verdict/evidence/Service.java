@@ -26,7 +26,6 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
-import org.ordeal.history.Obligations.Kind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -57,7 +56,8 @@ public final class Service {
         case INVOKE -> begun++;
         case OK -> succeeded++;
         case FAIL -> failed++;
-        case INFO -> weaker += String.valueOf(operation.error()).startsWith(LogOperations.WEAKER) ? 1 : 0;
+        case INFO ->
+            weaker += String.valueOf(operation.error()).startsWith(LogOperations.WEAKER) ? 1 : 0;
       }
     }
   }
@@ -157,8 +157,12 @@ public final class Service {
       now.refusal = first;
       now.reported = ++now.refusals >= ATTEMPTS && send.time() - first.time() >= REFUSING_NANOS;
       if (now.reported) {
-        String words = "The cluster began to refuse every send for 10 s or more, with no fault in force (%s).";
-        broken.add(anomaly(AnomalyKind.NOT_SERVING, words.formatted(first.error()), first));
+        broken.add(
+            anomaly(
+                AnomalyKind.NOT_SERVING,
+                "The cluster began to refuse every send for 10 s or more, with no fault in force (%s)."
+                    .formatted(first.error()),
+                first));
       }
     }
   }
@@ -169,7 +173,9 @@ public final class Service {
       case ClusterEvent.FaultChanged change -> {
         calm = null;
         if (change.stage() == ClusterEvent.Stage.BEGINNING) {
-          ordered.computeIfAbsent(operation.time(), _ -> new HashSet<>()).add(change.fault().name());
+          ordered
+              .computeIfAbsent(operation.time(), _ -> new HashSet<>())
+              .add(change.fault().name());
         }
       }
       case ClusterEvent.RecoveryEnded recovery -> {
@@ -196,7 +202,11 @@ public final class Service {
             .anyMatch(
                 traits ->
                     traits.takes(LossCause.DAMAGED)
-                        || traits.has(Trait.FAILS_SYNCS, Trait.STALLS_SYNCS, Trait.FILLS_DISK, Trait.DEPOSES_LEADER));
+                        || traits.has(
+                            Trait.FAILS_SYNCS,
+                            Trait.STALLS_SYNCS,
+                            Trait.FILLS_DISK,
+                            Trait.DEPOSES_LEADER));
   }
 
   private static Anomaly anomaly(AnomalyKind kind, String summary, Operation witness) {
@@ -217,7 +227,9 @@ public final class Service {
     return Map.copyOf(roles.groups);
   }
 
-  /** Returns whether a broker came back, answered for every queue, and ends one before the others. */
+  /**
+   * Returns whether a broker came back, answered for every queue, and ends one before the others.
+   */
   public boolean isUpAndBehind(String node) {
     Collection<Operation> ends = drains.getOrDefault(node, Map.of()).values();
     return !stayedDown.contains(node)
@@ -239,16 +251,34 @@ public final class Service {
     List<Anomaly> found = new ArrayList<>(ours ? List.of() : broken);
     for (String node : behind) {
       Operation end =
-          drains.getOrDefault(node, Map.of()).values().stream().filter(Service::endsShort).findFirst().orElseThrow();
+          drains.getOrDefault(node, Map.of()).values().stream()
+              .filter(Service::endsShort)
+              .findFirst()
+              .orElseThrow();
       String how = String.valueOf(end.error()).substring(LogOperations.ENDS_SHORT.length());
-      String words = "%s is up, and serves other messages than the rest of its group: %s";
-      found.add(anomaly(AnomalyKind.DIVERGENCE, words.formatted(node, how), end));
+      found.add(
+          anomaly(
+              AnomalyKind.DIVERGENCE,
+              "%s is up, and serves other messages than the rest of its group: %s"
+                  .formatted(node, how),
+              end));
     }
     Map<String, Long> counts =
-        found.stream().collect(Collectors.groupingBy(one -> one.kind().id(), Collectors.counting()));
+        found.stream()
+            .collect(Collectors.groupingBy(one -> one.kind().id(), Collectors.counting()));
     return found.stream()
         .findFirst()
-        .map(first -> new CheckResult("serving", Verdict.FAIL, first.summary(), writes.begun, 0, counts, found, Map.of()));
+        .map(
+            first ->
+                new CheckResult(
+                    "serving",
+                    Verdict.FAIL,
+                    first.summary(),
+                    writes.begun,
+                    0,
+                    counts,
+                    found,
+                    Map.of()));
   }
 
   /**
@@ -296,11 +326,15 @@ public final class Service {
     for (Calm stretch : calms) {
       Attempts sends = stretch.sends;
       if (sends.begun >= ATTEMPTS && sends.succeeded * 2 < sends.begun) {
-        reasons.add("With no fault in force, only %d of %d sends were acknowledged.".formatted(sends.succeeded, sends.begun));
+        reasons.add(
+            "With no fault in force, only %d of %d sends were acknowledged."
+                .formatted(sends.succeeded, sends.begun));
       }
     }
     if (!faults.isEmpty() && acknowledgedAfter < floor) {
-      reasons.add("Only %d sends were acknowledged after the faults, fewer than the floor of %d.".formatted(acknowledgedAfter, floor));
+      reasons.add(
+          "Only %d sends were acknowledged after the faults, fewer than the floor of %d."
+              .formatted(acknowledgedAfter, floor));
     }
     if (consumes) {
       consumption(reasons);
@@ -309,7 +343,10 @@ public final class Service {
           "Consumers received nothing in %d polls, though messages were acknowledged."
               .formatted(attempts(LogOperations.POLL).succeeded));
     }
-    neverSucceeded(operations, "Not one of %d operations '%s' succeeded: what they were to show was not tested.", reasons);
+    neverSucceeded(
+        operations,
+        "Not one of %d operations '%s' succeeded: what they were to show was not tested.",
+        reasons);
     neverSucceeded(sendsByQueue, "The queue %2$s took no message in %1$d attempts.", reasons);
     return reasons.stream().map(reason -> new Doubt(Doubt.Kind.NOT_SERVING, reason)).toList();
   }
@@ -326,12 +363,15 @@ public final class Service {
     if (missing > 0) {
       reasons.add(
           "Consumers never received %d of %d messages that they could have had."
-              .formatted(missing, queues.values().stream().mapToLong(QueueConsumption::visibleEnd).sum()));
+              .formatted(
+                  missing, queues.values().stream().mapToLong(QueueConsumption::visibleEnd).sum()));
     }
     long done = calms.stream().mapToLong(stretch -> stretch.commits.succeeded).sum();
     long tried = calms.stream().mapToLong(stretch -> stretch.commits.begun).sum();
     if (done == 0 || done * 2 < tried) {
-      reasons.add("Only %d of %d commits of a group's offset succeeded with no fault in force.".formatted(done, tried));
+      reasons.add(
+          "Only %d of %d commits of a group's offset succeeded with no fault in force."
+              .formatted(done, tried));
     }
   }
 }

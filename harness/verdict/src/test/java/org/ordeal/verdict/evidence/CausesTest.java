@@ -2,20 +2,11 @@ package org.ordeal.verdict.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
-import org.ordeal.history.format.HistorySource;
-import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.model.run.Promise;
-import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.history.Endings;
-import org.ordeal.history.Endings.Ending;
-import org.ordeal.history.Obligations.Count;
-import org.ordeal.history.Obligations.Kind;
-import org.ordeal.history.Obligations.State;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings;
+import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
@@ -30,10 +23,17 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.Obligations.Count;
+import org.ordeal.history.Obligations.Kind;
+import org.ordeal.history.Obligations.State;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.run.Promise;
+import org.ordeal.verdict.promise.Excuses;
 
 /** Tests the sentences of cause and effect that a verdict begins with. */
 class CausesTest {
@@ -90,8 +90,7 @@ class CausesTest {
             AnomalyKind.LOST,
             AnomalyKind.CONSUMED_THEN_LOST,
             AnomalyKind.STALE_READ);
-    List<Failure> failures =
-        failures(history, List.of(CUT), check);
+    List<Failure> failures = failures(history, List.of(CUT), check);
     assertThat(failures)
         .extracting(Failure::anomalies)
         .containsExactly(
@@ -130,7 +129,9 @@ class CausesTest {
   @Test
   void shouldExplainALossWhoseBrokerIsUnknown() {
     Count count = new Count(Kind.SEND, State.BROKEN, "unreadable", 1);
-    var lapse = new Accounts.Lapse(count, AnomalyKind.UNREADABLE, 30 * SECOND, null, failing(), false, false);
+    var lapse =
+        new Accounts.Lapse(
+            count, AnomalyKind.UNREADABLE, 30 * SECOND, null, failing(), false, false);
 
     assertThat(new Losses(List.of(failing()), List.of(lapse)).of(AnomalyKind.UNREADABLE, 1))
         .extracting(Failure::sentence)
@@ -196,17 +197,21 @@ class CausesTest {
   }
 
   /** Lets the first anomaly of a check break every send, and explains it from 20 s on. */
-  private List<Failure> failures(Histories written, List<FaultRecord> faults, CheckResult check) throws IOException {
+  private List<Failure> failures(Histories written, List<FaultRecord> faults, CheckResult check)
+      throws IOException {
     AnomalyKind kind = check.anomalies().getFirst().kind();
     Explanation why = check.explanations().isEmpty() ? null : check.explanations().getFirst();
     Endings endings =
         new Endings(
             send ->
                 Optional.of(
-                    new Ending(State.BROKEN, kind.id(), kind, send.time() > 20 * SECOND ? why : null)));
+                    new Ending(
+                        State.BROKEN, kind.id(), kind, send.time() > 20 * SECOND ? why : null)));
     HistorySource history = written.in(directory);
     Service service = Service.of(history, faults);
-    Excuses none = new Excuses(SystemTraits.reference("reference"), new Promise(true, "It keeps."), false, false);
+    Excuses none =
+        new Excuses(
+            SystemTraits.reference("reference"), new Promise(true, "It keeps."), false, false);
     Accounts accounts = new Accounts(service, none, faults);
     accounts.add(history, List.of(check.ending(endings)), new Proofs(faults, service, 1, false));
     return new Causes(faults, accounts.lapses()).of(List.of(check));
@@ -274,8 +279,7 @@ class CausesTest {
                 new Explanation.Candidate(LossCause.UNSYNCED, "power-loss", 1, 0, 61 * SECOND)));
     CheckResult check = check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST);
     Histories history = new Histories().sent(28, 0).sent(30.5, 1);
-    assertThat(
-            failures(history, List.of(pause, cut), check))
+    assertThat(failures(history, List.of(pause, cut), check))
         .extracting(Failure::sentence)
         .containsExactly(
             "The power of n0 and n1 was cut at 31.0 s"
@@ -329,7 +333,8 @@ class CausesTest {
                 new Explanation.Candidate(LossCause.UNREPLICATED, "partition", 1, 0, 50 * SECOND)));
     Histories history = new Histories().sent(28, 0).sent(30.5, 1);
     assertThat(
-            failures(history, faults, check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST)))
+            failures(
+                history, faults, check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST)))
         .extracting(Failure::acknowledged)
         .containsExactly(new Failure.Span(28_001_000_000L, 30_501_000_000L));
   }

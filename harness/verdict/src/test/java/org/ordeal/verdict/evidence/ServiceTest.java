@@ -116,11 +116,10 @@ class ServiceTest {
     for (int i = 0; i < Service.ATTEMPTS; i++) {
       refused.add(5 + i, "send", "x" + i, OperationType.FAIL, "x" + i);
     }
-    assertThat(doubts(refused, false))
-        .contains("The queue q1 took no message in 20 attempts.");
+    assertThat(doubts(refused, false)).contains("The queue q1 took no message in 20 attempts.");
     assertThat(doubts(refused.sent(40, 0), false))
-.noneMatch(why -> why.contains("q1"))
-.contains("With no fault in force, only 2 of 22 sends were acknowledged.");
+        .noneMatch(why -> why.contains("q1"))
+        .contains("With no fault in force, only 2 of 22 sends were acknowledged.");
   }
 
   /** A history in which something was read. */
