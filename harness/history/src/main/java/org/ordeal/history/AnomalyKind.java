@@ -131,6 +131,10 @@ public enum AnomalyKind {
       LossCause.DAMAGED),
   UNSERVED_READS(
       "unserved-reads", "No replica of a group served reads for long while its master was down."),
+  /** Looked for in every workload. */
+  SKIPPED_BY_TAG(
+      "skipped-by-tag",
+      "An acknowledged message that a replica serves, but not to the consumer of its tag."),
   /** Found by the verdict itself, in every workload. */
   NOT_SERVING(
       "not-serving", "With no fault in force, sends were refused for long, or a server ended."),
@@ -197,6 +201,7 @@ public enum AnomalyKind {
       case VANISHED, RESURRECTED -> check.equals("existence");
       case TORN_BATCH -> check.equals("batches");
       case UNSERVED_READS -> check.equals("read-availability");
+      case SKIPPED_BY_TAG -> check.equals("tags");
       case NOT_SERVING, OTHER -> false;
     };
   }

@@ -49,6 +49,12 @@ public final class LogOperations {
    */
   public static final String ENDS_SHORT = "ends short: ";
 
+  /**
+   * The error of an {@code ok} drain begins with this where the node served messages, but not to
+   * the consumers of their tags. Their offsets follow, separated by spaces.
+   */
+  public static final String SKIPPED_BY_TAG = "skipped by tag: ";
+
   /** The error of an {@code info} send that was acknowledged weakly begins with this. */
   public static final String WEAKER = "weaker acknowledgement: ";
 

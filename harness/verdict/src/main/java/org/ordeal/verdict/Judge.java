@@ -110,7 +110,7 @@ public final class Judge {
     for (String name : checks.names()) {
       found.put(name, checks.judge(name, history, budget));
     }
-    return results(budget, () -> found);
+    return results(budget, () -> WorkloadChecks.withTags(found, history, budget));
   }
 
   /**

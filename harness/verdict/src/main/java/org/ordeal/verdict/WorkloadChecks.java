@@ -1,5 +1,6 @@
 package org.ordeal.verdict;
 
+import org.ordeal.checks.delivery.TagCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,20 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
   public Map<String, CheckResult> judge(HistorySource history, CheckBudget budget) {
     Map<String, CheckResult> results = new TreeMap<>();
     names.forEach(name -> results.put(name, judgeOrDoubt(name, history, budget)));
+    return withTags(results, history, budget);
+  }
+
+  /** Adds the result of {@link TagCheck}, which belongs to every workload, where that fails. */
+  static Map<String, CheckResult> withTags(
+      Map<String, CheckResult> results, HistorySource history, CheckBudget budget) {
+    try {
+      CheckResult tags = new TagCheck().check(history, budget);
+      if (tags.verdict() == Verdict.FAIL) {
+        results.put(tags.check(), tags);
+      }
+    } catch (IOException | HistoryFormatException unreadable) {
+      // The other checks have said so.
+    }
     return results;
   }
 

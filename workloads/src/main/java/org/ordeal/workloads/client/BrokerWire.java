@@ -63,6 +63,8 @@ public final class BrokerWire implements AutoCloseable {
    */
   public static final int PULL_MESSAGES = 32;
 
+  static final String ALL_TAGS = "*";
+
   /**
    * Field in which the reference broker is asked whether it vouches for its answer, and says so.
    */
@@ -279,6 +281,13 @@ public final class BrokerWire implements AutoCloseable {
   public Pulled pull(
       String address, Layout.Queue queue, long offset, int messages, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
+    return pull(address, queue, ALL_TAGS, offset, messages, timeoutMillis);
+  }
+
+  /** Pulls as a consumer that has subscribed to a tag, or to {@link #ALL_TAGS}. */
+  Pulled pull(
+      String address, Layout.Queue queue, String tag, long offset, int messages, long timeoutMillis)
+      throws RemotingException, MQBrokerException, InterruptedException {
     PullMessageRequestHeader header = new PullMessageRequestHeader();
     header.setConsumerGroup(readerGroup);
     header.setTopic(queue.topic());
@@ -288,7 +297,7 @@ public final class BrokerWire implements AutoCloseable {
     header.setSysFlag(PullSysFlag.buildSysFlag(false, false, true, false));
     header.setCommitOffset(0L);
     header.setSuspendTimeoutMillis(0L);
-    header.setSubscription("*");
+    header.setSubscription(tag);
     header.setSubVersion(0L);
     header.setExpressionType("TAG");
     RemotingCommand request =

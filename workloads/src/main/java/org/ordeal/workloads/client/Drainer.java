@@ -230,6 +230,12 @@ final class Drainer {
             (at, most) ->
                 retrying(
                     deadline, () -> wire.pull(node.address(), queue, at, most, REQUEST_MILLIS)));
+    TagReader byTag =
+        new TagReader(
+            (tag, at, most) ->
+                retrying(
+                    deadline,
+                    () -> wire.pull(node.address(), queue, tag, at, most, REQUEST_MILLIS)));
     EndWatch.Ends ends = retrying(deadline, () -> endsOf(node, queue));
     long offset = ends.min();
     long named = ends.named();
@@ -239,13 +245,20 @@ final class Drainer {
       while (offset < named) {
         process.invoke(LogOperations.DRAIN, queue.key(), node.node(), offset);
         List<MessageExt> found = new ArrayList<>();
+        List<Long> skipped;
         try {
           offset = reader.read(found, offset, named, PAIRS_PER_OPERATION);
+          skipped = byTag.skipped(found);
         } catch (RemotingException | MQBrokerException e) {
           process.fail(node.node(), null, Outcomes.text(e));
           throw e;
         }
-        process.ok(node.node(), pairs(found, queue));
+        if (skipped.isEmpty()) {
+          process.ok(node.node(), pairs(found, queue));
+        } else {
+          String offsets = skipped.stream().map(String::valueOf).collect(Collectors.joining(" "));
+          process.ok(node.node(), pairs(found, queue), LogOperations.SKIPPED_BY_TAG + offsets);
+        }
         messages += found.size();
         served = found.isEmpty() ? served : found.getLast().getQueueOffset() + 1;
       }
