@@ -1,5 +1,6 @@
 package org.ordeal.cli.bench;
 
+import org.ordeal.model.configuration.HarnessSetting;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ import org.ordeal.model.configuration.Topology;
 /**
  * Measures how long a cluster of three brokers and three NameServers takes from launch to the first
  * acknowledged send, and from kill -9 of the leader to the next acknowledged send: {@code
- * StartAndFailover ROUNDS SYSTEM...}.
+ * StartAndFailover ROUNDS SYSTEM...}. With the variable {@code TOPOLOGY=single}: the start of one broker and one NameServer, with the settings of a run.
  *
  * <p>A send is one SEND_MESSAGE request, tried at every living broker in turn until one
  * acknowledges it. So it is the cluster that is measured, not how often a client looks for routes.
@@ -114,8 +115,14 @@ public final class StartAndFailover {
   private static double[] round(SystemUnderTest system)
       throws IOException, ClusterException, FaultException, InterruptedException {
     Path directory = Files.createTempDirectory("ordeal-start");
+    boolean single = "single".equals(System.getenv("TOPOLOGY"));
+    HarnessSetting wheel = HarnessSetting.TIMER_WHEEL;
     ClusterSpec spec =
-        new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 3, 0, Map.of(), Map.of());
+        single
+            ? new ClusterSpec(
+                Topology.SINGLE, Flush.SYNC, 1, 1, 1, 0, Map.of(wheel.key(), wheel.value()), Map.of())
+            : new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 3, 0, Map.of(), Map.of());
+    system.trained(System.err::println); // so that no training is measured
     long launched = System.nanoTime();
     try (RunningCluster cluster =
         Runtimes.named("process")
@@ -134,6 +141,9 @@ public final class StartAndFailover {
       double start = seconds(launched);
       double cpu = sum(cluster, StartAndFailover::cpuSeconds);
       double memory = sum(cluster, StartAndFailover::memoryMebibytes);
+      if (single) {
+        return new double[] {start, cpu, Double.NaN, memory};
+      }
       String leader = Selection.leaderOf(cluster, "g0");
       long killed = System.nanoTime();
       cluster.node(leader).kill();
