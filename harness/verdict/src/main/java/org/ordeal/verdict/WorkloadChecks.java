@@ -1,12 +1,12 @@
 package org.ordeal.verdict;
 
-import org.ordeal.checks.delivery.TagCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.delivery.TagCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;

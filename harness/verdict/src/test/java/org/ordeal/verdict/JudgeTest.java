@@ -54,6 +54,20 @@ class JudgeTest {
   }
 
   @Test
+  void shouldFailAnyWorkloadWhoseDrainSawAMessageSkippedByTag() throws IOException {
+    Path run = healthy();
+    Path history = run.resolve("history.jsonl");
+    Files.writeString(
+        history,
+        Files.readString(history)
+            .replace("[4,\"m4\"]]", "[4,\"m4\"]], \"error\": \"skipped by tag: 3\""));
+
+    assertThat(judge(run, CheckBudget.standard()).reason()).contains("m3", "consumer of its tag");
+    assertThat(Judge.of(new RunDirectory(run)).judgeOrRefuse(CheckBudget.standard()).verdict())
+        .isEqualTo(Verdict.FAIL);
+  }
+
+  @Test
   void shouldKeepADoubtThatNoCheckCanClear() throws IOException {
     Path run = healthy();
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);

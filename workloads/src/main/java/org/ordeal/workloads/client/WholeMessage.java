@@ -128,7 +128,10 @@ public record WholeMessage(String value, int bytes) {
     if (body.length != sent.bytes || !Arrays.equals(body, sent.body())) {
       wrong.add("body (%s)".formatted(digest(body)));
     }
-    if (message.getFlag() != sent.flag()) {
+    // Apache's broker drops the flag of a half message that it asks the producer about
+    // (TransactionalMessageBridge.renewHalfMessageInner).
+    boolean asked = found.containsKey(MessageConst.PROPERTY_TRANSACTION_CHECK_TIMES);
+    if (message.getFlag() != sent.flag() && !(asked && message.getFlag() == 0)) {
       wrong.add("flag");
     }
     Map<String, String> properties = sent.properties();

@@ -81,6 +81,14 @@ class WholeMessageTest {
   }
 
   @Test
+  void shouldForgiveOnlyADroppedFlagOfAHalfMessageThatWasAskedAbout() {
+    Consumer<Message> asked = m -> MessageAccessor.putProperty(m, "TRANSACTION_CHECK_TIMES", "1");
+
+    assertThat(read(99, asked.andThen(m -> m.setFlag(0)))).isEqualTo("17.42");
+    assertThat(read(99, asked.andThen(m -> m.setFlag(1)))).endsWith("differs in flag");
+  }
+
+  @Test
   void shouldReadProbesAndMessagesOfVersionOne() {
     byte[] older = (MessageBody.prefix("17.42") + "=====").getBytes(UTF_8);
 

@@ -41,7 +41,8 @@ public final class TagCheck extends DescribedCheck {
       try (OperationStream operations = history.open()) {
         while (operations.hasNext()) {
           Operation send = operations.next();
-          Object value = send.value() instanceof List<?> l && l.size() == 2 ? l.get(1) : send.value();
+          Object value =
+              send.value() instanceof List<?> l && l.size() == 2 ? l.get(1) : send.value();
           if (LogOperations.appends(send.f()) && value != null && skipped.containsKey(value)) {
             sent.add(value);
             if (send.type() == OperationType.OK) {

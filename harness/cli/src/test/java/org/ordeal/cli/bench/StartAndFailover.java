@@ -1,6 +1,5 @@
 package org.ordeal.cli.bench;
 
-import org.ordeal.model.configuration.HarnessSetting;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
@@ -31,12 +30,14 @@ import org.ordeal.faults.NodeState;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.Topology;
 
 /**
  * Measures how long a cluster of three brokers and three NameServers takes from launch to the first
  * acknowledged send, and from kill -9 of the leader to the next acknowledged send: {@code
- * StartAndFailover ROUNDS SYSTEM...}. With the variable {@code TOPOLOGY=single}: the start of one broker and one NameServer, with the settings of a run.
+ * StartAndFailover ROUNDS SYSTEM...}. With the variable {@code TOPOLOGY=single}: the start of one
+ * broker and one NameServer, with the settings of a run.
  *
  * <p>A send is one SEND_MESSAGE request, tried at every living broker in turn until one
  * acknowledges it. So it is the cluster that is measured, not how often a client looks for routes.
@@ -120,7 +121,14 @@ public final class StartAndFailover {
     ClusterSpec spec =
         single
             ? new ClusterSpec(
-                Topology.SINGLE, Flush.SYNC, 1, 1, 1, 0, Map.of(wheel.key(), wheel.value()), Map.of())
+                Topology.SINGLE,
+                Flush.SYNC,
+                1,
+                1,
+                1,
+                0,
+                Map.of(wheel.key(), wheel.value()),
+                Map.of())
             : new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 3, 0, Map.of(), Map.of());
     system.trained(System.err::println); // so that no training is measured
     long launched = System.nanoTime();
