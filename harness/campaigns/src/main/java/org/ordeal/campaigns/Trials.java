@@ -1,27 +1,33 @@
 package org.ordeal.campaigns;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
+import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.pool.ClusterPool;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.Run;
 import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.verdict.Judge;
 import org.ordeal.workloads.Workloads;
 
 /**
@@ -46,16 +52,12 @@ public final class Trials {
 
   private final Output output;
   private final Interruption interruption;
-  private final ClusterPool pool;
+
   private final Map<String, SystemUnderTest> systems = new ConcurrentHashMap<>();
 
-  /**
-   * @param pool may keep a cluster for the next run; the caller closes it
-   */
-  public Trials(Output output, Interruption interruption, ClusterPool pool) {
+  public Trials(Output output, Interruption interruption) {
     this.output = output;
     this.interruption = interruption;
-    this.pool = pool;
   }
 
   /**
@@ -125,7 +127,35 @@ public final class Trials {
    * @throws InterruptedException where the user asked to stop; a run that has a verdict keeps it
    */
   public RunOutcome run(RunPlan plan, Invocation invocation) throws InterruptedException {
-    return run(() -> prepare(plan, Progress.silent()).execute(invocation, pool));
+    return run(() -> prepare(plan, Progress.silent()).execute(invocation));
+  }
+
+  /**
+   * Executes a series on one cluster, which may end before the last round.
+   *
+   * @param say takes the verdict of each round as soon as it is known
+   * @return the rounds that were begun, in order; the whole run where it did not get to its first
+   *     round
+   * @throws InterruptedException where the user had asked to stop before
+   */
+  public List<RunOutcome> rounds(RunPlan plan, Invocation invocation, Consumer<String> say)
+      throws InterruptedException {
+    stopIfAsked();
+    RunOutcome run = prepare(plan, Progress.onlyVerdicts(say)).execute(invocation);
+    List<Results> rounds = Judge.of(run.directory()).rounds(CheckBudget.standard());
+    return (rounds.isEmpty() ? List.of(run.results()) : rounds)
+        .stream()
+            .map(round -> new RunOutcome(run.directory(), round, ExitCode.of(round.verdict())))
+            .toList();
+  }
+
+  /**
+   * Returns whether runs of two plans, which differ in faults only, can be rounds of one series.
+   */
+  public static boolean mayShare(RunPlan one, RunPlan other) {
+    return Stream.of(one, other)
+            .allMatch(plan -> !plan.schedule().faults().isEmpty() && plan.needs().keepsTheCluster())
+        && one.needs().sameMachines(other.needs());
   }
 
   /** Applies the rules for stopping to a run that another class executes. */
@@ -136,6 +166,11 @@ public final class Trials {
       stopIfAsked();
     }
     return outcome;
+  }
+
+  /** Returns whether the user has asked to stop. */
+  public boolean interrupted() {
+    return interruption.asked();
   }
 
   /** Throws where the user asked to stop. */

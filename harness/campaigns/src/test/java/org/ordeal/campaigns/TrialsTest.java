@@ -11,14 +11,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.runner.pool.ClusterPool;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Invocation;
 
 class TrialsTest {
 
   private final Interruption interruption = new Interruption();
-  private final Trials trials = new Trials(new Lines(), interruption, ClusterPool.none());
+  private final Trials trials = new Trials(new Lines(), interruption);
 
   @ParameterizedTest
   @CsvSource({"1, 1", "3, 3", "4, 3"})

@@ -95,10 +95,5 @@ public interface ClusterRuntime {
     public List<InetSocketAddress> ports(PlannedNode node, Addresses addresses) {
       return system.ports(spec, node).stream().map(port -> addresses.real(node, port)).toList();
     }
-
-    /** Returns the same launch in another directory. */
-    public Launch in(Path other) {
-      return new Launch(system, spec, clients, other, originNanos, provisions, progress);
-    }
   }
 }

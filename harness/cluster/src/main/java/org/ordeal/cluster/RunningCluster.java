@@ -54,9 +54,6 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
    */
   default void openSlaves(boolean open) {}
 
-  /** Makes {@link #nanos} count from another {@link System#nanoTime}, for the next run. */
-  void restartClock(long originNanos);
-
   /** Returns the names of the groups. */
   List<String> groups();
 

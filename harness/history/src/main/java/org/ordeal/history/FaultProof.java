@@ -59,6 +59,12 @@ public record FaultProof(
     }
   }
 
+  /** Returns the same proof at another position, or with another verdict. */
+  public FaultProof with(int position, Verdict other, String why) {
+    return new FaultProof(
+        fault, position, traits, nodes, groupSize, leaderChanged, exposed, other, why);
+  }
+
   /** Returns whether the fault hit a broker that led its group. */
   public boolean hitLeader() {
     return nodes.stream().anyMatch(hit -> hit.role == Role.LEADER);

@@ -40,6 +40,12 @@ public final class LogOperations {
    */
   public static final String DRAIN_END = "drain-end";
 
+  /** As {@link #DRAIN}, between two faults of a series; it may begin where the last one ended. */
+  public static final String REVIEW = "review";
+
+  /** As {@link #DRAIN_END}, of a {@link #REVIEW}; {@code min} is the offset at which it began. */
+  public static final String REVIEW_END = "review-end";
+
   /** Values that a node's log holds, as its files show; ok value a list of them. */
   public static final String FOUND_IN_FILES = "found-in-files";
 
@@ -57,6 +63,11 @@ public final class LogOperations {
 
   /** The error of an {@code info} send that was acknowledged weakly begins with this. */
   public static final String WEAKER = "weaker acknowledgement: ";
+
+  /** Returns whether an operation of this name belongs to a review, which checks do not see. */
+  public static boolean reviews(String f) {
+    return f.equals(REVIEW) || f.equals(REVIEW_END);
+  }
 
   /** Returns whether an operation of this name appends. */
   public static boolean appends(String f) {

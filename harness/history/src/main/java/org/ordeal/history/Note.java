@@ -25,9 +25,12 @@ public record Note(Kind kind, String sentence) {
     /** A setting that the harness added, or that no version of the system is known to have. */
     @JsonProperty("setting")
     SETTING,
-    /** The cluster had served other runs before. */
+    /** The cluster had served other runs before; only runs of earlier versions have this. */
     @JsonProperty("reused-cluster")
     REUSED_CLUSTER,
+    /** The cluster was given up before the last round of its series. */
+    @JsonProperty("series-ended")
+    SERIES_ENDED,
     /** The cluster may be safer than the one that the files of {@code --like} describe. */
     @JsonProperty("unlike-files")
     UNLIKE_FILES,

@@ -38,6 +38,7 @@ final class Options {
       options.add("--faults=" + (injected.length == 0 ? "none" : String.join(",", injected)));
       options.add("--time=" + property("ordeal.time", faults.time()));
     } else {
+      options.add("--exact");
       options.add("--schedule=" + Path.of(faults.schedule()).toAbsolutePath());
     }
     options.add("--require=" + faults.require());

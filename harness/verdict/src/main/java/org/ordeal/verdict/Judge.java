@@ -49,11 +49,13 @@ public final class Judge {
   private final RunEvidence evidence;
   private final HistorySource history;
   private final WorkloadChecks checks;
+  private final Rounds rounds;
 
   Judge(RunInfo info, RunEvidence evidence, HistorySource history, WorkloadChecks checks) {
     this.info = info;
     this.evidence = evidence;
-    this.history = history;
+    this.history = evidence.rounds().isEmpty() ? history : RoundHistories.withoutReviews(history);
+    this.rounds = new Rounds(info, evidence, history, checks.known());
     this.checks = checks;
   }
 
@@ -88,7 +90,7 @@ public final class Judge {
    */
   public Results judge(CheckBudget budget) {
     try {
-      return results(budget, () -> checks.judge(history, budget));
+      return rounds.sum(results(budget, () -> checks.judge(history, budget)), budget);
     } catch (IOException | HistoryFormatException unreadable) {
       List<Doubt> doubts = new ArrayList<>(evidence.doubts());
       String why = "The history cannot be read: %s".formatted(unreadable.getMessage());
@@ -110,7 +112,19 @@ public final class Judge {
     for (String name : checks.names()) {
       found.put(name, checks.judge(name, history, budget));
     }
-    return results(budget, () -> WorkloadChecks.withTags(found, history, budget));
+    return rounds.sum(
+        results(budget, () -> WorkloadChecks.withTags(found, history, budget)), budget);
+  }
+
+  /** Returns the results of each round of a series; none of another or an unreadable run. */
+  public List<Results> rounds(CheckBudget budget) {
+    try {
+      return evidence.rounds().isEmpty()
+          ? List.of()
+          : rounds.each(results(budget, () -> checks.judge(history, budget)), budget);
+    } catch (IOException | HistoryFormatException unreadable) {
+      return List.of();
+    }
   }
 
   /**

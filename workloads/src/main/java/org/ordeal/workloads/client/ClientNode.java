@@ -38,6 +38,7 @@ public final class ClientNode implements AutoCloseable {
   private final Leaders leaders;
   private final Sender sender;
   private final TopicSetup topics;
+  private final ReviewMarks marks = new ReviewMarks();
   private final CountDownLatch shutdown = new CountDownLatch(1);
   private final ControlServer server;
   private @Nullable LoadGenerator load;
@@ -118,6 +119,12 @@ public final class ClientNode implements AutoCloseable {
         case Request.WarmUp warmUp -> startWarmUp(warmUp.load());
         case Request.Progress() -> running().progress();
         case Request.Stop stop -> stopLoad(stop.graceMillis());
+        case Request.Hold hold -> {
+          running().hold(hold.held());
+          yield new Reply.Done();
+        }
+        case Request.Review review ->
+            new Drainer(wire, recorder, topics, marks.next(review.old())).drain(review.drain());
         case Request.Drain drain -> {
           program(drain.workload()).settle(drain);
           yield new Drainer(wire, recorder, topics).drain(drain);

@@ -49,7 +49,19 @@ final class Drainer {
   private final Recorder recorder;
   private final TopicSetup topics;
 
+  private final @Nullable ReviewMarks marks;
+  private final String readName;
+  private final String endName;
+
   Drainer(BrokerWire wire, Recorder recorder, TopicSetup topics) {
+    this(wire, recorder, topics, null);
+  }
+
+  /** With marks it makes a review: a drain of what is new, under other names of operations. */
+  Drainer(BrokerWire wire, Recorder recorder, TopicSetup topics, @Nullable ReviewMarks marks) {
+    this.marks = marks;
+    this.readName = marks == null ? LogOperations.DRAIN : LogOperations.REVIEW;
+    this.endName = marks == null ? LogOperations.DRAIN_END : LogOperations.REVIEW_END;
     this.wire = wire;
     this.recorder = recorder;
     this.topics = topics;
@@ -97,6 +109,9 @@ final class Drainer {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis());
     try {
       Doubts doubts = awaitStableEnds(group, queues, nodes, deadline);
+      if (marks != null) {
+        marks.begin(wire, queues, nodes);
+      }
       List<Thread> threads = new ArrayList<>();
       for (ServingNode node : nodes) {
         threads.add(
@@ -190,7 +205,7 @@ final class Drainer {
           log.warn("The drain of {} from {} ended early", queue, node, e);
           reason = "%s could not be read: %s".formatted(node.node(), Outcomes.text(e));
           // The check must know that this node was asked, and that its word is missing.
-          process.invoke(LogOperations.DRAIN_END, queue.key(), node.node(), null);
+          process.invoke(endName, queue.key(), node.node(), null);
           process.fail(node.node(), null, reason);
         }
       }
@@ -237,13 +252,14 @@ final class Drainer {
                     deadline,
                     () -> wire.pull(node.address(), queue, tag, at, most, REQUEST_MILLIS)));
     EndWatch.Ends ends = retrying(deadline, () -> endsOf(node, queue));
-    long offset = ends.min();
+    long first = Math.max(ends.min(), marks == null ? 0 : marks.start(queue));
+    long offset = first;
     long named = ends.named();
     long served = offset;
     long messages = 0;
     while (true) {
       while (offset < named) {
-        process.invoke(LogOperations.DRAIN, queue.key(), node.node(), offset);
+        process.invoke(readName, queue.key(), node.node(), offset);
         List<MessageExt> found = new ArrayList<>();
         List<Long> skipped;
         try {
@@ -259,14 +275,16 @@ final class Drainer {
           String offsets = skipped.stream().map(String::valueOf).collect(Collectors.joining(" "));
           process.ok(node.node(), pairs(found, queue), LogOperations.SKIPPED_BY_TAG + offsets);
         }
+        if (marks != null) {
+          marks.read(queue, found);
+        }
         messages += found.size();
         served = found.isEmpty() ? served : found.getLast().getQueueOffset() + 1;
       }
       long now = retrying(deadline, () -> wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
       if (now <= named) {
-        List<Object> read = List.of(ends.min(), served);
-        process.invoke(
-            LogOperations.DRAIN_END, queue.key(), node.node(), List.of(ends.min(), named));
+        List<Object> read = List.of(first, served);
+        process.invoke(endName, queue.key(), node.node(), List.of(first, named));
         if (doubt == null) {
           process.ok(node.node(), read);
         } else {

@@ -51,6 +51,7 @@ final class LoadGenerator {
   private final Thread pacer;
   private volatile boolean pacing = true;
   private volatile boolean stopped;
+  private volatile boolean held;
 
   private LoadGenerator(
       Recorder recorder, Request.Load load, ClientProgram.Traffic traffic, boolean closed) {
@@ -149,6 +150,9 @@ final class LoadGenerator {
         }
         continue;
       }
+      if (held) {
+        continue;
+      }
       if (recorder.now() - due.atNanos > TimeUnit.MILLISECONDS.toNanos(OVERDUE_MILLIS)) {
         skipped.increment();
         continue;
@@ -178,6 +182,11 @@ final class LoadGenerator {
       process.info(null, null, failure);
     }
     return goOn && !Thread.currentThread().isInterrupted();
+  }
+
+  /** Leaves out the operations that are due from now on, or stops doing so. */
+  void hold(boolean wanted) {
+    held = wanted;
   }
 
   /** Returns how far the load is. */

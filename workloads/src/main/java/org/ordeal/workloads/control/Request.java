@@ -15,6 +15,8 @@ import java.util.Map;
   @JsonSubTypes.Type(value = Request.WarmUp.class, name = "warm-up"),
   @JsonSubTypes.Type(value = Request.Progress.class, name = "progress"),
   @JsonSubTypes.Type(value = Request.Stop.class, name = "stop"),
+  @JsonSubTypes.Type(value = Request.Hold.class, name = "hold"),
+  @JsonSubTypes.Type(value = Request.Review.class, name = "review"),
   @JsonSubTypes.Type(value = Request.Drain.class, name = "drain"),
   @JsonSubTypes.Type(value = Request.Shutdown.class, name = "shutdown")
 })
@@ -118,6 +120,20 @@ public sealed interface Request {
       nodes = List.copyOf(nodes);
     }
   }
+
+  /**
+   * Leave out the operations that are due, or go on with them; readers in the background are not
+   * affected. Answered by {@link Reply.Done}.
+   */
+  record Hold(boolean held) implements Request {}
+
+  /**
+   * Drain what is new since the last review, while the load is held. Answered by {@link
+   * Reply.Drained}.
+   *
+   * @param old whether to read the older messages again, too
+   */
+  record Review(Drain drain, boolean old) implements Request {}
 
   /** Close everything and exit with code 0. Answered by {@link Reply.Done} just before. */
   record Shutdown() implements Request {}

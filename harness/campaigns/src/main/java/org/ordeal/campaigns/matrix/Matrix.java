@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -14,8 +16,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.ordeal.history.Verdict;
 
 /** Runs the cells of a matrix and keeps an entry of each run. For one use. */
@@ -26,7 +31,19 @@ public final class Matrix {
   public interface Trial {
     /** Runs; a cell that cannot be run gives an entry without a verdict. */
     MatrixEntry run(MatrixCell cell, long seed) throws InterruptedException;
+
+    /**
+     * Runs the first of some runs of one row, and those that can share its cluster.
+     *
+     * @return their entries; none only if it was interrupted, which the next call throws
+     */
+    default List<MatrixEntry> runSome(List<MatrixRun> runs) throws InterruptedException {
+      return List.of(run(runs.getFirst().cell(), runs.getFirst().seed()));
+    }
   }
+
+  /** Most runs that share a cluster: their entries are written when it has ended. */
+  private static final int MOST_SHARING = 12;
 
   private final MatrixDirectory directory;
   private final Trial trial;
@@ -62,30 +79,32 @@ public final class Matrix {
                         .formatted(directory.path(), before)));
     MatrixPlan plan = directory.add(wanted);
     Set<MatrixRun> asked = new HashSet<>(wanted.runs());
-    BlockingQueue<MatrixRun> tasks = new LinkedBlockingQueue<>();
-    // The seeds of a cell follow each other, since they can have a cluster in common.
     List<MatrixCell> cells = plan.runs().stream().map(MatrixRun::cell).distinct().toList();
-    List<MatrixRun> share = new ArrayList<>(plan.share());
-    share.sort(Comparator.comparingInt(run -> cells.indexOf(run.cell())));
-    for (MatrixRun run : share) {
-      if (asked.contains(run) && !done(run, plan)) {
-        tasks.add(run);
-      }
-    }
-    int all = tasks.size();
+    List<MatrixRun> open =
+        plan.share().stream()
+            .filter(run -> asked.contains(run) && !done(run, plan))
+            .sorted(Comparator.comparingInt(run -> cells.indexOf(run.cell())))
+            .toList();
+    int all = open.size();
+    BlockingQueue<List<MatrixRun>> tasks =
+        batches(open, Math.clamp(Math.ceilDiv(all, parallel), 1, MOST_SHARING));
     say.accept("%d of %d runs to do".formatted(all, asked.size()));
 
     AtomicInteger begun = new AtomicInteger();
+    AtomicBoolean over = new AtomicBoolean();
     TimeLeft left = new TimeLeft(all, System::nanoTime);
     Callable<Boolean> worker =
         () -> {
+          boolean done = false;
           try {
-            work(tasks, begun, all, left);
+            work(tasks, begun, all, left, over);
+            done = true;
             return true;
           } catch (InterruptedException stopped) {
             return false;
           } finally {
-            tasks.clear(); // Whatever ends one worker, the others end after their present runs.
+            // Whatever breaks off one worker, the others end after their present runs.
+            over.compareAndSet(false, !done);
           }
         };
     boolean complete = true;
@@ -106,31 +125,63 @@ public final class Matrix {
     return plan;
   }
 
-  private void work(BlockingQueue<MatrixRun> tasks, AtomicInteger begun, int all, TimeLeft left)
-      throws InterruptedException {
-    MatrixRun task;
-    while ((task = tasks.poll()) != null) {
-      int number = begun.incrementAndGet();
-      MatrixEntry entry = trial.run(task.cell(), task.seed());
-      directory.put(entry);
-      Verdict verdict = entry.verdict();
-      String estimate = left.afterAnother();
-      say.accept(
-          "%d/%d  %s, seed %d: %s%s"
-              .formatted(
-                  number,
-                  all,
-                  task.cell(),
-                  task.seed(),
-                  verdict == null
-                      ? "skipped: " + entry.reason()
-                      : "%s, %d acknowledged, %d lost"
-                          .formatted(
-                              verdict.name().toLowerCase(Locale.ROOT),
-                              entry.acknowledged(),
-                              entry.lost()),
-                  estimate.isEmpty() ? "" : "; " + estimate));
+  /** Groups runs that have a row and their kind of disks in common. */
+  private static BlockingQueue<List<MatrixRun>> batches(List<MatrixRun> runs, int most) {
+    Map<List<Object>, List<MatrixRun>> alike = new LinkedHashMap<>();
+    for (MatrixRun run : runs) {
+      MatrixCell cell = run.cell();
+      alike
+          .computeIfAbsent(
+              List.of(cell.topology(), cell.flush(), cell.needsFaultDisks()),
+              _ -> new ArrayList<>())
+          .add(run);
     }
+    return alike.values().stream()
+        .flatMap(row -> row.stream().gather(Gatherers.windowFixed(most)))
+        .collect(Collectors.toCollection(LinkedBlockingQueue::new));
+  }
+
+  private void work(
+      BlockingQueue<List<MatrixRun>> tasks,
+      AtomicInteger ended,
+      int all,
+      TimeLeft left,
+      AtomicBoolean over)
+      throws InterruptedException {
+    List<MatrixRun> batch;
+    while ((batch = tasks.poll()) != null) {
+      List<MatrixRun> rest = new ArrayList<>(batch);
+      while (!rest.isEmpty() && !over.get()) {
+        List<MatrixEntry> entries = trial.runSome(List.copyOf(rest));
+        entries.forEach(directory::put);
+        for (MatrixEntry entry : entries) {
+          rest.remove(entry.of());
+          String estimate = left.afterAnother();
+          // The runs of a cluster end together: only then is their time known.
+          tell(
+              entry, ended.incrementAndGet(), all, entry.equals(entries.getLast()) ? estimate : "");
+        }
+      }
+    }
+  }
+
+  private void tell(MatrixEntry entry, int number, int all, String estimate) {
+    Verdict verdict = entry.verdict();
+    say.accept(
+        "%d/%d  %s, seed %d: %s%s"
+            .formatted(
+                number,
+                all,
+                entry.cell(),
+                entry.seed(),
+                verdict == null
+                    ? "skipped: " + entry.reason()
+                    : "%s, %d acknowledged, %d lost"
+                        .formatted(
+                            verdict.name().toLowerCase(Locale.ROOT),
+                            entry.acknowledged(),
+                            entry.lost()),
+                estimate.isEmpty() ? "" : "; " + estimate));
   }
 
   /** Returns whether a run is done. Inconclusive and skipped runs are repeated when resuming. */

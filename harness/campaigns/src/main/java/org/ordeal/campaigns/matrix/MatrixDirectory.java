@@ -193,6 +193,7 @@ public record MatrixDirectory(Path path) {
         .map(MatrixEntry::run)
         .flatMap(Stream::ofNullable)
         .map(run -> path.resolve(run).normalize())
+        .distinct()
         .toList();
   }
 }

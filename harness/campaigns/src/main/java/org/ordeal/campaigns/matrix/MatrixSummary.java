@@ -123,7 +123,11 @@ public final class MatrixSummary {
         (int) conclusive.stream().filter(e -> e.unrecovered() > 0).count(),
         Binomial.upperBound(losing, conclusive.size(), CONFIDENCE),
         note,
-        ran.stream().filter(e -> e.run() != null).map(e -> e.run() + "/report.html").toList(),
+        ran.stream()
+            .filter(e -> e.run() != null)
+            .map(e -> e.run() + "/report.html")
+            .distinct()
+            .toList(),
         Costs.of(conclusive));
   }
 

@@ -1,19 +1,29 @@
 package org.ordeal.campaigns.matrix;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
+import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
@@ -26,6 +36,7 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.LaggingReplicas;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.Series;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
 
@@ -81,23 +92,99 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
   }
 
   /**
-   * Returns the way to run a cell. An inconclusive run is repeated when the matrix is called again:
-   * some cells are inconclusive every time.
+   * Returns the way to run cells: each run is a round of a series. An inconclusive run is repeated
+   * when the matrix is called again: some cells are inconclusive every time.
    */
   public Matrix.Trial on(Trials trials, MatrixPlan matrix) {
-    return (cell, seed) -> {
-      trials.stopIfAsked();
-      RunPlan plan;
-      try {
-        plan = plan(cell, seed);
-        plan.check(trials.system(plan.request()));
-      } catch (ImpossibleException leftOut) {
-        return MatrixEntry.leftOut(
-            matrix, settings, new MatrixRun(cell, seed), String.valueOf(leftOut.getMessage()));
+    return new Matrix.Trial() {
+      @Override
+      public MatrixEntry run(MatrixCell cell, long seed) throws InterruptedException {
+        List<MatrixEntry> entries = runSome(List.of(new MatrixRun(cell, seed)));
+        return entries.stream().findFirst().orElseThrow(InterruptedException::new);
       }
-      Invocation invocation = Invocation.of(plan.request(), directory.resolve("runs"));
-      return entry(matrix, cell, plan, trials.run(plan, invocation));
+
+      @Override
+      public List<MatrixEntry> runSome(List<MatrixRun> runs) throws InterruptedException {
+        return series(trials, matrix, runs);
+      }
     };
+  }
+
+  private List<MatrixEntry> series(Trials trials, MatrixPlan matrix, List<MatrixRun> runs)
+      throws InterruptedException {
+    trials.stopIfAsked();
+    List<MatrixRun> chosen = new ArrayList<>();
+    List<RunPlan> plans = new ArrayList<>();
+    for (MatrixRun run : runs) {
+      try {
+        RunPlan plan = plan(run.cell(), run.seed());
+        plan.check(trials.system(plan.request()));
+        if (plans.isEmpty() || Trials.mayShare(plans.getFirst(), plan)) {
+          chosen.add(run);
+          plans.add(plan);
+        }
+      } catch (ImpossibleException leftOut) {
+        return List.of(
+            MatrixEntry.leftOut(matrix, settings, run, String.valueOf(leftOut.getMessage())));
+      }
+    }
+    RunPlan first = plans.getFirst();
+    RunPlan series =
+        first.schedule().faults().isEmpty()
+            ? first
+            : Trials.plan(
+                Series.join(first.request(), plans.stream().map(RunPlan::schedule).toList()));
+    Iterator<MatrixRun> told = chosen.iterator();
+    List<RunOutcome> rounds =
+        trials.rounds(
+            series,
+            new Invocation(command(chosen), directory.resolve("runs")),
+            line -> trials.output().say("%s: round %s".formatted(told.next().cell(), line)));
+    List<MatrixEntry> entries = new ArrayList<>();
+    for (int i = 0; i < rounds.size(); i++) {
+      // A round that Ctrl-C has cut short is not inconclusive: it was not carried out.
+      if (rounds.get(i).results().verdict() != Verdict.UNKNOWN || !trials.interrupted()) {
+        entries.add(entry(matrix, chosen.get(i).cell(), plans.get(i), rounds.get(i)));
+      }
+    }
+    return entries;
+  }
+
+  /** Returns the command of the smallest matrix that has some runs of a row. */
+  private List<String> command(List<MatrixRun> runs) {
+    MatrixCell cell = runs.getFirst().cell();
+    LongSummaryStatistics seeds = runs.stream().mapToLong(MatrixRun::seed).summaryStatistics();
+    List<String> words = new ArrayList<>(List.of("ordeal", "matrix", common.load().workload()));
+    BiConsumer<String, Object> option =
+        (name, value) -> words.addAll(List.of(name, value.toString()));
+    option.accept("--system", common.system());
+    option.accept("--topology", cell.topology());
+    option.accept("--flush", cell.flush());
+    runs.stream()
+        .map(run -> run.cell().fault())
+        .distinct()
+        .forEach(f -> option.accept("--faults", f));
+    option.accept("--seed", seeds.getMin());
+    option.accept("--seeds", seeds.getMax() - seeds.getMin() + 1);
+    option.accept("--time", common.load().time().toMillis() + "ms");
+    option.accept("--recovery", common.faults().recovery().toMillis() + "ms");
+    option.accept("--runtime", common.cluster().runtime());
+    Optional.ofNullable(common.load().rate()).ifPresent(rate -> option.accept("--rate", rate));
+    settings.properties().forEach((name, value) -> option.accept("--property", name + "=" + value));
+    words.addAll(settings.hardened() ? List.of("--hardened") : List.of());
+    words.addAll(common.load().full() ? List.of("--full-load") : List.of());
+    return Secrets.hidden(words);
+  }
+
+  /** Returns the reason of a run, and for a failure the command that repeats it alone. */
+  private String reason(MatrixRun run, Results results) {
+    return results.verdict() != Verdict.FAIL
+        ? results.reason()
+        : command(List.of(run)).stream()
+            .map(ShellWords::quoted)
+            .collect(
+                Collectors.joining(
+                    " ", results.reason() + " To repeat it alone: ", " --dir store/alone"));
   }
 
   /**
@@ -143,7 +230,7 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
         plan.request().seed(),
         plan.promise().keeps(),
         results.verdict(),
-        results.reason(),
+        reason(new MatrixRun(cell, plan.request().seed()), results),
         results.messages().acknowledged(),
         results.messages().lost() + results.messages().unreadable(),
         results.followerOnly(),
@@ -157,7 +244,10 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
     if (!plan.canFailOver() || results.faults().isEmpty() || !results.doubts().isEmpty()) {
       return null;
     }
-    return results.notes().stream().noneMatch(note -> note.kind() == Note.Kind.NO_FAIL_OVER);
+    // The note is of the whole run; a round has only its proofs.
+    return results.proven().isEmpty()
+        ? results.notes().stream().noneMatch(note -> note.kind() == Note.Kind.NO_FAIL_OVER)
+        : results.proven().stream().anyMatch(FaultProof::leaderChanged);
   }
 
   private RunSpec request(MatrixCell cell, long seed) {

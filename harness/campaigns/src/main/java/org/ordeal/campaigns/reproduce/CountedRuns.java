@@ -13,6 +13,7 @@ final class CountedRuns {
   private double seconds;
   private int runs;
   private int inconclusive;
+  private boolean alone;
 
   CountedRuns(Trial trial) {
     this.trial = trial;
@@ -20,7 +21,14 @@ final class CountedRuns {
 
   /** Runs a candidate; the result is inconclusive only if that of several runs was. */
   Result run(Candidate candidate) throws InterruptedException {
-    return Trials.untilProven(() -> counted(trial.run(candidate)), Attempt::proves).result();
+    return Trials.untilProven(
+            () -> counted(alone ? trial.alone(candidate) : trial.run(candidate)), Attempt::proves)
+        .result();
+  }
+
+  /** Gives every later run a cluster of its own. */
+  void shareNoMore() {
+    alone = true;
   }
 
   private Attempt counted(Attempt attempt) {

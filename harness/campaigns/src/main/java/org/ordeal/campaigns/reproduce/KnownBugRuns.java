@@ -102,7 +102,7 @@ public record KnownBugRuns(
         Invocation invocation = Invocation.of(spec, store.resolve(RunDirectory.KNOWN_BUGS));
         yield () ->
             new ClusterTrials(trials, spec, invocation, new Signature(run.anomaly()))
-                .run(candidate);
+                .alone(candidate);
       }
     };
   }

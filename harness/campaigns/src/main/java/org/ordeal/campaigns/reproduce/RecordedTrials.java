@@ -21,8 +21,9 @@ public final class RecordedTrials implements Reproducer.Trial {
    * @param candidate what was run
    * @param attempt the result
    * @param load load average of the machine after the run; a busy machine changes frequencies
+   * @param shared whether it may have been a round of a series
    */
-  record Entry(String build, Candidate candidate, Attempt attempt, double load) {}
+  record Entry(String build, Candidate candidate, Attempt attempt, double load, boolean shared) {}
 
   private final Path file;
   private final String build;
@@ -55,16 +56,26 @@ public final class RecordedTrials implements Reproducer.Trial {
 
   @Override
   public Attempt run(Candidate candidate) throws InterruptedException {
+    return run(candidate, true);
+  }
+
+  @Override
+  public Attempt alone(Candidate candidate) throws InterruptedException {
+    return run(candidate, false);
+  }
+
+  private Attempt run(Candidate candidate, boolean shared) throws InterruptedException {
     // Numbers of a schedule's attributes have other types once they were read from a file.
     String text = Documents.text(candidate);
     for (int i = 0; i < unused.size(); i++) {
-      if (Documents.text(unused.get(i).candidate()).equals(text)) {
+      if (unused.get(i).shared() == shared
+          && Documents.text(unused.get(i).candidate()).equals(text)) {
         return unused.remove(i).attempt();
       }
     }
-    Attempt attempt = trial.run(candidate);
+    Attempt attempt = shared ? trial.run(candidate) : trial.alone(candidate);
     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
-    entries.add(new Entry(build, candidate, attempt, load));
+    entries.add(new Entry(build, candidate, attempt, load, shared));
     Documents.save(file, entries);
     return attempt;
   }

@@ -22,7 +22,8 @@ import org.ordeal.history.Schedule;
  *   <li>Leave out one fault after the other. A fault is needed if the rest stays quiet for as many
  *       runs as the frequency demands; one failure shows that it is not.
  *   <li>Make the rest smaller, where it fails as often as before.
- *   <li>Measure the frequency of the result in fresh runs: those that chose it are biased.
+ *   <li>Measure the frequency of the result in fresh runs, each on a new cluster: those that chose
+ *       it are biased, and were rounds of series.
  * </ol>
  *
  * <p>Runs that prove nothing are repeated and count for nothing. The same results lead to the same
@@ -82,6 +83,11 @@ public final class Reproducer {
      * @throws InterruptedException where the user asked to stop
      */
     Attempt run(Candidate candidate) throws InterruptedException;
+
+    /** Runs the candidate as its command does: on a cluster of its own, by its exact times. */
+    default Attempt alone(Candidate candidate) throws InterruptedException {
+      return run(candidate);
+    }
   }
 
   private final CountedRuns trials;
@@ -154,6 +160,7 @@ public final class Reproducer {
   }
 
   private Frequency fresh(Candidate candidate) throws InterruptedException {
+    trials.shareNoMore();
     Frequency frequency =
         trials.repeat(
             candidate,

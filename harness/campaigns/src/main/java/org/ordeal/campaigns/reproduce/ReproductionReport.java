@@ -89,7 +89,7 @@ public record ReproductionReport(RunSpec request, Signature signature, Reproduct
     if (!request.cluster().properties().isEmpty()) {
       words.addAll(List.of("--conf", directory.resolve(PROPERTIES).toString()));
     }
-    words.addAll(List.of("--schedule", directory.resolve(SCHEDULE).toString()));
+    words.addAll(List.of("--exact", "--schedule", directory.resolve(SCHEDULE).toString()));
     return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
   }
 }

@@ -46,7 +46,6 @@ import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.pool.ClusterPool;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
@@ -82,7 +81,7 @@ class MatrixTrialsTest {
       MatrixPlan plan = plan("of " + verdict, 1, 2);
       Interruption interruption = new Interruption();
       List<Long> ran = new ArrayList<>();
-      Trials trials = new Trials(new Lines(), interruption, ClusterPool.none());
+      Trials trials = new Trials(new Lines(), interruption);
       Matrix.Trial trial =
           (cell, seed) -> {
             RunOutcome outcome =
@@ -224,7 +223,8 @@ class MatrixTrialsTest {
                 7,
                 keeps,
                 Verdict.FAIL,
-                "because",
+                "because To repeat it alone: ordeal matrix durability --system rocketmq:5.5.0 --topology single --flush %s --faults power-loss:all --seed 7 --seeds 1 --time 30000ms --recovery 60000ms --runtime process --dir store/alone"
+                    .formatted(flush),
                 20,
                 9,
                 3L,
@@ -277,7 +277,7 @@ class MatrixTrialsTest {
 
   @Test
   void shouldEnterACellThatTheSystemCannotHaveWithoutAVerdict() throws Exception {
-    Trials trials = new Trials(new Lines(), new Interruption(), ClusterPool.none());
+    Trials trials = new Trials(new Lines(), new Interruption());
     MatrixEntry entry =
         trials("reference", Duration.ofSeconds(30), false)
             .on(trials, plan("of one", 1))

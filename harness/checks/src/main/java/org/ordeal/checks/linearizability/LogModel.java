@@ -57,7 +57,7 @@ final class LogModel extends ObjectModel {
           LogOperations.COMMIT,
           LogOperations.COMMITTED ->
           true;
-      default -> false;
+      default -> LogOperations.reviews(f);
     };
   }
 

@@ -13,7 +13,6 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.store.Documents;
-import org.ordeal.runner.pool.ClusterPool;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
@@ -127,9 +126,9 @@ public final class Console implements Output {
     return interruption;
   }
 
-  /** Returns the trials of a campaign in which every run has a new cluster. */
+  /** Returns the trials of a campaign. */
   public Trials trials() {
-    return new Trials(this, interruption, ClusterPool.none());
+    return new Trials(this, interruption);
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Trials;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
@@ -17,6 +18,7 @@ import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.plan.Series;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Mixin;
@@ -56,8 +58,22 @@ public final class RunOptions {
   @Option(
       names = "--schedule",
       paramLabel = "FILE",
-      description = "A schedule with exact times and targets, in the format of executed.json.")
+      description =
+          "Faults and targets in the format of executed.json. Those that follow one another come as soon as the cluster is ready, unless --exact is given.")
   @Nullable Path schedule;
+
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      description =
+          "Inject N faults in a row, each as soon as the cluster has recovered, in place of --time.")
+  @Nullable Integer rounds;
+
+  @Option(
+      names = "--exact",
+      description =
+          "Inject faults at their planned times, whatever the state of the cluster, and judge only at the end.")
+  boolean exact;
 
   @Option(
       names = "--time",
@@ -164,6 +180,13 @@ public final class RunOptions {
       throw new UsageException(
           "--schedule and --faults cannot be combined: the schedule already names the faults.");
     }
+    if (rounds != null
+        && (exact
+            || requests.isEmpty()
+            || spec.commandLine().getParseResult().hasMatchedOption("--time"))) {
+      throw new UsageException(
+          "--rounds needs --faults, and cannot be combined with --time, --exact or --schedule.");
+    }
     Map<String, String> properties = new TreeMap<>();
     if (!like.isEmpty()) {
       Map<String, String> ofWorkload =
@@ -179,21 +202,30 @@ public final class RunOptions {
     properties.putAll(tested.properties());
     long drawn =
         seed != null ? seed : given != null ? given.seed() : new SecureRandom().nextLong(1L << 48);
-    return new RunSpec(
-        tested.system,
-        new RunSpec.Cluster(
-            tested.topology,
-            tested.flush,
-            size.nodes,
-            size.groups,
-            size.nameServers,
-            runtime,
-            properties),
-        new RunSpec.Load(
-            workload, time, rate, clients, new LoadShape(topics, queues, messageBytes), fullLoad),
-        new RunSpec.Faults(requests, given, recovery),
-        require,
-        drawn);
+    RunSpec.Pace pace =
+        exact ? RunSpec.Pace.EXACT : given == null ? RunSpec.Pace.PLANNED : RunSpec.Pace.EAGER;
+    RunSpec request =
+        new RunSpec(
+            tested.system,
+            new RunSpec.Cluster(
+                tested.topology,
+                tested.flush,
+                size.nodes,
+                size.groups,
+                size.nameServers,
+                runtime,
+                properties),
+            new RunSpec.Load(
+                workload,
+                time,
+                rate,
+                clients,
+                new LoadShape(topics, queues, messageBytes),
+                fullLoad),
+            new RunSpec.Faults(requests, given, recovery, pace, List.of()),
+            require,
+            drawn);
+    return rounds == null ? request : Series.drawn(request, rounds, Trials::plan);
   }
 
   /** Tells the fault {@code upgrade} what to change to. */

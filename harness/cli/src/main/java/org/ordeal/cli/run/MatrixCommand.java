@@ -29,7 +29,6 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
-import org.ordeal.runner.pool.ClusterPool;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -109,7 +108,7 @@ public final class MatrixCommand extends Subcommand {
       names = "--time",
       paramLabel = "DURATION",
       defaultValue = "30s",
-      description = "Load of each run. Default: ${DEFAULT-VALUE}.")
+      description = "Time for which the faults of each run are drawn. Default: ${DEFAULT-VALUE}.")
   private Duration time;
 
   @Option(
@@ -165,14 +164,9 @@ public final class MatrixCommand extends Subcommand {
   @Option(
       names = "--parallel",
       paramLabel = "N",
-      description = "Runs at once. Default: one for each four processors and 3 GiB, at least 1.")
-  private @Nullable Integer parallel;
-
-  @Option(
-      names = "--reuse",
       description =
-          "Let the next seed of a cell go on with a cluster that showed no anomaly. Default: a new cluster for every run.")
-  private boolean reuse;
+          "Clusters at once. Default: one for each four processors and 3 GiB, at least 1.")
+  private @Nullable Integer parallel;
 
   @Option(
       names = "--merge",
@@ -223,21 +217,13 @@ public final class MatrixCommand extends Subcommand {
     MatrixTrials matrix =
         new MatrixTrials(common, new MatrixSettings(hardened, properties), directory);
     List<MatrixRun> runs = matrix.runs(cells(), seeds);
-    ClusterPool pool = reuse ? ClusterPool.in(directory.resolve("clusters")) : ClusterPool.none();
-    Trials trials = new Trials(console, console.interruption(), pool);
+    Trials trials = console.trials();
     SystemUnderTest sut = trials.system(common);
-    String configuration =
-        matrix.configuration(sut, Version.build(), Trials.harnessDigest())
-            + (reuse ? ", reused clusters" : "");
+    String configuration = matrix.configuration(sut, Version.build(), Trials.harnessDigest());
     MatrixPlan plan = new MatrixPlan(sut.name(), configuration, runs, share[0], share[1]);
     int atOnce = parallel != null ? Math.max(1, parallel) : clusters();
     return console.interruptible(
-        "The matrix was interrupted.",
-        () -> {
-          try (pool) {
-            return session.run(matrix.on(trials, plan), plan, atOnce);
-          }
-        });
+        "The matrix was interrupted.", () -> session.run(matrix.on(trials, plan), plan, atOnce));
   }
 
   private List<MatrixCell> cells() {

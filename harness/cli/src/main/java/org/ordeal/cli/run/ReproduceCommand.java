@@ -2,6 +2,7 @@ package org.ordeal.cli.run;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +17,11 @@ import org.ordeal.campaigns.reproduce.Reproduction;
 import org.ordeal.campaigns.reproduce.ReproductionReport;
 import org.ordeal.campaigns.reproduce.Signature;
 import org.ordeal.campaigns.reproduce.Variants;
+import org.ordeal.checks.CheckBudget;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.history.Results;
+import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -26,7 +29,9 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.plan.Series;
 import org.ordeal.runner.run.Invocation;
+import org.ordeal.verdict.Judge;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -120,7 +125,21 @@ public final class ReproduceCommand extends Subcommand {
               .formatted(run, failed.verdict().name().toLowerCase(Locale.ROOT)));
     }
 
-    RunSpec request = secrets.repeat(stored, ScheduleFile.read(stored.executed()));
+    List<Results> rounds = Judge.of(stored).rounds(CheckBudget.standard());
+    Schedule schedule = ScheduleFile.read(stored.executed());
+    // Of a series, the first round that failed is enough: it began with a sound cluster.
+    List<Integer> starts = new ArrayList<>();
+    int begun = 0;
+    for (Results round : rounds) {
+      starts.add(begun);
+      begun += round.faults().size();
+    }
+    int first = rounds.stream().map(Results::verdict).toList().indexOf(Verdict.FAIL);
+    if (first >= 0 && begun == schedule.faults().size()) {
+      failed = rounds.get(first);
+      schedule = new Series(schedule, starts).round(first);
+    }
+    RunSpec request = secrets.repeat(stored, schedule);
     Invocation invocation =
         new Invocation(
             stored.info().origin().command(), store == null ? stored.file("repro-runs") : store);

@@ -1,6 +1,10 @@
 package org.ordeal.cli.run;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -9,13 +13,19 @@ import org.ordeal.campaigns.Trials;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.history.Note;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.plan.Series;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.verdict.Rounds;
 
 /**
  * One run from the command line, with its progress and its last lines.
@@ -52,8 +62,37 @@ record SingleRun(
     settings.putAll(system.settings(plan.spec()));
     List<Note> noted = sayNotes(settings);
     return console.interruptible(
-        "The run was interrupted.",
-        () -> console.outcome(trials.prepare(plan, progress).noting(noted).execute(invocation)));
+        "The run was interrupted.", () -> console.outcome(execute(trials, progress, noted)));
+  }
+
+  /** Executes the faults, on a new cluster after damage that stays; returns the worst run. */
+  private RunOutcome execute(Trials trials, Progress progress, List<Note> noted) {
+    List<RunOutcome> runs = new ArrayList<>();
+    RunPlan next = plan;
+    while (true) {
+      RunOutcome run = trials.prepare(next, progress).noting(noted).execute(invocation);
+      runs.add(run);
+      int begun = run.directory().evidence().map(seen -> seen.rounds().size()).orElse(0);
+      List<Schedule> rest = begun == 0 ? List.of() : next.series().from(begun);
+      // A run of a given --time has its answer with the first failure.
+      boolean answered =
+          plan.request().faults().pace() == RunSpec.Pace.PLANNED
+              && run.results().verdict() == Verdict.FAIL;
+      if (rest.isEmpty() || answered || trials.interrupted()) {
+        break;
+      }
+      console.say(
+          "%s: %s. A new cluster takes the remaining %d rounds."
+              .formatted(
+                  run.directory().path(),
+                  run.results().verdict().name().toLowerCase(Locale.ROOT),
+                  rest.size()));
+      next = Trials.plan(Series.join(plan.request(), rest));
+    }
+    RunOutcome worst =
+        Collections.max(runs, Comparator.comparing(run -> run.results().verdict(), Rounds.BY_HARM));
+    worst.directory().makeLatest(invocation.store().toAbsolutePath().normalize());
+    return worst;
   }
 
   private List<Note> sayNotes(Map<String, String> settings) {

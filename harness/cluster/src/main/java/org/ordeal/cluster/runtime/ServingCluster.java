@@ -61,7 +61,7 @@ public final class ServingCluster implements RunningCluster {
   private final List<ClusterNode> nodes;
   private final Teardown teardown;
   private final NodeHolds holds = new NodeHolds();
-  private volatile long originNanos;
+  private final long originNanos;
 
   /**
    * Puts proxies between nodes that have not been started yet.
@@ -193,11 +193,6 @@ public final class ServingCluster implements RunningCluster {
   @Override
   public long nanos() {
     return System.nanoTime() - originNanos;
-  }
-
-  @Override
-  public void restartClock(long otherOriginNanos) {
-    originNanos = otherOriginNanos;
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.ordeal.model.run;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
@@ -16,6 +17,7 @@ import org.ordeal.history.Note;
  * @param proofs checks of the harness's own instruments, such as fault disks
  * @param doubts reasons why the run proves nothing
  * @param notes observations that decide nothing
+ * @param rounds of a series, as far as they were begun; empty where faults kept their exact times
  */
 public record RunEvidence(
     List<FaultRecord> faults,
@@ -23,9 +25,22 @@ public record RunEvidence(
     long acknowledged,
     List<CheckResult> proofs,
     List<Doubt> doubts,
-    List<Note> notes) {
+    List<Note> notes,
+    List<Round> rounds) {
+
+  /** Makes the evidence of a run without rounds. */
+  public RunEvidence(
+      List<FaultRecord> faults,
+      Nodes nodes,
+      long acknowledged,
+      List<CheckResult> proofs,
+      List<Doubt> doubts,
+      List<Note> notes) {
+    this(faults, nodes, acknowledged, proofs, doubts, notes, List.of());
+  }
 
   public RunEvidence {
+    rounds = rounds == null ? List.of() : List.copyOf(rounds);
     faults = List.copyOf(faults);
     proofs = List.copyOf(proofs);
     doubts = List.copyOf(doubts);
@@ -41,13 +56,13 @@ public record RunEvidence(
   /** Returns the same evidence with one more doubt. */
   public RunEvidence with(Doubt doubt) {
     List<Doubt> all = Stream.concat(doubts.stream(), Stream.of(doubt)).toList();
-    return new RunEvidence(faults, nodes, acknowledged, proofs, all, notes);
+    return new RunEvidence(faults, nodes, acknowledged, proofs, all, notes, rounds);
   }
 
   /** Returns the same evidence with one more note. */
   public RunEvidence with(Note note) {
     List<Note> all = Stream.concat(notes.stream(), Stream.of(note)).toList();
-    return new RunEvidence(faults, nodes, acknowledged, proofs, doubts, all);
+    return new RunEvidence(faults, nodes, acknowledged, proofs, doubts, all, rounds);
   }
 
   /**
@@ -59,4 +74,21 @@ public record RunEvidence(
    */
   public record Nodes(
       List<String> unrecovered, List<String> reasons, List<String> withoutMessages) {}
+
+  /**
+   * A round of a series. It begins where the one before has ended.
+   *
+   * @param firstFault position among the faults of the run
+   * @param faults their number
+   * @param promise under these faults alone
+   * @param reviewedNanos when every replica had been read after them, since the start of the run;
+   *     null if the round did not get so far, and lasts to the end of the run
+   */
+  public record Round(int firstFault, int faults, Promise promise, @Nullable Long reviewedNanos) {
+
+    /** Returns the round's part of a list that has an element for each fault of the run. */
+    public <T> List<T> of(List<T> all) {
+      return all.subList(firstFault, firstFault + faults);
+    }
+  }
 }

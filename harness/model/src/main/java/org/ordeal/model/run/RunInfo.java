@@ -48,6 +48,11 @@ public record RunInfo(
         audit);
   }
 
+  /** Returns the same run with another specification and other criteria. */
+  public RunInfo with(RunSpec otherSpec, Criteria otherCriteria) {
+    return new RunInfo(origin, otherSpec, systemDigest, traits, setup, otherCriteria, audit);
+  }
+
   @JsonProperty
   public String workload() {
     return spec.load().workload();
@@ -168,13 +173,16 @@ public record RunInfo(
    */
   public record Criteria(Promise promise, List<String> checks, long floor) {
 
+    /** The floor of this version. */
+    public static final long FLOOR = 20;
+
     public Criteria {
       checks = List.copyOf(checks);
     }
 
     /** Returns the criteria with the floor of this version. */
     public static Criteria of(Promise promise, List<String> checks) {
-      return new Criteria(promise, checks, 20);
+      return new Criteria(promise, checks, FLOOR);
     }
   }
 }

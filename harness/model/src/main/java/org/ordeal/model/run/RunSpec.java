@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Flush;
@@ -67,7 +68,8 @@ public record RunSpec(
   }
 
   public RunSpec withRecovery(Duration recovery) {
-    return withFaults(new Faults(faults.requests, faults.schedule, recovery));
+    return withFaults(
+        new Faults(faults.requests, faults.schedule, recovery, faults.pace, faults.rounds));
   }
 
   public RunSpec withTime(Duration time) {
@@ -161,15 +163,38 @@ public record RunSpec(
    *
    * @param requests what to draw a schedule of, where there is none
    * @param schedule exact times and targets; null to draw one from the seed
-   * @param recovery time that the cluster may take to come back after all faults are healed
+   * @param recovery time that the cluster may take to come back after faults are healed
+   * @param rounds position of each round's first fault; empty to find the rounds by the times
    */
   public record Faults(
       List<FaultRequest> requests,
       @Nullable Schedule schedule,
-      @JsonProperty("recoveryMillis") Duration recovery) {
-
+      @JsonProperty("recoveryMillis") Duration recovery,
+      Pace pace,
+      List<Integer> rounds) {
     public Faults {
       requests = List.copyOf(requests);
+      // Runs of earlier versions have neither.
+      pace = Objects.requireNonNullElse(pace, Pace.EXACT);
+      rounds = List.copyOf(Objects.requireNonNullElse(rounds, List.of()));
     }
+
+    /** Makes faults that keep their exact times. */
+    public Faults(List<FaultRequest> requests, @Nullable Schedule schedule, Duration recovery) {
+      this(requests, schedule, recovery, Pace.EXACT, List.of());
+    }
+  }
+
+  /** The way in which faults follow one another. */
+  public enum Pace {
+    /** Each at its time, whatever the state of the cluster; verdicts come at the end. */
+    @JsonProperty("exact")
+    EXACT,
+    /** In rounds with a verdict each, none sooner or shorter than planned. */
+    @JsonProperty("planned")
+    PLANNED,
+    /** In rounds, each as soon as the cluster is ready, and over when its effect was seen. */
+    @JsonProperty("eager")
+    EAGER
   }
 }

@@ -181,7 +181,13 @@ public final class OlderRuns {
   static RunEvidence withoutUnseen(RunEvidence all) {
     List<FaultRecord> faults = all.faults().stream().map(OlderRuns::unlessUnseen).toList();
     return new RunEvidence(
-        faults, all.nodes(), all.acknowledged(), all.proofs(), all.doubts(), all.notes());
+        faults,
+        all.nodes(),
+        all.acknowledged(),
+        all.proofs(),
+        all.doubts(),
+        all.notes(),
+        all.rounds());
   }
 
   private static FaultRecord unlessUnseen(FaultRecord fault) {

@@ -95,7 +95,8 @@ public record RunDirectory(Path path) {
     }
   }
 
-  private void makeLatest(Path store) {
+  /** Lets {@code latest} of a store, given as an absolute path, lead to this run. */
+  public void makeLatest(Path store) {
     Path latest = store.resolve("latest");
     Path beside = store.resolve(".latest-" + ProcessHandle.current().pid());
     try {

@@ -220,6 +220,26 @@ public final class ClientFleet implements Fleet {
             bound.multipliedBy(nodes.size() + 1L).plus(ANSWER));
   }
 
+  @Override
+  public void hold(boolean held) throws InterruptedException {
+    for (Client client : clients) {
+      ClientControl control = client.control;
+      try {
+        if (control != null && control.isOpen()) {
+          control.ask(new Request.Hold(held), Reply.Done.class, ANSWER);
+        }
+      } catch (IOException unreachable) {
+        // If it still sends, the queues come to no end, and the review says so.
+      }
+    }
+  }
+
+  @Override
+  public Reply.Drained review(Request.Review review) throws IOException, InterruptedException {
+    long millis = review.drain().timeoutMillis() * (review.drain().nodes().size() + 1L);
+    return any().ask(review, Reply.Drained.class, ANSWER.plusMillis(millis));
+  }
+
   private ClientControl any() throws IOException, InterruptedException {
     for (Client client : clients) {
       ClientControl control = connect(client);

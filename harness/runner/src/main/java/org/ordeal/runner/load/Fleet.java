@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.ServingNode;
 
 /**
@@ -63,6 +64,12 @@ public interface Fleet extends AutoCloseable {
   /** Reads every queue to its end from each node, into the history. */
   Reply.Drained drain(String workload, Layout layout, List<ServingNode> nodes, Duration bound)
       throws IOException, InterruptedException;
+
+  /** Leaves out the operations that are due, or goes on with them. */
+  void hold(boolean held) throws InterruptedException;
+
+  /** Reads what is new from each node, into the history; the load must be held. */
+  Reply.Drained review(Request.Review review) throws IOException, InterruptedException;
 
   /** Returns the directories with the operation logs. */
   List<Path> directories();

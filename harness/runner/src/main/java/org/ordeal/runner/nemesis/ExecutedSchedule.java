@@ -16,8 +16,15 @@ import org.ordeal.history.Schedule.Trigger;
  */
 record ExecutedSchedule(RunEvents events, long loadStartNanos, long nowNanos) {
 
-  /** Returns the entries that acted on the system, in the order in which they did. */
-  Schedule of(Schedule planned, List<FaultAction> actions) {
+  /** Load after the last round of a series, in which a replay recovers. */
+  private static final long TAIL_MILLIS = 10_000;
+
+  /**
+   * Returns the entries that acted on the system, in the order in which they did.
+   *
+   * @param inRounds whether they were a series, whose planned length is an estimate
+   */
+  Schedule of(Schedule planned, List<FaultAction> actions, boolean inRounds) {
     List<FaultAction> done =
         actions.stream()
             .filter(action -> action.actedNanos().isPresent())
@@ -27,13 +34,16 @@ record ExecutedSchedule(RunEvents events, long loadStartNanos, long nowNanos) {
     done.forEach(action -> positions.put(action.number, positions.size()));
     List<Schedule.Entry> entries = done.stream().map(action -> entry(action, positions)).toList();
     long last =
-        Overtime.mostMillis(planned) == 0
+        !inRounds && Overtime.mostMillis(planned) == 0
             ? 0
             : entries.stream()
                 .mapToLong(entry -> entry.atMillis() + entry.durationMillis())
                 .max()
                 .orElse(0);
-    return new Schedule(planned.seed(), Math.max(planned.durationMillis(), last), entries);
+    return new Schedule(
+        planned.seed(),
+        inRounds ? last + TAIL_MILLIS : Math.max(planned.durationMillis(), last),
+        entries);
   }
 
   private Schedule.Entry entry(FaultAction action, Map<Integer, Integer> positions) {

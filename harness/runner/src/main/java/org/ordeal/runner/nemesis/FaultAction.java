@@ -22,6 +22,12 @@ public final class FaultAction {
   public final Schedule.Entry entry;
   final long seed;
 
+  /** True once its thread was started. */
+  volatile boolean launched;
+
+  /** True where it is to be healed before its planned end. */
+  volatile boolean enough;
+
   /** True once it is in force, was refused, or will not be begun. */
   volatile boolean tried;
 

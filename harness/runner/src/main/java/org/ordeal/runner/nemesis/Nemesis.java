@@ -27,6 +27,7 @@ import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.SeededRandom;
+import org.ordeal.runner.plan.Series;
 
 /**
  * Executes a schedule of faults, each entry on its own thread, and records what happened.
@@ -52,7 +53,12 @@ public final class Nemesis {
   private final RoleBinding binding;
   private final List<FaultAction> actions = new ArrayList<>();
   private final RunClock clock;
-  private volatile boolean started;
+
+  /** The moment from which the times of the entries count, and the elections before it. */
+  private volatile long originNanos;
+
+  private volatile int earlierElections;
+  private volatile boolean inRounds;
   private volatile long loadStartNanos;
   private volatile @Nullable Duration flushInterval;
 
@@ -84,18 +90,54 @@ public final class Nemesis {
    * @param startNanos when the load starts, in nanoseconds since the start of the run
    */
   public void start(long startNanos) {
-    started = true;
+    loadStarts(startNanos);
+    originNanos = startNanos;
+    actions.forEach(this::launch);
+  }
+
+  /** Records when the load starts, and begins no fault. */
+  public void loadStarts(long startNanos) {
     loadStartNanos = startNanos;
     events.loadStarted(startNanos);
-    for (FaultAction action : actions) {
-      clock.start(
-          "fault-%d-%s".formatted(action.number, action.entry.fault()), () -> carryOut(action));
+  }
+
+  /**
+   * Starts the earliest entry of a round now, and the others at their distances from it.
+   *
+   * @param end position behind its last entry
+   */
+  public void startRound(int first, int end) {
+    inRounds = true;
+    originNanos =
+        clock.nanos() - Series.firstMillis(schedule.faults().subList(first, end)) * 1_000_000;
+    earlierElections = events.elections();
+    actions.subList(first, end).forEach(this::launch);
+  }
+
+  private void launch(FaultAction action) {
+    action.launched = true;
+    clock.start(
+        "fault-%d-%s".formatted(action.number, action.entry.fault()), () -> carryOut(action));
+  }
+
+  /** Has an entry healed if a leader was elected under it, and has acknowledged for a while. */
+  public void healAfterFailOver(int number, long acknowledgements, long nanos) {
+    FaultAction action = actions.get(number);
+    if (action.inForce()
+        && events.servesSinceElection(action.begunNanos, acknowledgements, nanos)) {
+      action.enough = true;
+      clock.signal();
     }
   }
 
-  /** Waits until every entry was executed or {@link #stop} was called. */
+  /** Returns whether an entry that was started has anything left to do. */
+  public boolean busy() {
+    return actions.stream().anyMatch(action -> action.launched && !action.finished);
+  }
+
+  /** Waits until every started entry was executed or {@link #stop} was called. */
   public void await() throws InterruptedException {
-    clock.await(() -> !started || actions.stream().allMatch(action -> action.finished));
+    clock.await(() -> !busy());
   }
 
   /** Heals what is in force and begins nothing more; entries that were not begun stay undone. */
@@ -156,7 +198,8 @@ public final class Nemesis {
    * with the role of each node that it hit.
    */
   public Schedule executed() {
-    return new ExecutedSchedule(events, loadStartNanos, clock.nanos()).of(schedule, actions);
+    return new ExecutedSchedule(events, loadStartNanos, clock.nanos())
+        .of(schedule, actions, inRounds);
   }
 
   private void carryOut(FaultAction action) throws InterruptedException {
@@ -171,7 +214,9 @@ public final class Nemesis {
       }
       Injection injection = action.injection;
       if (injection != null) {
-        awaitStop(injection.completeNanos() + action.entry.durationMillis() * 1_000_000);
+        clock.await(
+            () -> events.stopped() || action.enough,
+            injection.completeNanos() + action.entry.durationMillis() * 1_000_000);
         awaitTried(other -> within(other, action));
         heal(action);
       }
@@ -184,13 +229,19 @@ public final class Nemesis {
   /** Waits for an entry's time or event; returns false if the entry must not begin any more. */
   private boolean awaitStart(FaultAction action) throws InterruptedException {
     Trigger when = action.entry.when();
+    if (when != null && when.event() == Event.LEADER_ELECTED) {
+      when = when.ofEntry(earlierElections + when.number());
+    }
     if (when != null && when.inferred()) {
       awaitRecordedElection(action, when);
       return !events.stopped();
     }
     if (when != null) {
-      long longest = schedule.durationMillis() + Overtime.mostMillis(schedule);
-      boolean came = events.await(when, loadStartNanos + longest * 1_000_000);
+      long longest =
+          inRounds
+              ? action.entry.atMillis() + Overtime.LEAST_MILLIS
+              : schedule.durationMillis() + Overtime.mostMillis(schedule);
+      boolean came = events.await(when, originNanos + longest * 1_000_000);
       if (came && when.followsRecovery()) {
         clock.await(
             () -> actions.stream().allMatch(other -> other.healBegunNanos == 0 || other.finished));
@@ -200,7 +251,7 @@ public final class Nemesis {
       }
       return came && !events.stopped();
     }
-    if (awaitStop(loadStartNanos + action.entry.atMillis() * 1_000_000)) {
+    if (clock.await(events::stopped, originNanos + action.entry.atMillis() * 1_000_000)) {
       return false;
     }
     awaitTried(
@@ -250,11 +301,6 @@ public final class Nemesis {
         clock.await(() -> action.tried);
       }
     }
-  }
-
-  /** Waits until a moment of the run; returns true if the run was stopped first. */
-  private boolean awaitStop(long atNanos) throws InterruptedException {
-    return clock.await(events::stopped, atNanos);
   }
 
   private void inject(FaultAction action) throws InterruptedException {

@@ -10,7 +10,7 @@ import org.ordeal.history.Schedule;
  */
 public final class Overtime {
 
-  private static final long LEAST_MILLIS = 120_000;
+  static final long LEAST_MILLIS = 120_000;
   private static final int TIMES_THE_LOAD = 3;
 
   private Overtime() {}

@@ -51,7 +51,7 @@ public final class RunEvents {
     this.clock = clock;
   }
 
-  RunClock clock() {
+  public RunClock clock() {
     return clock;
   }
 
@@ -82,6 +82,25 @@ public final class RunEvents {
               .count();
       note(Event.LEADER_ELECTED, (int) earlier + 1, group, clock.nanos());
     }
+  }
+
+  /** Returns the most elections that a group has had. */
+  int elections() {
+    return occurrences.stream()
+        .filter(o -> o.event() == Event.LEADER_ELECTED)
+        .mapToInt(Occurrence::number)
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns whether an election came after a moment, and operations have succeeded since. */
+  boolean servesSinceElection(long afterNanos, long acknowledgements, long nanos) {
+    return occurrences.stream()
+        .filter(o -> o.event() == Event.LEADER_ELECTED && o.nanos() > afterNanos)
+        .anyMatch(
+            o ->
+                acknowledged.get() - o.acknowledged() >= acknowledgements
+                    && clock.nanos() - o.nanos() >= nanos);
   }
 
   /** Returns the leader of a group at the last poll. */

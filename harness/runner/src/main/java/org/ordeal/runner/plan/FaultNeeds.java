@@ -3,6 +3,7 @@ package org.ordeal.runner.plan;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -65,5 +66,18 @@ public record FaultNeeds(
             : null,
         setups.stream().anyMatch(DiskSetup::durable),
         systems.stream().findFirst());
+  }
+
+  /** Returns whether the faults leave the members of the groups and their versions as they were. */
+  public boolean keepsTheCluster() {
+    return upgradeTo.isEmpty() && !requirements.containsKey(FaultRequirement.COMMANDS);
+  }
+
+  /** Returns whether both need the same disks and clocks under the nodes. */
+  public boolean sameMachines(FaultNeeds other) {
+    return Objects.equals(disks, other.disks)
+        && durableSetup == other.durableSetup
+        && requirements.containsKey(FaultRequirement.CLOCK)
+            == other.requirements.containsKey(FaultRequirement.CLOCK);
   }
 }

@@ -29,7 +29,7 @@ public final class Planner {
   /** Shortest load, in milliseconds, with room for one fault between two quiet times. */
   static final long LEAST_WITH_FAULTS = 6_000;
 
-  private static final long SLOT = 13_000;
+  static final long SLOT = 13_000;
   private static final long LEAST_SLOT = 3_000;
   private static final long LONGEST_FAULT = 15_000;
 

@@ -161,6 +161,17 @@ public record RunPlan(
         .orElse(drawn);
   }
 
+  /** Returns the rounds of the faults; there are none where they keep their exact times. */
+  public Series series() {
+    return Series.of(request.faults(), schedule);
+  }
+
+  /** Returns the promise under some of the faults alone. */
+  public Promise promise(Schedule some) {
+    return Promises.required(
+        request.requirement(), Promises.documented(configuration(), some, groups(spec)));
+  }
+
   /** Returns how the system behaves. */
   public SystemTraits traits() {
     return Systems.traits(request.system());

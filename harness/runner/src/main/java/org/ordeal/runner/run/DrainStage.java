@@ -2,10 +2,12 @@ package org.ordeal.runner.run;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +16,13 @@ import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.NodeKind;
+import org.ordeal.history.Results;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.verdict.Rounds;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.workloads.control.Layout;
@@ -27,47 +31,84 @@ import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.ServingNode;
 
 /**
- * Last stage of a run on its cluster: reads every queue from every broker, and looks for what is
- * missing.
+ * Reads every queue from every broker: what is new after each round of a series, and everything in
+ * the last stage of a run, which also looks for what is missing.
  *
  * @param startMillis wall-clock time of the start of the run
  */
 record DrainStage(
-    RunPlan plan, RunContext context, Progress progress, RunFindings findings, long startMillis) {
+    RunPlan plan,
+    RunContext context,
+    Progress progress,
+    RunFindings findings,
+    long startMillis,
+    RunDirectory run,
+    RunningCluster cluster,
+    Fleet fleet,
+    Layout layout) {
 
-  void drain(
-      RunDirectory run, RunningCluster cluster, Fleet fleet, Layout layout, Recovery recovery)
-      throws IOException, InterruptedException {
-    progress.phase("drain");
-    findings.drained(drainOnce(cluster, fleet, layout));
+  /** Time for the ends of the queues to hold still, where a review has waited in vain already. */
+  private static final Duration SECOND_WAIT = Duration.ofSeconds(10);
+
+  /**
+   * Reads what is new, and returns whether all replicas of each group ended alike.
+   *
+   * @param old whether to read the older messages again, too
+   */
+  boolean review(boolean old) throws IOException, InterruptedException {
+    long millis = plan.request().faults().recovery().toMillis();
+    Request.Drain drain = new Request.Drain(plan.workload().name(), layout, brokers(), millis);
+    cluster.openSlaves(true);
+    try {
+      Reply.Drained read = fleet.review(new Request.Review(drain, old));
+      findings.reviewed(read);
+      return read.complete();
+    } finally {
+      cluster.openSlaves(false);
+    }
+  }
+
+  /** Returns the results of the round that was reviewed last, if the workload has any yet. */
+  Optional<Results> judgeLastRound() throws IOException {
+    return new Rounds(run.info(), findings.evidence(), written(), context.checks()).last();
+  }
+
+  private HistorySource written() throws IOException {
     try {
       findings.history(startMillis).write(run);
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }
+    return HistorySource.of(run.history());
+  }
+
+  void drain(Recovery recovery) throws IOException, InterruptedException {
+    Duration bound = plan.request().faults().recovery();
+    progress.phase("drain");
+    findings.drained(
+        drainOnce(
+            findings.waitedInVain() && bound.compareTo(SECOND_WAIT) > 0 ? SECOND_WAIT : bound));
     WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), context.checks());
-    Collection<CheckResult> results =
-        checks.judge(HistorySource.of(run.history()), CheckBudget.standard()).values();
+    Collection<CheckResult> results = checks.judge(written(), CheckBudget.standard()).values();
     if (results.stream().noneMatch(WorkloadChecks::missesMessages)) {
       if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
         // No restart: it might deliver what was stuck, and hide that it was.
-        searchFiles(run, cluster, layout);
+        searchFiles();
       }
       return;
     }
     progress.say(
         "Acknowledged messages are missing: looking into the brokers' files, restarting the brokers"
             + " and reading once more, since what is on disk and not readable is not lost.");
-    searchFiles(run, cluster, layout);
+    searchFiles();
     recovery.restartBrokers();
-    Recovery.Outcome back = recovery.await(plan.request().faults().recovery());
+    Recovery.Outcome back = recovery.await(bound);
     findings.recovered(back);
-    findings.drained(drainOnce(cluster, fleet, layout));
+    findings.drained(drainOnce(bound));
   }
 
   /** Searches the brokers' files for missing messages, as evidence beside the drain. */
-  private void searchFiles(RunDirectory run, RunningCluster cluster, Layout layout)
-      throws IOException {
+  private void searchFiles() throws IOException {
     Set<String> missing = MissingMessages.in(HistorySource.of(run.history())).values();
     if (missing.isEmpty()) {
       return;
@@ -90,8 +131,7 @@ record DrainStage(
         });
   }
 
-  private Reply.@Nullable Drained drainOnce(RunningCluster cluster, Fleet fleet, Layout layout)
-      throws InterruptedException {
+  private List<ServingNode> brokers() {
     List<ServingNode> nodes = new ArrayList<>();
     for (ClusterNode node : cluster.nodes()) {
       String address = cluster.brokerAddresses().get(node.name());
@@ -99,10 +139,15 @@ record DrainStage(
         nodes.add(new ServingNode(node.name(), node.member().group(), address));
       }
     }
+    return nodes;
+  }
+
+  private Reply.@Nullable Drained drainOnce(Duration bound) throws InterruptedException {
+    List<ServingNode> nodes = brokers();
     cluster.openSlaves(true); // replicas are compared by reading each of them
     try {
       findings.toDrain(nodes.stream().map(ServingNode::node).toList());
-      return fleet.drain(plan.workload().name(), layout, nodes, plan.request().faults().recovery());
+      return fleet.drain(plan.workload().name(), layout, nodes, bound);
     } catch (IOException ours) {
       findings.doubt("The drain broke off: %s".formatted(ours.getMessage()));
       return null;

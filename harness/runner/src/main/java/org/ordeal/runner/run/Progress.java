@@ -1,6 +1,7 @@
 package org.ordeal.runner.run;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.runner.nemesis.FaultStatus;
@@ -13,6 +14,11 @@ public interface Progress {
 
   /** Reports an event on its own line. */
   void say(String line);
+
+  /** Reports the verdict of a round of a series, as soon as it is known. */
+  default void proved(String line) {
+    say(line);
+  }
 
   /**
    * Reports the current counters; a terminal shows them on one line that is rewritten, a log now
@@ -49,7 +55,17 @@ public interface Progress {
 
   /** Returns a listener that ignores everything. */
   static Progress silent() {
+    return onlyVerdicts(_ -> {});
+  }
+
+  /** Returns a listener that passes on the verdicts of rounds, and ignores the rest. */
+  static Progress onlyVerdicts(Consumer<String> say) {
     return new Progress() {
+      @Override
+      public void proved(String line) {
+        say.accept(line);
+      }
+
       @Override
       public void phase(String phase) {}
 

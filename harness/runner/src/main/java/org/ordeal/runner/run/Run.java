@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime;
@@ -18,13 +17,13 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
-import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
@@ -37,12 +36,10 @@ import org.ordeal.runner.nemesis.Overtime;
 import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.runner.nemesis.RunEvents;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.pool.ClusterLease;
-import org.ordeal.runner.pool.ClusterPool;
+import org.ordeal.runner.plan.Series;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
 
 /**
@@ -54,7 +51,7 @@ public final class Run {
   private static final Duration SETUP_BOUND = Duration.ofSeconds(60);
 
   private static final Duration STOP_GRACE = Duration.ofSeconds(5);
-  private static final Duration HEAL_BOUND = Duration.ofSeconds(45);
+  static final Duration HEAL_BOUND = Duration.ofSeconds(45);
 
   /**
    * The pause between the order to load and its first operation, so that all clients start alike.
@@ -63,6 +60,8 @@ public final class Run {
 
   /** Length of an extra load, if the planned load ended before the cluster had recovered. */
   private static final long LOAD_AFTER_RECOVERY_MILLIS = 3_000;
+
+  private static final String TOPICS = "ordeal";
 
   private static final long TICK_MILLIS = 500;
 
@@ -125,14 +124,6 @@ public final class Run {
    * @throws EnvironmentException where the machine lacks something
    */
   public RunOutcome execute(Invocation invocation) {
-    return execute(invocation, ClusterPool.none());
-  }
-
-  /**
-   * Executes the run as {@link #execute(Invocation)} does, on a running cluster if the pool has one
-   * that fits.
-   */
-  public RunOutcome execute(Invocation invocation, ClusterPool pool) {
     interruption.runBy(Thread.currentThread());
     plan.check(context.system());
     var upgrade = context.upgrade();
@@ -152,7 +143,7 @@ public final class Run {
           unwritable);
     }
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
-      return execute(run, pool);
+      return execute(run);
     }
   }
 
@@ -171,15 +162,14 @@ public final class Run {
     }
   }
 
-  private RunOutcome execute(RunDirectory run, ClusterPool pool) {
+  private RunOutcome execute(RunDirectory run) {
     RunResults results = new RunResults(run, context.checks(), context.reports(), progress);
-    @Nullable ClusterLease lease = null;
+
     try {
       Documents.write(run.schedule(), plan.schedule());
       progress.phase("start");
       try {
-        lease = pool.lease(plan, context.runtime(), launch(run));
-        onCluster(run, lease);
+        onCluster(run, context.runtime().launch(launch(run)));
       } catch (InterruptedException ended) {
         findings.doubt(ENDED);
       } catch (ClusterException failed) {
@@ -205,20 +195,7 @@ public final class Run {
     interruption.done(Thread.currentThread());
     // Files cannot be written by a thread that is interrupted.
     Thread.interrupted();
-    RunOutcome outcome =
-        results.conclude(findings.history(clock.startMillis()), findings.evidence());
-    if (lease != null) {
-      giveBack(lease, outcome.results());
-    }
-    return outcome;
-  }
-
-  private void giveBack(ClusterLease lease, Results results) {
-    try {
-      lease.judged(results);
-    } catch (IOException unwritable) {
-      progress.say("The stores could not be moved into the run's directory: " + unwritable);
-    }
+    return results.conclude(findings.history(clock.startMillis()), findings.evidence());
   }
 
   private ClusterRuntime.Launch launch(RunDirectory run) {
@@ -235,17 +212,9 @@ public final class Run {
         progress::say);
   }
 
-  private void onCluster(RunDirectory run, ClusterLease lease)
+  private void onCluster(RunDirectory run, RunningCluster cluster)
       throws IOException, InterruptedException {
-    RunningCluster cluster = lease.cluster();
-    if (!lease.earlierRuns().isEmpty()) {
-      findings.note(
-          new Note(
-              Note.Kind.REUSED_CLUSTER,
-              "The cluster had passed these runs before, and its logs begin with them: %s."
-                  .formatted(String.join(", ", lease.earlierRuns()))));
-    }
-    try (lease;
+    try (cluster;
         NemesisJournal journal =
             new NemesisJournal(run.file("nodes/nemesis.jsonl"), cluster::nanos);
         Fleet fleet = context.fleets().apply(cluster)) {
@@ -262,7 +231,7 @@ public final class Run {
       }
       progress.serving(cluster, nemesis::progress);
       try {
-        load(run, lease, journal, fleet, nemesis, events);
+        load(run, cluster, journal, fleet, nemesis, events);
       } finally {
         progress.stopping();
         findings.nodesEnded(cluster.nanos());
@@ -328,21 +297,19 @@ public final class Run {
 
   private void load(
       RunDirectory run,
-      ClusterLease lease,
+      RunningCluster cluster,
       NemesisJournal journal,
       Fleet fleet,
       Nemesis nemesis,
       RunEvents events)
       throws IOException, InterruptedException {
-    RunningCluster cluster = lease.cluster();
+
     LoadDefaults defaults = plan.workload().defaults();
-    Layout layout = plan.layout(lease.topicPrefix(), cluster.groups());
+    Layout layout = plan.layout(TOPICS, cluster.groups());
     progress.phase("set up");
     fleet.awaitReady(SETUP_BOUND);
     fleet.setUp(plan.workload().name(), layout, SETUP_BOUND);
-    double rate =
-        new WarmUp(plan, lease.topicPrefix(), fleet, clock, progress)
-            .rate(run, layout, SETUP_BOUND);
+    double rate = new WarmUp(plan, TOPICS, fleet, clock, progress).rate(run, layout, SETUP_BOUND);
     Ageing ageing = new Ageing(plan, cluster, clock, progress);
     ageing.awaitTopics(layout);
     if (!logsAreOnFaultDisks(cluster)) {
@@ -350,6 +317,10 @@ public final class Run {
     }
     ageing.writeBack();
     Recovery recovery = new Recovery(cluster, fleet, journal, progress);
+    DrainStage reader =
+        new DrainStage(
+            plan, context, progress, findings, clock.startMillis(), run, cluster, fleet, layout);
+    Series series = plan.series();
     try (RoleWatch watch = RoleWatch.ofRun(cluster, journal, events)) {
       progress.phase("load");
       long start = cluster.nanos() + LEAD_NANOS;
@@ -361,21 +332,34 @@ public final class Run {
               rate,
               defaults.processesPerQueue(),
               start,
-              plan.schedule().durationMillis() + Overtime.mostMillis(plan.schedule()),
+              longestLoadMillis(series),
               plan.request().load().shape().workloadOptions(plan.spec().brokerProperties()));
       fleet.start(order);
-      nemesis.start(start);
-      watch(cluster, fleet, nemesis, events, start);
-      Documents.write(run.executed(), nemesis.executed());
-
-      progress.phase("heal");
-      findings.unhealed(nemesis.healAll(HEAL_BOUND.toNanos()), nemesis.leftInForce());
-      Documents.write(run.executed(), nemesis.executed());
-      Recovery.Outcome back = recovery.await(plan.request().faults().recovery());
-      findings.recovered(back);
-      if (back.unrecovered().isEmpty() && !plan.schedule().faults().isEmpty()) {
-        loadAfterRecovery(cluster, fleet, order);
+      LoadWatch counters = new LoadWatch(fleet, nemesis, events, findings, progress, start);
+      if (series.size() == 0) {
+        nemesis.start(start);
+        watch(counters, nemesis, start);
+        Documents.write(run.executed(), nemesis.executed());
+        progress.phase("heal");
+        findings.unhealed(nemesis.healAll(HEAL_BOUND.toNanos()), nemesis.leftInForce());
+        Recovery.Outcome back = recovery.await(plan.request().faults().recovery());
+        findings.recovered(back);
+        if (back.unrecovered().isEmpty() && !plan.schedule().faults().isEmpty()) {
+          loadAfterRecovery(cluster, fleet, order);
+        }
+      } else {
+        nemesis.loadStarts(start);
+        try {
+          new RoundLoop(
+                  plan, series, clock, fleet, nemesis, counters, recovery, findings, progress,
+                  start)
+              .run(reader);
+        } finally {
+          progress.end();
+          recordLength(run, Duration.ofNanos(clock.nanos() - start));
+        }
       }
+      Documents.write(run.executed(), nemesis.executed());
       fleet.stop(STOP_GRACE);
       findings.loadEnded(cluster.nanos());
       if (plan.canFailOver()
@@ -387,8 +371,7 @@ public final class Run {
                 "No broker was seen to take the place of a leader, so no fail-over was tested."));
       }
     }
-    new DrainStage(plan, context, progress, findings, clock.startMillis())
-        .drain(run, cluster, fleet, layout, recovery);
+    reader.drain(recovery);
     if (!findings.unrecovered().isEmpty()) {
       findings.blameHarness(
           new FailureAnalysis(cluster, journal, HostDisk.of(run.path()))
@@ -396,33 +379,34 @@ public final class Run {
     }
   }
 
-  private void watch(
-      RunningCluster cluster, Fleet fleet, Nemesis nemesis, RunEvents events, long startNanos)
+  /** Returns the time after which clients stop by themselves; a round has up to four waits. */
+  private long longestLoadMillis(Series series) {
+    long round = plan.request().faults().recovery().multipliedBy(4).plus(HEAL_BOUND).toMillis();
+    return plan.schedule().durationMillis()
+        + Overtime.mostMillis(plan.schedule())
+        + series.size() * round;
+  }
+
+  /** Replaces the estimate in {@code run.json}, which a gate would take for the load's length. */
+  private void recordLength(RunDirectory run, Duration load) throws IOException {
+    boolean interrupted = Thread.interrupted(); // such a thread cannot write files
+    if (plan.request().faults().pace() == RunSpec.Pace.EAGER) {
+      RunInfo info = run.info();
+      run.write(
+          info.with(info.spec().withTime(Duration.ofMillis(load.toMillis())), info.criteria()));
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void watch(LoadWatch counters, Nemesis nemesis, long startNanos)
       throws InterruptedException {
     long endNanos = startNanos + plan.schedule().durationMillis() * 1_000_000L;
-    double total = plan.schedule().durationMillis() / 1e3;
-    long before = 0;
-    long beforeNanos = startNanos;
     long latestNanos = endNanos + Overtime.mostMillis(plan.schedule()) * 1_000_000L;
-    while (cluster.nanos()
+    while (clock.nanos()
         < (nemesis.needsOvertime(plan.request().faults().recovery()) ? latestNanos : endNanos)) {
-      long rest = (latestNanos - cluster.nanos()) / 1_000_000;
-      clock.sleep(Duration.ofMillis(Math.clamp(rest, 1, events.pollInterval().toMillis())));
-      Reply.Progress now = fleet.progress();
-      events.acknowledged(now.ok());
-      long ended = now.ok() + now.failed() + now.indeterminate();
-      long nanos = cluster.nanos();
-      double perSecond = (ended - before) * 1e9 / Math.max(1, nanos - beforeNanos);
-      before = ended;
-      beforeNanos = nanos;
-      findings.progress(now);
-      progress.tick(
-          Math.clamp((nanos - startNanos) / 1e9, 0, total),
-          total,
-          now.attempted(),
-          now.ok(),
-          perSecond,
-          nemesis.inForce());
+      counters.look((latestNanos - clock.nanos()) / 1_000_000, endNanos);
     }
     progress.end();
     if (latestNanos > endNanos) {

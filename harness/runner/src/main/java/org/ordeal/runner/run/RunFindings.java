@@ -13,6 +13,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Note;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
@@ -34,6 +35,10 @@ final class RunFindings {
   private long loadEndNanos = Long.MAX_VALUE;
   private long endNanos = Long.MAX_VALUE;
   private final List<CheckResult> proofs = new ArrayList<>();
+  private final List<RunEvidence.Round> rounds = new ArrayList<>();
+  private long lastRoundNanos;
+  private int faultsOfThisCluster = Integer.MAX_VALUE;
+  private boolean waitedInVain;
   private boolean drained;
   private boolean heldDown;
   private List<String> toDrain = List.of();
@@ -115,6 +120,46 @@ final class RunFindings {
     notes.add(note);
   }
 
+  /** Records that a round of a series begins with the fault at a position. */
+  void roundBegins(int firstFault, int faults, Promise promise) {
+    rounds.add(new RunEvidence.Round(firstFault, faults, promise, null));
+  }
+
+  /** Ends the round after its review; returns false if a doubt must be weighed with it instead. */
+  boolean roundEnds(long nanos) {
+    HostDisk disk = hostDisk;
+    if (doubts.stream().anyMatch(doubt -> doubt.kind() != Doubt.Kind.NOT_DRAINED)
+        || (disk != null && disk.full().isPresent())) {
+      return false;
+    }
+    RunEvidence.Round open = rounds.removeLast();
+    rounds.add(new RunEvidence.Round(open.firstFault(), open.faults(), open.promise(), nanos));
+    lastRoundNanos = nanos;
+    return true;
+  }
+
+  /** Returns when the last round was reviewed; 0 before the first. */
+  long lastRoundNanos() {
+    return lastRoundNanos;
+  }
+
+  /**
+   * Leaves the faults from a position on to another cluster, unless this one has had none.
+   *
+   * @param why null where nothing is wrong with the cluster
+   */
+  void endsBefore(int fault, @Nullable String why) {
+    int left = faults().size() - fault;
+    faultsOfThisCluster = fault > 0 ? fault : faultsOfThisCluster;
+    if (fault > 0 && left > 0 && why != null) {
+      notes.add(
+          new Note(
+              Note.Kind.SERIES_ENDED,
+              "This cluster did not get the last %d of the planned faults: %s."
+                  .formatted(left, why)));
+    }
+  }
+
   void loadEnded(long nanos) {
     loadEndNanos = nanos;
     HostDisk disk = hostDisk;
@@ -154,6 +199,15 @@ final class RunFindings {
     }
     skipped = now.skipped();
     acknowledged = Math.max(acknowledged, now.acknowledged());
+  }
+
+  void reviewed(Reply.Drained review) {
+    waitedInVain = review.nodes().stream().anyMatch(n -> n.outcome() == Reply.Outcome.UNRECOVERED);
+  }
+
+  /** Returns whether the last review has waited for a replica as long as a recovery may take. */
+  boolean waitedInVain() {
+    return waitedInVain;
   }
 
   /** Names the nodes that the next drain must read. */
@@ -200,7 +254,9 @@ final class RunFindings {
 
   private List<FaultRecord> faults() {
     Nemesis runner = nemesis;
-    return runner == null ? List.of() : runner.records();
+    return runner == null
+        ? List.of()
+        : runner.records().stream().limit(faultsOfThisCluster).toList();
   }
 
   /** Records missing messages that were found in a node's files. */
@@ -230,6 +286,7 @@ final class RunFindings {
         acknowledgedBefore + acknowledged,
         proofs,
         doubts,
-        notes);
+        notes,
+        rounds);
   }
 }

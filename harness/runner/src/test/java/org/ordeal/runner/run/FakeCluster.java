@@ -194,9 +194,4 @@ final class FakeCluster implements RunningCluster {
   public void close() {
     world.closed.incrementAndGet();
   }
-
-  @Override
-  public void restartClock(long originNanos) {
-    throw new UnsupportedOperationException();
-  }
 }

@@ -18,6 +18,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -162,6 +163,16 @@ final class FakeFleet implements Fleet {
         nodes.stream()
             .map(n -> new Reply.NodeDrain(n.node(), Reply.Outcome.COMPLETE, readable.size(), null))
             .toList());
+  }
+
+  @Override
+  public synchronized void hold(boolean held) {
+    running = !held;
+  }
+
+  @Override
+  public Reply.Drained review(Request.Review review) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

@@ -1,5 +1,0 @@
-/** Clusters that serve several runs. */
-@NullMarked
-package org.ordeal.runner.pool;
-
-import org.jspecify.annotations.NullMarked;

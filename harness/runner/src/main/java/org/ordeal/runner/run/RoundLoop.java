@@ -1,0 +1,203 @@
+package org.ordeal.runner.run;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.LossCause;
+import org.ordeal.history.Results;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.nemesis.Nemesis;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.Series;
+import org.ordeal.verdict.Rounds;
+import org.ordeal.workloads.control.Reply;
+
+/**
+ * Executes a {@link Series} under a running load. Each round waits for acknowledgements, injects,
+ * heals, waits for the recovery, holds the load, reads what is new from every replica, and says its
+ * verdict. A round that does not get so far is the cluster's last, and the drain decides it.
+ *
+ * @param startNanos when the load starts
+ */
+record RoundLoop(
+    RunPlan plan,
+    Series series,
+    RunClock clock,
+    Fleet fleet,
+    Nemesis nemesis,
+    LoadWatch watch,
+    Recovery recovery,
+    RunFindings findings,
+    Progress progress,
+    long startNanos) {
+
+  /** Time for which messages must have been acknowledged: before a fault, and after it. */
+  private static final long FLOW_NANOS = 1_000_000_000L;
+
+  private static final long LOOK_MILLIS = 200;
+
+  /** Longer than a client waits for an answer. */
+  private static final Duration ANSWER_BOUND = Duration.ofSeconds(10);
+
+  /** Anomalies that stay in the brokers' stores, and would count against every later fault. */
+  private static final Set<AnomalyKind> LASTING =
+      Set.of(
+          AnomalyKind.OFFSET_GAP,
+          AnomalyKind.DIVERGENCE,
+          AnomalyKind.UNEXPECTED,
+          AnomalyKind.DUPLICATE);
+
+  /** Runs rounds until all are done, or the cluster is unfit for another. */
+  void run(DrainStage reader) throws IOException, InterruptedException {
+
+    boolean eager = plan.request().faults().pace() == RunSpec.Pace.EAGER;
+    for (int round = 0; round < series.size(); round++) {
+      int first = series.starts().get(round);
+      List<Schedule.Entry> faults = plan.schedule().faults().subList(first, series.end(round));
+      long due = eager && round > 0 ? 0 : startNanos + Series.firstMillis(faults) * 1_000_000;
+      if (!awaitFlow(round, due)) {
+        findings.recovered(recovery.await(bound()));
+        findings.endsBefore(first, "no messages were acknowledged");
+        return;
+      }
+      findings.roundBegins(first, faults.size(), plan.promise(series.round(round)));
+      nemesis.startRound(first, series.end(round));
+      while (nemesis.busy()) {
+        watch.look(LOOK_MILLIS, expectedEnd(round));
+        if (eager && endsWithFailOver(faults)) {
+          nemesis.healAfterFailOver(first, RunInfo.Criteria.FLOOR, FLOW_NANOS);
+        }
+      }
+      String unfit = recoverAndJudge(round, faults, reader);
+      if (unfit != null || Series.hidesDamage(faults) || round + 1 == Series.MOST_ROUNDS) {
+        findings.endsBefore(series.end(round), unfit);
+        return;
+      }
+      fleet.hold(eager && round + 1 == series.size());
+    }
+    if (!eager && clock.nanos() < expectedEnd(0)) {
+      while (clock.nanos() < expectedEnd(0)) {
+        watch.look(LOOK_MILLIS, expectedEnd(0));
+      }
+      findings.recovered(recovery.await(bound())); // a node may have ended meanwhile
+    }
+  }
+
+  /** Returns why the cluster is unfit for another round; null if it is fit. */
+  private @Nullable String recoverAndJudge(
+      int round, List<Schedule.Entry> faults, DrainStage reader)
+      throws IOException, InterruptedException {
+    if (!nemesis.inForce().isEmpty()) {
+      findings.unhealed(nemesis.healAll(Run.HEAL_BOUND.toNanos()), nemesis.leftInForce());
+      findings.recovered(recovery.await(bound()));
+      return "a fault was not healed in time";
+    }
+    Recovery.Outcome back = recovery.await(bound());
+    findings.recovered(back);
+    if (!back.unrecovered().isEmpty() || !awaitFlow(round, 0)) {
+      return "it did not recover";
+    }
+    fleet.hold(true);
+    Reply.Progress held = clock.poll(ANSWER_BOUND, fleet::progress, p -> p.outstanding() == 0);
+    findings.progress(held);
+    // A replica that has lost synced data must have fetched the old messages, too.
+    boolean old = faults.stream().anyMatch(fault -> fault.traits().takes(LossCause.DAMAGED));
+    if (!reader.review(old)) {
+      return "its replicas did not come to agree";
+    }
+    if (!findings.roundEnds(clock.nanos())) {
+      return "the harness has a doubt";
+    }
+    Optional<Results> judged = reader.judgeLastRound();
+    progress.proved(
+        "%d/%d %s"
+            .formatted(
+                round + 1,
+                series.size(),
+                judged.map(RoundLoop::words).orElse("recovered; its verdict comes at the end")));
+    return judged.filter(RoundLoop::leavesDamage).isPresent() ? "its stores are damaged" : null;
+  }
+
+  private static String words(Results round) {
+    long missing = round.messages().lost() + round.messages().unreadable();
+    return "%s%s: %s"
+        .formatted(
+            round.verdict().name().toLowerCase(Locale.ROOT),
+            missing == 0 ? "" : " (%d missing, not yet confirmed)".formatted(missing),
+            Rounds.sentence(round));
+  }
+
+  private static boolean leavesDamage(Results round) {
+    return round.messages().partlyServed() + round.messages().undecided() > 0
+        || round.checks().values().stream()
+            .anyMatch(check -> LASTING.stream().anyMatch(kind -> check.count(kind) > 0));
+  }
+
+  /**
+   * Returns whether a round has shown its effect once a new leader acknowledges. A master that is
+   * cut off keeps running, and may act on time-outs that are longer than a fail-over.
+   */
+  private boolean endsWithFailOver(List<Schedule.Entry> faults) {
+    FaultTraits traits = faults.getFirst().traits();
+    boolean ownTimeouts =
+        plan.spec().topology() == Topology.CONTROLLER
+            && plan.traits().has(SystemTraits.Behaviour.CONTROLLER_TIMEOUTS);
+    return faults.size() == 1
+        && faults.getFirst().roles().isEmpty()
+        && plan.spec().groups() == 1
+        && traits.has(Trait.ENDS_PROCESS, Trait.SILENCES)
+        && !(ownTimeouts && traits.has(Trait.CUTS_NETWORK));
+  }
+
+  /**
+   * Waits until a time has come, enough messages were acknowledged, and some of them just now.
+   *
+   * @return false if that took longer than a recovery may
+   */
+  private boolean awaitFlow(int round, long dueNanos) throws InterruptedException {
+    long deadline = Math.max(clock.nanos(), dueNanos) + bound().toNanos() + 2 * FLOW_NANOS;
+    Reply.Progress begin = fleet.progress();
+    long before = begin.ok();
+    long flowsSince = Long.MAX_VALUE;
+    while (clock.nanos() < deadline) {
+      long lookedNanos = clock.nanos();
+      Reply.Progress now = watch.look(LOOK_MILLIS, expectedEnd(round));
+      if (now.ok() > before) {
+        flowsSince = Math.min(flowsSince, lookedNanos);
+        if (now.acknowledged() - begin.acknowledged() >= RunInfo.Criteria.FLOOR
+            && clock.nanos() >= Math.max(dueNanos, flowsSince + FLOW_NANOS)) {
+          return true;
+        }
+      }
+      before = now.ok();
+    }
+    return false;
+  }
+
+  private Duration bound() {
+    return plan.request().faults().recovery();
+  }
+
+  /** Estimates the end of the load, by the plan or by the rounds that are done. */
+  private long expectedEnd(int done) {
+    if (plan.request().faults().pace() != RunSpec.Pace.EAGER) {
+      return startNanos + plan.schedule().durationMillis() * 1_000_000;
+    }
+    long spent = Math.max(0, findings.lastRoundNanos() - startNanos);
+    long each = done == 0 ? series.round(0).durationMillis() * 1_000_000 : spent / done;
+    return Math.max(clock.nanos(), startNanos + each * series.size());
+  }
+}

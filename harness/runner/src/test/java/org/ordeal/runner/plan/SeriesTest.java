@@ -1,0 +1,76 @@
+package org.ordeal.runner.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Entry;
+import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Pace;
+
+class SeriesTest {
+
+  private static final Entry[] APART = {at(5_000), at(50_000), at(95_000)};
+
+  @Test
+  void shouldMakeARoundOfEachFaultThatFollowsAnother() {
+    assertThat(starts(Pace.EAGER, APART)).containsExactly(0, 1, 2);
+    assertThat(starts(Pace.EXACT, APART)).isEmpty();
+  }
+
+  @Test
+  void shouldKeepTogetherWhatOverlapsOrRefersToTheFaultBefore() {
+    Entry others = new Entry(60_000, 1_000, "pause", FaultTarget.OTHERS, List.of(), Map.of());
+    Entry under = at(95_000).when(new Trigger(Event.IN_FORCE, 4, null, 0, 100));
+
+    assertThat(starts(Pace.EAGER, at(5_000), at(6_000), at(50_000), others, at(80_000), under))
+        .containsExactly(0, 2, 4);
+  }
+
+  @Test
+  void shouldKeepTheTimesOfARecordedRunAndOfASoakTest() {
+    Entry recorded = at(50_000).when(new Trigger(Event.HEALED, 0, null, 0, 40_000));
+    Entry[] many = IntStream.range(1, 100).mapToObj(i -> at(i * 13_000L)).toArray(Entry[]::new);
+
+    assertThat(starts(Pace.EAGER, at(5_000), recorded)).isEmpty();
+    assertThat(starts(Pace.PLANNED, many)).isEmpty();
+  }
+
+  @Test
+  void shouldJoinRoundsSoThatEachKeepsItsOwnEventsAndDistances() {
+    Entry second = at(8_000).when(new Trigger(Event.IN_FORCE, 0, null, 0, 1_000));
+    Schedule round = new Schedule(1, 20_000, List.of(at(7_000), second));
+    RunSpec.Faults joined = Series.join(RunSpec.of("durability"), List.of(round, round)).faults();
+    Series series = Series.of(joined, Objects.requireNonNull(joined.schedule()));
+
+    assertThat(series.schedule().faults().getLast().when())
+        .extracting(Trigger::number)
+        .isEqualTo(2);
+    assertThat(series.from(1))
+        .singleElement()
+        .extracting(Schedule::faults)
+        .isEqualTo(round.faults());
+  }
+
+  private static Entry at(long millis) {
+    return new Entry(millis, 4_000, "kill", FaultTarget.LEADER, List.of(), Map.of())
+        .declaring(FaultTraits.of(FaultTraits.Trait.ENDS_PROCESS));
+  }
+
+  private static List<Integer> starts(Pace pace, Entry... entries) {
+    Schedule schedule = new Schedule(1, 2_000_000, List.of(entries));
+    return Series.of(
+            new RunSpec.Faults(List.of(), schedule, Duration.ofMinutes(1), pace, List.of()),
+            schedule)
+        .starts();
+  }
+}

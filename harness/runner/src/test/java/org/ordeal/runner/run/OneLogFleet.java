@@ -1,0 +1,165 @@
+package org.ordeal.runner.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.history.LogOperations;
+import org.ordeal.runner.load.Fleet;
+import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.ServingNode;
+import org.ordeal.workloads.recorder.RecordedProcess;
+import org.ordeal.workloads.recorder.Recorder;
+
+/** Clients of one broker with one queue, whose log a test may harm. Sends when it is looked at. */
+final class OneLogFleet implements Fleet {
+
+  private static final String QUEUE = "ordeal0-g0-0";
+
+  /** By offset; null where the broker serves nothing. */
+  final List<@Nullable String> log = new ArrayList<>();
+
+  /** The offsets at which the reviews began. */
+  final List<Integer> reviewedFrom = new ArrayList<>();
+
+  /** No send is acknowledged before this time. */
+  long mutedUntilNanos;
+
+  boolean comesBack = true;
+  Runnable beforeDrain = () -> {};
+
+  private final RunningCluster cluster;
+  private final Recorder recorder;
+  private final RecordedProcess process;
+  private boolean running;
+  private long attempted;
+  private long ok;
+  private int reviewed;
+  private @Nullable String mark;
+
+  OneLogFleet(RunningCluster cluster) {
+    this.cluster = cluster;
+    try {
+      recorder = Recorder.open(directories().getFirst(), 0, 1000, cluster::nanos, 1 << 20);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    process = recorder.newProcess();
+  }
+
+  @Override
+  public void awaitReady(Duration bound) {}
+
+  @Override
+  public void setUp(String workload, Layout layout, Duration bound) throws IOException {
+    Files.write(cluster.node("n0").store().resolve("log"), MessageBody.of(Request.Probe.VALUE, 0));
+  }
+
+  @Override
+  public void warmUp(LoadOrder order) {}
+
+  @Override
+  public void start(LoadOrder order) {
+    running = true;
+  }
+
+  @Override
+  public Reply.Progress progress() {
+    for (int i = 0; i < 10 && running; i++) {
+      String value = "v" + attempted++;
+      process.due(cluster.nanos());
+      process.invoke(LogOperations.SEND, QUEUE, "n0", value);
+      if (cluster.nanos() < mutedUntilNanos) {
+        process.fail("n0", value, "no route");
+      } else {
+        process.ok("n0", List.of((long) log.size(), value));
+        log.add(value);
+        ok++;
+      }
+    }
+    return new Reply.Progress(running, attempted, ok, ok, attempted - ok, 0, 0, 0, 0);
+  }
+
+  @Override
+  public void stop(Duration grace) {
+    running = false;
+  }
+
+  @Override
+  public void hold(boolean held) {
+    running = !held;
+  }
+
+  @Override
+  public Reply.Probed probe(List<String> groups, Duration bound) {
+    return comesBack
+        ? new Reply.Probed(Map.of("g0", 1L), Map.of())
+        : new Reply.Probed(Map.of(), Map.of("g0", "No route info of this topic."));
+  }
+
+  @Override
+  public Reply.Drained review(Request.Review review) throws InterruptedException {
+    cluster.sleep(Duration.ofSeconds(1));
+    boolean marked =
+        reviewed > 0 && reviewed <= log.size() && Objects.equals(mark, log.get(reviewed - 1));
+    reviewedFrom.add(marked ? reviewed : 0);
+    reviewed = log.size();
+    mark = log.getLast();
+    return read(LogOperations.REVIEW, LogOperations.REVIEW_END, reviewedFrom.getLast());
+  }
+
+  @Override
+  public Reply.Drained drain(
+      String workload, Layout layout, List<ServingNode> nodes, Duration bound)
+      throws InterruptedException {
+    cluster.sleep(Duration.ofSeconds(1));
+    beforeDrain.run();
+    return read(LogOperations.DRAIN, LogOperations.DRAIN_END, 0);
+  }
+
+  private Reply.Drained read(String f, String end, int from) {
+    process.invoke(f, QUEUE, "n0", (long) from);
+    process.ok(
+        "n0",
+        IntStream.range(from, log.size())
+            .filter(offset -> log.get(offset) != null)
+            .mapToObj(
+                offset -> Arrays.<Object>asList((long) offset, String.valueOf(log.get(offset))))
+            .toList());
+    List<Long> ends = List.of((long) from, (long) log.size());
+    process.invoke(end, QUEUE, "n0", ends);
+    process.ok("n0", ends);
+    return new Reply.Drained(List.of(new Reply.NodeDrain("n0", Reply.Outcome.COMPLETE, 0, null)));
+  }
+
+  /** Removes the newest messages. */
+  void truncate(int messages) {
+    log.subList(log.size() - messages, log.size()).clear();
+  }
+
+  @Override
+  public List<Path> directories() {
+    return List.of(cluster.node("c0").directory());
+  }
+
+  @Override
+  public void close() {
+    try {
+      recorder.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

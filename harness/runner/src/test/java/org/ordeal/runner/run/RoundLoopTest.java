@@ -1,0 +1,221 @@
+package org.ordeal.runner.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ordeal.history.Verdict.FAIL;
+import static org.ordeal.history.Verdict.PASS;
+import static org.ordeal.history.Verdict.UNKNOWN;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.HistoryChecks;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.Note;
+import org.ordeal.history.Results;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.plan.FakeFault;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.plan.Series;
+import org.ordeal.verdict.Judge;
+
+/** Series on a single broker with ASYNC_FLUSH: it may lose to a power loss, and not to a kill. */
+class RoundLoopTest {
+
+  @TempDir private Path store;
+  private final FakeWorld world = new FakeWorld(FakeWorld.Flaw.NONE);
+  private final Interruption interruption = new Interruption();
+  private final List<String> said = new ArrayList<>();
+
+  /** What happens just before the fault of a round is healed, by round from 0. */
+  private final Map<Integer, Consumer<OneLogFleet>> harm = new HashMap<>();
+
+  private final AtomicReference<OneLogFleet> fleet = new AtomicReference<>();
+  private int stopAfterVerdicts = -1;
+
+  @Test
+  void shouldGiveEachFaultItsVerdictAndReadOnlyWhatIsNew() {
+    RunOutcome run = run("kill", "kill", "kill");
+
+    assertThat(run.results().verdict()).as(run.results().reason()).isEqualTo(PASS);
+    assertThat(said).hasSize(3).allMatch(line -> line.matches("[123]/3 pass: .*"));
+    assertThat(verdicts(run)).containsExactly(PASS, PASS, PASS);
+    assertThat(fleet().reviewedFrom).doesNotHaveDuplicates().isSorted();
+    assertThat(run.directory().info().spec().load().time()).isLessThan(Duration.ofSeconds(20));
+    assertThat(ScheduleFile.read(run.directory().executed()).durationMillis()).isLessThan(30_000);
+  }
+
+  @Test
+  void shouldSayALossAtOnceAndGoOn() {
+    harm.put(1, log -> log.truncate(7));
+    RunOutcome run = run("kill", "kill", "kill");
+
+    assertThat(said.get(1)).startsWith("2/3 fail (7 missing, not yet confirmed)");
+    assertThat(verdicts(run)).containsExactly(PASS, FAIL, PASS);
+    assertThat(run.results().verdict()).isEqualTo(FAIL);
+    assertThat(Files.exists(run.directory().history())).isTrue();
+    assertThat(world.restarted).as("for the second drain, at the end").isTrue();
+  }
+
+  @Test
+  void shouldNotLetAPowerLossExcuseWhatTheKillBeforeOrAfterItLost() {
+    harm.put(0, log -> log.truncate(3));
+    harm.put(2, log -> log.truncate(3));
+    RunOutcome run = run("kill", "power-loss", "kill");
+
+    assertThat(verdicts(run)).containsExactly(FAIL, PASS, FAIL);
+    assertThat(run.results().verdict()).isEqualTo(FAIL);
+  }
+
+  @Test
+  void shouldBlameTheFaultThatTookMessagesOfEarlierRoundsAndCountThemOnce() {
+    harm.put(0, log -> log.truncate(2));
+    harm.put(2, log -> log.truncate(log.log.size() - log.reviewedFrom.getLast() + 5));
+    RunOutcome run = run("kill", "kill", "kill", "kill");
+
+    assertThat(verdicts(run)).containsExactly(FAIL, PASS, FAIL, PASS);
+    assertThat(rounds(run).stream().mapToLong(round -> round.messages().lost()).sum())
+        .isEqualTo(run.results().messages().lost());
+  }
+
+  @Test
+  void shouldPassNoRoundWhereOnlyTheLastReadFindsALoss() {
+    harm.put(2, log -> log.beforeDrain = () -> log.log.set(3, null));
+    RunOutcome run = run("kill", "kill", "kill");
+
+    assertThat(said).allMatch(line -> line.contains(" pass: "));
+    assertThat(run.results().verdict()).isEqualTo(FAIL);
+    assertThat(verdicts(run)).contains(FAIL).doesNotContain(PASS);
+  }
+
+  @Test
+  void shouldInjectOnlyWhileMessagesAreAcknowledged() {
+    harm.put(0, log -> log.mutedUntilNanos = world.clock.nanos() + 40_000_000_000L);
+    RunOutcome run = run("kill", "kill");
+
+    assertThat(run.results().faults().getLast().startNanos())
+        .isGreaterThan(fleet().mutedUntilNanos);
+    assertThat(verdicts(run))
+        .as("the first left it without service")
+        .containsExactly(UNKNOWN, PASS);
+  }
+
+  @Test
+  void shouldLeaveTheRemainingFaultsToAnotherClusterAfterDamageThatStays() {
+    harm.put(1, log -> log.comesBack = false);
+    RunOutcome run = run("kill", "kill", "kill");
+
+    assertThat(verdicts(run)).containsExactly(PASS, FAIL);
+    assertThat(run.results().faults()).hasSize(2);
+    assertThat(run.results().notes()).anyMatch(note -> note.kind() == Note.Kind.SERIES_ENDED);
+  }
+
+  @Test
+  void shouldKeepTheVerdictsSoFarWhenItIsInterrupted() {
+    harm.put(1, log -> log.truncate(1));
+    stopAfterVerdicts = 2;
+    RunOutcome run = run("kill", "kill", "kill");
+
+    assertThat(verdicts(run)).containsExactly(PASS, FAIL);
+    assertThat(run.results().verdict()).isEqualTo(FAIL);
+  }
+
+  @Test
+  void shouldNotPassAnInterruptedSeries() {
+    stopAfterVerdicts = 1;
+    RunOutcome run = run("kill", "kill");
+
+    assertThat(verdicts(run)).containsExactly(PASS);
+    assertThat(run.results().verdict()).isEqualTo(UNKNOWN);
+  }
+
+  private OneLogFleet fleet() {
+    return Objects.requireNonNull(fleet.get());
+  }
+
+  /** Judges the stored run again, as {@code ordeal check} does. */
+  private static List<Results> rounds(RunOutcome run) {
+    return Judge.of(run.directory()).rounds(CheckBudget.standard());
+  }
+
+  private static List<Verdict> verdicts(RunOutcome run) {
+    List<Verdict> verdicts = rounds(run).stream().map(Results::verdict).toList();
+    assertThat(run.results().proven().stream().map(FaultProof::verdict).limit(verdicts.size()))
+        .isEqualTo(verdicts);
+    return verdicts;
+  }
+
+  private RunOutcome run(String... faults) {
+    AtomicInteger round = new AtomicInteger();
+    Runnable inForce = () -> harm.getOrDefault(round.getAndIncrement(), _ -> {}).accept(fleet());
+    FaultCatalogue catalogue =
+        new FaultCatalogue(
+            List.of(
+                new FakeFault(
+                    "kill",
+                    Set.of(FaultRequirement.PROCESS),
+                    List.of("all"),
+                    false,
+                    FakeFault.Conduct.TAKES,
+                    inForce),
+                new FakeFault(
+                    "power-loss",
+                    Set.of(FaultRequirement.DISK),
+                    List.of("all"),
+                    false,
+                    FakeFault.Conduct.TAKES,
+                    inForce)));
+    List<Schedule> rounds =
+        Stream.of(faults)
+            .map(
+                fault ->
+                    new Schedule.Entry(1_000, 900, fault, FaultTarget.ALL, List.of("n0"), Map.of()))
+            .map(entry -> new Schedule(1, 3_000, List.of(entry)))
+            .toList();
+    RunSpec single =
+        RunSpec.of("durability")
+            .withCluster(RunSpec.Cluster.of(Topology.SINGLE, Flush.ASYNC).withNameServers(1));
+    RunPlan plan =
+        RunPlan.of(
+            Series.join(single, rounds), List.of(FakeWorld.workload()), catalogue, world.runtime());
+    RunContext context =
+        new RunContext(
+            world.runtime(),
+            world.system(),
+            null,
+            catalogue,
+            HistoryChecks.byName(),
+            cluster -> fleet.updateAndGet(_ -> new OneLogFleet(cluster)),
+            List.of());
+    Progress progress =
+        Progress.onlyVerdicts(
+            line -> {
+              said.add(line);
+              if (said.size() == stopAfterVerdicts) {
+                interruption.stop();
+              }
+            });
+    return new Run(plan, context, progress, interruption, world.clock)
+        .execute(new Invocation(List.of("ordeal", "run"), store));
+  }
+}

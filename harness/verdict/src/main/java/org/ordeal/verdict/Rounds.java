@@ -1,0 +1,222 @@
+package org.ordeal.verdict;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.HistoryCheck;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunInfo;
+
+/**
+ * The verdicts of the rounds of a series. The {@link Judge} judges the messages of each round as a
+ * run of its own, under its own promise, so that no fault excuses what another has lost. What only
+ * the whole history shows, such as the findings of other checks, goes to the round of the fault
+ * that the judge of the whole history names. Immutable.
+ */
+public record Rounds(
+    RunInfo info, RunEvidence evidence, HistorySource history, Map<String, HistoryCheck> known) {
+
+  /** Checks that can judge a round when it ends. */
+  private static final Set<String> OF_A_ROUND = Set.of("durability", "log", "availability");
+
+  private static final String ONLY_MEASURES = "availability";
+
+  /** Doubts about the whole run that hold for a round that had ended before, too. */
+  private static final Set<Doubt.Kind> SHARED =
+      Set.of(Doubt.Kind.SATURATED, Doubt.Kind.INCOMPLETE_HISTORY);
+
+  /** Orders verdicts from pass to fail. */
+  public static final Comparator<Verdict> BY_HARM =
+      Comparator.comparingInt(List.of(Verdict.PASS, Verdict.UNKNOWN, Verdict.FAIL)::indexOf);
+
+  /** Returns the results of the last round; empty if the workload's checks need the whole run. */
+  public Optional<Results> last() throws IOException {
+    return alone(evidence.rounds().size() - 1, CheckBudget.standard()).stream().findFirst();
+  }
+
+  /** Returns the sentences of the faults of a round, or else its reason. */
+  public static String sentence(Results round) {
+    List<FaultProof> decisive =
+        round.proven().stream().filter(proof -> proof.verdict() == round.verdict()).toList();
+    return decisive.isEmpty()
+        ? round.reason()
+        : decisive.stream().map(FaultProof::sentence).collect(Collectors.joining(" "));
+  }
+
+  /** Judges the rounds from one on, each alone; none if no check of the workload can. */
+  private List<Results> alone(int from, CheckBudget budget) throws IOException {
+    List<String> names = info.criteria().checks().stream().filter(OF_A_ROUND::contains).toList();
+    List<Results> judged = new ArrayList<>();
+    if (names.stream().allMatch(ONLY_MEASURES::equals)) {
+      return judged;
+    }
+    try (RoundHistories histories = new RoundHistories(history)) {
+      for (int i = 0; i < evidence.rounds().size(); i++) {
+        RunEvidence.Round round = evidence.rounds().get(i);
+        HistorySource own = histories.next(round);
+        if (i >= from) {
+          RunInfo alone =
+              info.with(
+                  info.spec(),
+                  new RunInfo.Criteria(round.promise(), names, info.criteria().floor()));
+          WorkloadChecks checks = new WorkloadChecks(names, known);
+          judged.add(new Judge(alone, evidence(round), own, checks).judge(budget));
+        }
+      }
+    }
+    return judged;
+  }
+
+  private RunEvidence evidence(RunEvidence.Round round) {
+    boolean last = round.reviewedNanos() == null;
+    return new RunEvidence(
+        round.of(evidence.faults()),
+        last ? evidence.nodes() : new RunEvidence.Nodes(List.of(), List.of(), List.of()),
+        0,
+        evidence.proofs(),
+        evidence.doubts().stream().filter(doubt -> last || SHARED.contains(doubt.kind())).toList(),
+        List.of());
+  }
+
+  /**
+   * Returns the results of each round; their faults are numbered from 0.
+   *
+   * @param whole the results of the whole history, as if it had no rounds
+   */
+  List<Results> each(Results whole, CheckBudget budget) throws IOException {
+    List<Results> alone = alone(0, budget);
+    boolean unaccounted = !alone.isEmpty() && gone(List.of(whole)) > gone(alone);
+    Set<String> seen = new HashSet<>();
+    alone.forEach(round -> seen.addAll(round.broken()));
+    boolean lateFailure =
+        whole.verdict() == Verdict.FAIL
+            && (seen.isEmpty() || unaccounted || !seen.containsAll(whole.broken()));
+    boolean named = whole.proven().stream().anyMatch(proof -> proof.verdict() == Verdict.FAIL);
+    boolean covered = OF_A_ROUND.containsAll(info.criteria().checks()) && !alone.isEmpty();
+    List<Results> rounds = new ArrayList<>();
+    for (RunEvidence.Round round : evidence.rounds()) {
+      Results own = alone.isEmpty() ? null : alone.get(rounds.size());
+      List<FaultProof> proofs = whole.proven().isEmpty() ? List.of() : round.of(whole.proven());
+      Verdict told = proofs.stream().map(FaultProof::verdict).max(BY_HARM).orElse(Verdict.UNKNOWN);
+      Verdict verdict = Verdict.PASS;
+      String reason = whole.reason();
+      if (lateFailure
+          && (named ? told == Verdict.FAIL : round.equals(evidence.rounds().getLast()))) {
+        verdict = Verdict.FAIL;
+      } else if (unaccounted) {
+        verdict = Verdict.UNKNOWN;
+        reason =
+            "%d messages were served after their own faults and are gone at the end: it is not known which fault took them."
+                .formatted(gone(List.of(whole)) - gone(alone));
+      } else if (!covered && (told == Verdict.UNKNOWN || whole.verdict() == Verdict.UNKNOWN)) {
+        verdict = Verdict.UNKNOWN;
+      }
+      boolean stands = own != null && BY_HARM.compare(own.verdict(), verdict) >= 0;
+      rounds.add(
+          own != null && stands && (covered || own.verdict() != Verdict.PASS)
+              ? own
+              : part(
+                  own == null || verdict == Verdict.FAIL ? whole : own,
+                  round,
+                  proofs,
+                  verdict,
+                  reason));
+    }
+    return rounds;
+  }
+
+  private static long gone(List<Results> results) {
+    return results.stream().mapToLong(r -> r.messages().lost() + r.messages().unreadable()).sum();
+  }
+
+  /** Returns the results of a round whose verdict the whole history has given. */
+  private Results part(
+      Results base,
+      RunEvidence.Round round,
+      List<FaultProof> proofs,
+      Verdict verdict,
+      String reason) {
+    long gone = 0;
+    long exposed = 0;
+    for (FaultProof proof : proofs) {
+      Obligations messages = proof.exposed().only(count -> count.kind().isMessage());
+      gone += messages.only(count -> count.reason().equals(AnomalyKind.LOST.id())).opened();
+      exposed += messages.opened();
+    }
+    return new Results(
+        verdict,
+        verdict.exitCode(),
+        reason,
+        MessageCounts.of(Map.of("attempted", exposed, "acknowledged", exposed, "lost", gone)),
+        base.obligations(),
+        proofs.stream()
+            .map(p -> p.verdict() == verdict ? p : p.with(p.number(), verdict, reason))
+            .toList(),
+        verdict == Verdict.FAIL ? base.unrecovered() : List.of(),
+        base.unavailability(),
+        verdict == Verdict.FAIL ? base.checks() : Map.of(),
+        round.of(evidence.faults()),
+        verdict == Verdict.FAIL ? base.failures() : List.of(),
+        verdict == Verdict.UNKNOWN
+            ? List.of(new Doubt(Doubt.Kind.UNDECIDED_CHECK, reason))
+            : List.of(),
+        List.of());
+  }
+
+  /** Returns the results of the run: the worst of the whole history and of its rounds. */
+  Results sum(Results whole, CheckBudget budget) throws IOException {
+    if (evidence.rounds().isEmpty()) {
+      return whole;
+    }
+    List<Results> rounds = each(whole, budget);
+    List<FaultProof> proven = new ArrayList<>();
+    rounds.stream()
+        .flatMap(round -> round.proven().stream())
+        .forEach(proof -> proven.add(proof.with(proven.size(), proof.verdict(), proof.sentence())));
+    whole.proven().stream().skip(proven.size()).forEach(proven::add);
+    Results worst = whole;
+    for (Results round : rounds) {
+      worst = BY_HARM.compare(round.verdict(), worst.verdict()) > 0 ? round : worst;
+    }
+    Map<String, CheckResult> checks = new HashMap<>(whole.checks());
+    if (worst.verdict() == Verdict.FAIL) {
+      worst.checks().forEach((name, check) -> checks.merge(name, check, Rounds::failing));
+    }
+    return new Results(
+        worst.verdict(),
+        worst.exitCode(),
+        worst.reason(),
+        whole.messages(),
+        whole.obligations(),
+        proven,
+        whole.unrecovered(),
+        whole.unavailability(),
+        checks,
+        whole.faults(),
+        worst.failures(),
+        Stream.concat(whole.doubts().stream(), worst.doubts().stream()).distinct().toList(),
+        whole.notes());
+  }
+
+  private static CheckResult failing(CheckResult ofWhole, CheckResult ofRound) {
+    return ofRound.verdict() == Verdict.FAIL ? ofRound : ofWhole;
+  }
+}
