@@ -48,6 +48,7 @@
     <module>harness/lint</module>
     <module>harness/conformance</module>
     <module>harness/runner</module>
+    <module>harness/explore</module>
     <module>harness/campaigns</module>
     <module>harness/live</module>
     <module>harness/cli</module>

@@ -66,6 +66,11 @@
       </dependency>
       <dependency>
         <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-explore</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
         <artifactId>ordeal-distribution</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -24,6 +24,10 @@
       <artifactId>ordeal-conformance</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-explore</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>

@@ -59,6 +59,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-explore</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

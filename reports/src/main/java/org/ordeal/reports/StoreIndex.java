@@ -1,5 +1,7 @@
 package org.ordeal.reports;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.DirectoryStream;
@@ -12,6 +14,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.ordeal.history.FaultRecord;
@@ -28,6 +31,7 @@ import org.ordeal.reports.html.ScrollingTables;
 /** The index of a store: every run, newest first, failed ones easy to find. Stateless. */
 public final class StoreIndex {
   private static final int MOST_RUNS = 2_000;
+  private static final String EXPLORATION = "exploration.json";
   private static final String MATRIX = "matrix.html";
 
   /** Start times of processes move with adjustments of the clock. */
@@ -51,7 +55,7 @@ public final class StoreIndex {
             .map(directory -> String.valueOf(directory.getFileName()))
             .sorted()
             .toList();
-    Page.write(out, "Runs", Map.of(), html -> body(html, entries, matrices));
+    Page.write(out, "Runs", Map.of(), html -> body(html, entries, matrices, store));
   }
 
   private static void matrices(Html html, List<String> names) throws IOException {
@@ -93,7 +97,7 @@ public final class StoreIndex {
     return found;
   }
 
-  private static void body(Html html, List<Entry> entries, List<String> matrices)
+  private static void body(Html html, List<Entry> entries, List<String> matrices, Path store)
       throws IOException {
     long failed = count(entries, Verdict.FAIL);
     long unknown = count(entries, Verdict.UNKNOWN);
@@ -133,7 +137,53 @@ public final class StoreIndex {
       row(html, entry);
     }
     ScrollingTables.close(html);
-    html.close("div").close("section").close("main");
+    html.close("div").close("section");
+    explorations(html, store);
+    html.close("main");
+  }
+
+  /** Lists explorations apart from runs: an image is no run. */
+  private static void explorations(Html html, Path store) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path kind : directories(store)) {
+      directories(kind).stream()
+          .filter(each -> Files.exists(each.resolve(EXPLORATION)))
+          .forEach(found::add);
+    }
+    if (found.isEmpty()) {
+      return;
+    }
+    found.sort(Comparator.comparing(Path::getFileName).reversed());
+    html.section("explorations", "Explorations");
+    ScrollingTables.open(
+        html, "Explorations", "Verdict", "System", "Member of", "#Images", "Started", "Why");
+    for (Path directory : found) {
+      JsonNode results;
+      Verdict verdict;
+      try {
+        results = RunFiles.read(directory.resolve(EXPLORATION), JsonNode.class);
+        verdict = Verdict.valueOf(results.path("verdict").asText().toUpperCase(Locale.ROOT));
+      } catch (IOException | IllegalArgumentException corrupt) {
+        results = MissingNode.getInstance();
+        verdict = Verdict.UNKNOWN;
+      }
+      JsonNode spec = results.at("/subject/spec");
+      String page = FileLinks.relative(store.relativize(directory) + "/report.html");
+      html.open("tr").open("td");
+      Badges.verdict(html, verdict);
+      html.close("td").open("th", "scope", "row");
+      html.element("a", spec.path("system").asText("unreadable"), "href", page).close("th");
+      html.element(
+          "td",
+          spec.at("/configuration/topology").asText()
+              + ", "
+              + spec.at("/configuration/flush").asText());
+      html.numberCell(Figures.count(results.at("/effort/images").asLong()));
+      html.element("td", results.at("/subject/startedAt").asText(), "class", "when");
+      html.element("td", Figures.brief(results.path("reason").asText(), 160)).close("tr");
+    }
+    ScrollingTables.close(html);
+    html.close("section");
   }
 
   private static long count(List<Entry> entries, Verdict verdict) {

@@ -18,11 +18,13 @@ import org.ordeal.cli.live.ClusterFaultCommand;
 import org.ordeal.cli.options.Durations;
 import org.ordeal.cli.run.CompareCommand;
 import org.ordeal.cli.run.ConformanceCommand;
+import org.ordeal.cli.run.ExploreCommand;
 import org.ordeal.cli.run.MatrixCommand;
 import org.ordeal.cli.run.ReplayCommand;
 import org.ordeal.cli.run.ReproduceCommand;
 import org.ordeal.cli.run.RunCommand;
 import org.ordeal.cli.run.SmokeCommand;
+import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
@@ -61,6 +63,7 @@ public final class Main implements Runnable {
   private static final List<Class<?>> COMMANDS =
       List.of(
           RunCommand.class,
+          ExploreCommand.class,
           AuditCommand.class,
           SmokeCommand.class,
           MatrixCommand.class,
@@ -145,6 +148,9 @@ public final class Main implements Runnable {
         Flush.class, name -> UsageException.parse("flush mode", Flush.class, name));
     line.registerConverter(
         Requirement.class, name -> UsageException.parse("requirement", Requirement.class, name));
+    line.registerConverter(
+        MetadataMode.class,
+        word -> UsageException.parse("metadata mode", MetadataMode.class, word));
     line.registerConverter(Duration.class, new Durations());
     line.setOut(out);
     line.setErr(err);

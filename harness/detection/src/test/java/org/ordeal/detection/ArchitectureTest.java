@@ -43,7 +43,8 @@ class ArchitectureTest {
           Map.entry("cluster", List.of("model", "faults", "workloads")),
           Map.entry("conformance", List.of("cluster", "reports")),
           Map.entry("runner", List.of("cluster", "verdict", "reports")),
-          Map.entry("campaigns", List.of("runner", "conformance")),
+          Map.entry("explore", List.of("runner")),
+          Map.entry("campaigns", List.of("explore", "conformance")),
           Map.entry("live", List.of("runner")),
           Map.entry("cli", List.of("campaigns", "live", "lint")),
           Map.entry("detection", List.of("cli")));

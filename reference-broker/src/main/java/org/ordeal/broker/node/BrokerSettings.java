@@ -166,7 +166,7 @@ public record BrokerSettings(
             : ReplicaConfig.Flush.ASYNC,
         Duration.ofMillis(file.number("flushIntervalCommitLog", 500, 1, 60_000)),
         file.number("flushCommitLogLeastPages", 4, 0, 1_000_000) * PAGE_BYTES,
-        file.large("mappedFileSizeCommitLog", 1L << 30, 1 << 20, 1L << 30),
+        file.large("mappedFileSizeCommitLog", 1L << 30, 1 << 16, 1L << 30),
         Duration.ofHours(file.number("fileReservedTime", 72, 1, 1_000_000)),
         forcedDeletionRatio(file),
         DISK_REFUSE_RATIO);

@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.coverage.Coverage;
 import org.ordeal.campaigns.coverage.Situation;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.systems.Digests;
+import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.history.Results;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
@@ -92,7 +94,12 @@ public final class Gate {
       Path policyFile, List<Path> runs, List<Path> baseline, List<String> builds) {
     Policy policy = Policy.read(policyFile);
     List<StoredRun> stored = StoredRun.below(runs);
-    List<String> systems = policy.demands().stream().map(d -> d.scope().system()).toList();
+    List<String> systems =
+        Stream.concat(
+                policy.demands().stream().map(Demand::scope),
+                policy.explorations().stream().map(ExplorationDemand::scope))
+            .map(Scope::system)
+            .toList();
     Map<String, Build> chosen = Build.newest(systems, Build.only(builds, stored));
     List<StoredRun> weighed =
         stored.stream().filter(r -> chosen.values().stream().anyMatch(b -> b.made(r))).toList();
@@ -127,6 +134,15 @@ public final class Gate {
                   .filter(run -> build.made(run.stored()) && scope.contains(run))
                   .toList(),
               earlier.stream().filter(run -> former != null && former.made(run)).toList()));
+    }
+    Map<Path, ExplorationResults> explorations = ExplorationDemand.below(runs);
+    findings.addAll(ExplorationDemand.admit(explorations, Build.all(weighed)));
+    for (ExplorationDemand demand : policy.explorations()) {
+      Build build = chosen.get(demand.scope().system());
+      findings.add(
+          build == null
+              ? demand.scope().finding("system", false, "no run tells which build is meant.")
+              : demand.review(build, explorations));
     }
     return new Decision(
         policy.name(),

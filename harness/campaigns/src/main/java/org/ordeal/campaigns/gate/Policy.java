@@ -17,7 +17,12 @@ import org.ordeal.model.failure.UsageException;
  * @param notes kinds of notes that do not close the gate
  * @param known failures that do not close the gate
  */
-record Policy(String name, List<Demand> demands, List<Note.Kind> notes, List<KnownFinding> known) {
+record Policy(
+    String name,
+    List<Demand> demands,
+    List<ExplorationDemand> explorations,
+    List<Note.Kind> notes,
+    List<KnownFinding> known) {
 
   /**
    * Reads a policy file.
@@ -36,7 +41,8 @@ record Policy(String name, List<Demand> demands, List<Note.Kind> notes, List<Kno
 
   static Policy parse(String file, String text) {
     PolicyEntry policy =
-        PolicyEntry.parse(file, text, List.of("name", "promises", "controls", "notes", "known"));
+        PolicyEntry.parse(
+            file, text, List.of("name", "promises", "controls", "explorations", "notes", "known"));
     List<Demand> demands = new ArrayList<>();
     demands(policy, "promises", PromiseDemand.KEYS).map(PromiseDemand::of).forEach(demands::add);
     if (demands.isEmpty()) {
@@ -46,6 +52,10 @@ record Policy(String name, List<Demand> demands, List<Note.Kind> notes, List<Kno
     return new Policy(
         policy.value("name", name -> name).orElse(file),
         List.copyOf(demands),
+        policy
+            .entries("explorations", "demand", ExplorationDemand.KEYS)
+            .map(ExplorationDemand::of)
+            .toList(),
         policy.list("notes", kind -> UsageException.parse("note", Note.Kind.class, kind)),
         policy.entries("known", "known finding", KnownFinding.KEYS).map(KnownFinding::of).toList());
   }

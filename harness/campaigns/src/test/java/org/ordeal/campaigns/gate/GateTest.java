@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +23,23 @@ import org.ordeal.campaigns.matrix.MatrixDirectory;
 import org.ordeal.campaigns.matrix.MatrixEntry;
 import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.ExplorationSpec;
+import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Note;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 
 class GateTest {
@@ -104,6 +112,33 @@ class GateTest {
               assertThat(finding.run()).isEqualTo(broken.toRealPath().toString());
               assertThat(finding.sentence()).contains("broken");
             });
+  }
+
+  private void explored(String digest, Verdict verdict, long images) throws IOException {
+    Configuration single = new Configuration(Topology.SINGLE, Flush.SYNC, Map.of());
+    var spec =
+        new ExplorationSpec(
+            "reference", single, MetadataMode.STRICT, Requirement.DOCUMENTED, Duration.ZERO, 1);
+    var subject = new ExplorationResults.Subject(spec, digest, "");
+    var effort = new ExplorationResults.Effort(images, 1, 1, List.of(), Obligations.NONE);
+    Documents.write(
+        Files.createTempDirectory(store, "explored").resolve(ExplorationResults.FILE),
+        new ExplorationResults(verdict, "", subject, effort, List.of(), List.of()));
+  }
+
+  @Test
+  void shouldDemandAnExplorationOfTheBuildAndCloseOnAFailedOne() throws IOException {
+    String demanding = POLICY + "explorations: [{flush: sync, images: 500}]\n";
+    explored("aa11", Verdict.PASS, 499);
+    explored("other", Verdict.PASS, 500);
+    explored("other", Verdict.FAIL, 500);
+    assertThat(refusals(demanding)).hasSize(1);
+
+    explored("aa11", Verdict.PASS, 500);
+    assertThat(refusals(demanding)).isEmpty();
+
+    explored("aa11", Verdict.FAIL, 500);
+    assertThat(refusals(POLICY)).hasSize(1);
   }
 
   @Test

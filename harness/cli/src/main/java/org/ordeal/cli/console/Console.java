@@ -9,6 +9,7 @@ import org.ordeal.campaigns.Trials;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
@@ -74,6 +75,16 @@ public final class Console implements Output {
     out.println(text);
   }
 
+  /** Prints a verdict and its reason, after an empty line. */
+  public void verdict(Verdict verdict, String reason) {
+    summary("%n%s: %s".formatted(colour.name(verdict), reason));
+  }
+
+  /** Prints a line of the result that is no JSON. */
+  public void summary(String line) {
+    (json ? err : out).println(line);
+  }
+
   /** Prints the last lines of a run, and returns its exit code. */
   public ExitCode outcome(RunOutcome outcome) {
     progress.end();
@@ -84,8 +95,7 @@ public final class Console implements Output {
           "The run was interrupted before it was complete; its results so far are kept (exit code %d)."
               .formatted(outcome.exitCode().number()));
     }
-    lines.println();
-    lines.println("%s: %s".formatted(colour.name(results.verdict()), results.reason()));
+    verdict(results.verdict(), results.reason());
     results.notes().forEach(note -> lines.println("note: " + note.sentence()));
     MessageCounts messages = results.messages();
     lines.println("acknowledged %d of %d".formatted(messages.acknowledged(), messages.attempted()));

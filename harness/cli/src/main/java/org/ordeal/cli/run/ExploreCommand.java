@@ -1,0 +1,216 @@
+package org.ordeal.cli.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.reproduce.ShellWords;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.options.MemberOptions;
+import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.Systems;
+import org.ordeal.explore.Exploration;
+import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.results.ExplorationPage;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.ExplorationSpec;
+import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.faults.disk.MetadataMode;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code ordeal explore}: thousands of power losses of one broker, from one recorded load. */
+@Command(
+    name = "explore",
+    description =
+        "Records one broker's disk, and recovers thousands of stores that a power loss could leave.",
+    footer = {"  ordeal explore --system rocketmq:5.5.1 --flush sync --time 60s"})
+public final class ExploreCommand extends Subcommand {
+
+  @Mixin private MemberOptions member;
+
+  @Option(
+      names = "--time",
+      paramLabel = "DURATION",
+      defaultValue = "60s",
+      description = "How long images are tried, after the recording. Default: ${DEFAULT-VALUE}.")
+  private Duration time;
+
+  @Option(
+      names = "--metadata",
+      paramLabel = "RULES",
+      description =
+          "What a power loss does to names and sizes: ext4, xfs, or strict (POSIX and no more)."
+              + " Default: strict for the reference broker, else ext4.")
+  private @Nullable MetadataMode metadata;
+
+  @Option(
+      names = "--require",
+      paramLabel = "PROMISE",
+      description = "Which losses fail: documented, keeps (all), none. Default: ${DEFAULT-VALUE}.")
+  private Requirement require = Requirement.DOCUMENTED;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Default: a random one, which is printed.")
+  private long seed = new SecureRandom().nextLong(1L << 48);
+
+  @Option(
+      names = "--record",
+      paramLabel = "DIR",
+      description = "Draw images from the record of this exploration, with its settings.")
+  private @Nullable Path record;
+
+  @Option(
+      names = "--image",
+      paramLabel = "DIR",
+      description =
+          "Start a broker on one kept image, and judge it. --system may name another build.")
+  private @Nullable Path image;
+
+  @Option(
+      names = "--store",
+      paramLabel = "DIR",
+      defaultValue = "store",
+      description = "Where the results go. Default: ${DEFAULT-VALUE}.")
+  private Path store;
+
+  @Option(names = "--json", description = "Print exploration.json to standard output at the end.")
+  private boolean json;
+
+  @Override
+  public Integer call() {
+    Console console = Console.of(spec, json);
+    Path earlier = image == null ? record : Exploration.origin(image);
+    ExplorationSpec request = earlier == null ? fresh() : stored(earlier);
+    console.seed(seed, Systems.traits(request.system()));
+    member.likeness().forEach(console::say);
+    return console.interruptible(
+        "The exploration was interrupted.",
+        () -> {
+          console.interruption().runBy(Thread.currentThread());
+          try {
+            Exploration exploration =
+                new Exploration(request, store, earlier == null, console.progress());
+            return ExitCode.of(
+                image == null
+                    ? explore(console, exploration)
+                    : repeat(console, exploration, image));
+          } catch (IOException | ClusterException e) {
+            throw new EnvironmentException("The exploration broke off: " + e.getMessage(), e);
+          } finally {
+            console.interruption().done(Thread.currentThread());
+          }
+        });
+  }
+
+  private boolean given(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  private ExplorationSpec fresh() {
+    Configuration group = member.configuration();
+    boolean promisesAll =
+        Systems.traits(member.tested.system).lineage() == SystemTraits.Lineage.REFERENCE;
+    MetadataMode rules =
+        metadata != null ? metadata : promisesAll ? MetadataMode.STRICT : MetadataMode.EXT4;
+    return new ExplorationSpec(member.tested.system, group, rules, require, time, seed);
+  }
+
+  private ExplorationSpec stored(Path earlier) {
+    if (record != null && image != null) {
+      throw new UsageException("--record and --image cannot be combined.");
+    }
+    for (String option : List.of("--topology", "--flush", "--like", "--metadata", "--hardened")) {
+      if (given(option)) {
+        throw new UsageException(
+            "%s cannot be changed: the record was made with its own.".formatted(option));
+      }
+    }
+    if (!Files.isRegularFile(earlier.resolve("ledger.json"))) {
+      throw new UsageException("%s is no exploration with a record.".formatted(earlier));
+    }
+    ExplorationSpec before = ExplorationResults.read(earlier).subject().spec();
+    Map<String, String> properties = new TreeMap<>(before.configuration().properties());
+    properties.putAll(member.tested.properties());
+    return new ExplorationSpec(
+            given("--system") ? member.tested.system : before.system(),
+            before.configuration(),
+            before.metadata(),
+            given("--require") ? require : before.require(),
+            time,
+            seed)
+        .with(properties);
+  }
+
+  private Verdict explore(Console console, Exploration exploration) throws IOException {
+    ExplorationResults results = exploration.run(record, member.caveats());
+    Path directory = exploration.directory();
+    Path page = directory.resolve("report.html");
+    ExplorationPage.write(page, results, group -> command(directory, group));
+    console.verdict(results.verdict(), results.reason());
+    for (FailureGroup group : results.groups()) {
+      console.summary(
+          "%n%s (images: %d): %s".formatted(group.status(), group.images(), group.sentence()));
+      console.summary("  " + group.finding().example());
+      group.story().losses().stream().limit(3).forEach(loss -> console.summary("  " + loss));
+      console.summary("  " + command(directory, group));
+    }
+    results.notes().forEach(note -> console.summary("note: " + note));
+    console.summary(
+        "distinct images %d in %d s, starts of a broker process %d"
+            .formatted(
+                results.effort().images(),
+                results.effort().millis() / 1000,
+                results.effort().byProcess()));
+    console.summary("report " + page);
+    if (json) {
+      console.result(Documents.text(results));
+    }
+    return results.verdict();
+  }
+
+  private static String command(Path directory, FailureGroup group) {
+    return "ordeal explore --image "
+        + ShellWords.quoted(directory.resolve(group.directory()).toString());
+  }
+
+  private Verdict repeat(Console console, Exploration exploration, Path kept)
+      throws IOException, ClusterException, InterruptedException {
+    Outcome outcome = exploration.repeat(kept);
+    Verdict verdict = outcome.sound() ? Verdict.PASS : Verdict.FAIL;
+    console.verdict(
+        verdict,
+        "The broker %s on this image."
+            .formatted(outcome.sound() ? "keeps its promises" : "breaks a promise"));
+    for (Outcome.Finding finding : outcome.findings()) {
+      console.summary(
+          "%s: %s. %s"
+              .formatted(
+                  finding.permitted() ? "permitted" : "broken",
+                  finding.symptom().clause(),
+                  finding.example()));
+    }
+    console.summary("logs " + exploration.directory().resolve("nodes"));
+    if (json) {
+      console.result(Documents.text(outcome));
+    }
+    return verdict;
+  }
+}

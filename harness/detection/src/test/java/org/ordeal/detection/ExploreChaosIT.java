@@ -1,0 +1,40 @@
+package org.ordeal.detection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.cli.Main;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.faults.disk.FuseSupport;
+
+class ExploreChaosIT {
+
+  @TempDir private Path store;
+
+  private void explore(int exitCode, String... options) {
+    List<String> words = new ArrayList<>(List.of("explore", "--store", store.toString()));
+    words.addAll(List.of(options));
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+    int code = Main.execute(out, out, words.toArray(String[]::new));
+    assertThat(code).as(said.toString()).isEqualTo(exitCode);
+  }
+
+  @Test
+  void shouldPassTheReferenceAndCatchAnEarlyAcknowledgement() throws Exception {
+    assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
+    explore(0, "--time", "8s", "--seed", "1");
+
+    explore(1, "--time", "5s", "--seed", "1", "--system", "mutant:ack-before-fsync");
+    Path failed = store.resolve("latest").toRealPath();
+    String image = ExplorationResults.read(failed).groups().getFirst().directory();
+    explore(1, "--image", failed.resolve(image).toString());
+  }
+}

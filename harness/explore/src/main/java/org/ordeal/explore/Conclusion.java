@@ -1,0 +1,65 @@
+package org.ordeal.explore;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.ordeal.explore.check.Symptom;
+import org.ordeal.explore.results.ExplorationResults.Effort;
+import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Verdict;
+
+/** The verdict of an exploration, and its reason as a sentence. */
+record Conclusion(Verdict verdict, String reason) {
+
+  /** Fewer images prove nothing. A broker without a fast way takes a second or more for each. */
+  static final int LEAST_IMAGES = 20;
+
+  private static final int LEAST_MESSAGES = 1000;
+
+  /**
+   * Concludes from what was tried and found.
+   *
+   * @param doubts sentences, each of which rules out a pass
+   */
+  static Conclusion of(Effort effort, List<FailureGroup> groups, List<String> doubts) {
+    if (groups.stream()
+        .anyMatch(g -> g.fails() && g.finding().symptom() == Symptom.STORED_ELSEWHERE)) {
+      return new Conclusion(
+          Verdict.UNKNOWN,
+          "The broker keeps messages outside storePathRootDir, so the images are not its store.");
+    }
+    List<FailureGroup> failed = groups.stream().filter(FailureGroup::fails).toList();
+    if (!failed.isEmpty()) {
+      String more =
+          failed.size() == 1 ? "" : " %d causes of failure in all.".formatted(failed.size());
+      return new Conclusion(Verdict.FAIL, failed.getFirst().sentence() + more);
+    }
+    List<String> open = new ArrayList<>(doubts);
+    groups.stream()
+        .filter(group -> group.standing() == Standing.PROPOSED && !group.finding().permitted())
+        .forEach(group -> open.add("No process has tried this proposal: " + group.sentence()));
+    long served =
+        effort
+            .obligations()
+            .only(c -> c.kind() == Obligations.Kind.SEND)
+            .count(Obligations.State.MET);
+    if (effort.images() < LEAST_IMAGES || served < LEAST_MESSAGES || effort.byProcess() == 0) {
+      open.add(
+          "Too little was recovered: %d images, %d starts of a process, %d messages served. Give more --time."
+              .formatted(effort.images(), effort.byProcess(), served));
+    }
+    if (!open.isEmpty()) {
+      return new Conclusion(Verdict.UNKNOWN, open.getFirst());
+    }
+    boolean lost = groups.stream().anyMatch(group -> group.finding().permitted());
+    return new Conclusion(
+        Verdict.PASS,
+        String.format(
+            Locale.ROOT,
+            "The broker kept its promises in %,d different stores that a power loss could leave%s.",
+            effort.images(),
+            lost ? "; it lost only what it may lose" : ""));
+  }
+}

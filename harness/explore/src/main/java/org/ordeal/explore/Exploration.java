@@ -1,0 +1,344 @@
+package org.ordeal.explore;
+
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
+import org.ordeal.explore.check.Inspection;
+import org.ordeal.explore.check.Ledger;
+import org.ordeal.explore.check.Load;
+import org.ordeal.explore.check.Moment;
+import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.check.Outcome.Finding;
+import org.ordeal.explore.check.Symptom;
+import org.ordeal.explore.check.Terms;
+import org.ordeal.explore.recovery.BrokerProcess;
+import org.ordeal.explore.recovery.HelperJvm;
+import org.ordeal.explore.recovery.HelperMain;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.ExplorationResults.Effort;
+import org.ordeal.explore.results.ExplorationResults.Subject;
+import org.ordeal.explore.results.ExplorationSpec;
+import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.search.Failures;
+import org.ordeal.explore.search.Image;
+import org.ordeal.explore.search.Images;
+import org.ordeal.explore.search.Recording;
+import org.ordeal.explore.search.Search;
+import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.DiskRecord;
+import org.ordeal.history.Obligations;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.GivenProperties;
+import org.ordeal.runner.run.Progress;
+
+/**
+ * One exploration, or the repetition of one of its images. For one use, by one thread; an interrupt
+ * ends it with the results so far.
+ *
+ * <pre>
+ *   store/explore/TIME/exploration.json   the results
+ *                      disk.record        every write and sync of the load
+ *                      ledger.json        its requests and acknowledgements
+ *                      images/NAME/       the smallest image of a group: store/ and crash.json
+ *                      nodes/             properties and last logs
+ * </pre>
+ */
+public final class Exploration {
+
+  private static final String RECORD = "disk.record";
+  private static final String LEDGER = "ledger.json";
+  private static final String MOMENT = "crash.json";
+
+  /** Brokers write their checkpoints and offsets 10 s after their start for the first time. */
+  private static final Duration LONGEST_LOAD = Duration.ofSeconds(11);
+
+  private final ExplorationSpec spec;
+  private final Progress progress;
+  private final SystemUnderTest system;
+  private final SystemTraits traits;
+  private final ClusterSpec cluster;
+  private final Terms terms;
+  private final Path directory;
+  private final String startedAt = Instant.now().toString();
+  private final List<String> notes = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
+  private @Nullable Search search;
+
+  /**
+   * Checks a request, obtains the system, and makes a directory in the store.
+   *
+   * @param recording whether a load will be recorded, which needs FUSE
+   * @throws UsageException if the system cannot run like this
+   * @throws EnvironmentException if this machine lacks something
+   */
+  public Exploration(ExplorationSpec spec, Path store, boolean recording, Progress progress) {
+    Configuration group = spec.configuration();
+    GivenProperties.check(
+        group.properties(), group.topology(), group.flush(), Map.of(), Duration.ZERO);
+    this.spec = spec;
+    this.progress = progress;
+    this.traits = Systems.traits(spec.system());
+    FuseSupport fuse = FuseSupport.probe();
+    if (recording && !fuse.available()) {
+      throw new EnvironmentException(
+          "An exploration records the broker on a fault disk, and none can be mounted here. "
+              + fuse.reason());
+    }
+    this.system = Systems.resolve(spec.system(), progress::say);
+    this.cluster = Member.cluster(group);
+    system
+        .refusal(cluster)
+        .ifPresent(
+            sentence -> {
+              throw new UsageException(sentence);
+            });
+    this.terms = Terms.of(group, traits, spec.require());
+    this.directory = RunDirectory.create(store, recording ? "explore" : "explore-again").path();
+    if (group.topology() != Topology.SINGLE) {
+      notes.add(
+          "One member of the %s group ran alone. The result shows what it keeps on its own, not what the others would repair."
+              .formatted(group.topology()));
+    }
+    progress.say(
+        "Settings of the broker: " + new TreeMap<>(Secrets.hidden(system.settings(cluster))));
+  }
+
+  /** Returns the directory of the results. */
+  public Path directory() {
+    return directory;
+  }
+
+  /**
+   * Explores, and writes the results.
+   *
+   * @param earlier the directory of an exploration whose record is used; null to record a load
+   * @param caveats further notes for the results
+   */
+  public ExplorationResults run(@Nullable Path earlier, List<String> caveats) throws IOException {
+    notes.addAll(caveats);
+    try (Bench bench = new Bench(system, cluster, spec.metadata(), directory)) {
+      try {
+        explore(bench, earlier);
+      } catch (InterruptedException | ClosedByInterruptException asked) {
+        doubts.addFirst("The exploration was interrupted.");
+      } catch (ClusterException e) {
+        doubts.add(String.valueOf(e.getMessage()));
+      } finally {
+        boolean _ = Thread.interrupted();
+      }
+    }
+    return conclude();
+  }
+
+  private void explore(Bench bench, @Nullable Path earlier)
+      throws IOException, ClusterException, InterruptedException {
+    progress.phase(earlier == null ? "record" : "start");
+    Path file = directory.resolve(RECORD);
+    if (earlier != null) {
+      Files.copy(earlier.resolve(RECORD), file);
+    }
+    ClusterNode broker = bench.launch(earlier == null ? file : null);
+    List<Load.Call> calls = List.of();
+    if (earlier == null) {
+      Duration length = spec.time().dividedBy(5);
+      try {
+        calls =
+            bench.load(
+                broker, length.compareTo(LONGEST_LOAD) < 0 ? length : LONGEST_LOAD, spec.seed());
+      } catch (IOException e) {
+        doubts.add("The load could not be recorded: " + e.getMessage());
+        return;
+      }
+    }
+    DiskRecord record = DiskRecord.read(file);
+    Ledger ledger =
+        earlier == null
+            ? calibrated(Bench.ledger(calls, record.events()), broker, bench)
+            : Documents.read(earlier.resolve(LEDGER), Ledger.class);
+    Documents.write(directory.resolve(LEDGER), ledger);
+    review(record, ledger);
+    if (!doubts.isEmpty()) {
+      return;
+    }
+    Recording load = new Recording(record, system.layout(), null);
+    BrokerProcess process = process(broker, ledger, bench);
+    process.kill();
+    NodeProgram program = Member.program(system, cluster, bench.scratch());
+    HelperMain.Setup setup =
+        new HelperMain.Setup(
+            traits.lineage(),
+            program.classPath().stream().map(Path::toString).toList(),
+            Member.properties(program),
+            ledger,
+            terms);
+    Path log = directory.resolve("nodes/helper.log");
+    try (HelperJvm helper =
+        new HelperJvm(setup, program.jvmFlags(), bench.scratch().resolve("helper"), log)) {
+      int lanes = setup.lanes().orElse(0);
+      boolean fast = lanes > 0 && works(helper, Images.intact(load));
+      Search.RecoveryRecorder recorder =
+          FuseSupport.probe().available()
+              ? first -> bench.recordRecovery(process, first)
+              : _ -> Optional.empty();
+      progress.phase("explore");
+      search = new Search(load, process, recorder, spec.time(), spec.seed(), progress);
+      search.run(fast ? helper : null, lanes);
+    }
+  }
+
+  private BrokerProcess process(ClusterNode broker, Ledger ledger, Bench bench) {
+    return new BrokerProcess(
+        broker, new Inspection(ledger, terms), bench.scratch().resolve("image"));
+  }
+
+  /**
+   * Inspects the broker that took the load: what it cannot do without a crash, it need not keep.
+   */
+  private Ledger calibrated(Ledger ledger, ClusterNode broker, Bench bench)
+      throws InterruptedException {
+    List<Finding> findings = process(broker, ledger, bench).inspect(Moment.END).findings();
+    for (Finding finding : findings) {
+      if (!finding.symptom().optional() || traits.lineage() == SystemTraits.Lineage.REFERENCE) {
+        doubts.add(
+            "Even without a crash, %s. %s Try 'ordeal run' and 'ordeal conformance'."
+                .formatted(finding.symptom().clause(), finding.example()));
+      }
+    }
+    Set<Symptom> lacking =
+        findings.stream()
+            .map(Finding::symptom)
+            .filter(Symptom::optional)
+            .collect(Collectors.toSet());
+    return new Ledger(ledger.entries(), lacking);
+  }
+
+  /** Adds the doubts and notes about a record. */
+  private void review(DiskRecord record, Ledger ledger) {
+    List<Ledger.Entry> acknowledged = ledger.acknowledged(Ledger.NEVER);
+    long sends =
+        acknowledged.stream().filter(e -> e.request().action() == Ledger.Action.SEND).count();
+    progress.say(
+        "%d requests acknowledged, %d events of the disk"
+            .formatted(acknowledged.size(), record.events().size()));
+    if (!record.complete()) {
+      doubts.add("The broker wrote more than a record holds.");
+    } else if (sends < Load.SENDS / 2) {
+      doubts.add("The broker acknowledged only %d of %d messages.".formatted(sends, Load.SENDS));
+    } else if (record.events().stream().noneMatch(event -> event.kind() == DiskEvent.Kind.WRITE)) {
+      doubts.add(
+          "The broker wrote nothing below storePathRootDir, so there is no store to explore.");
+    }
+    ledger.untested().stream()
+        .sorted()
+        .forEach(
+            symptom ->
+                notes.add(
+                    "Not tested, since it is so even without a crash: %s."
+                        .formatted(symptom.clause())));
+    for (Ledger.Action action : Ledger.Action.values()) {
+      if (acknowledged.stream().noneMatch(entry -> entry.request().action() == action)) {
+        notes.add("Not tested, since the broker refused every such request: %s.".formatted(action));
+      }
+    }
+  }
+
+  /**
+   * Returns whether the helper gets on with this system: it must pass a store that lost nothing.
+   */
+  private boolean works(HelperJvm helper, Image intact) throws IOException, InterruptedException {
+    List<Finding> findings = helper.recover(intact, intact.moment()).findings();
+    Optional<Finding> broken =
+        findings.stream()
+            .filter(finding -> !finding.permitted() && !finding.symptom().optional())
+            .findFirst();
+    broken.ifPresent(
+        finding -> {
+          notes.add(
+              "Every image went to a process, since in the helper JVM, with no write lost, %s. %s"
+                  .formatted(finding.symptom().clause(), finding.example()));
+          progress.say(notes.getLast());
+        });
+    return broken.isEmpty();
+  }
+
+  private ExplorationResults conclude() throws IOException {
+    Effort effort =
+        search == null ? new Effort(0, 0, 0, List.of(), Obligations.NONE) : search.effort();
+    List<FailureGroup> groups = new ArrayList<>();
+    for (Failures.Kept kept : search == null ? List.<Failures.Kept>of() : search.groups()) {
+      Path home = directory.resolve(kept.group().directory());
+      kept.image().writeTo(Files.createDirectories(home.resolve("store")));
+      Documents.write(home.resolve(MOMENT), kept.image().moment());
+      groups.add(kept.group());
+    }
+    Conclusion conclusion = Conclusion.of(effort, groups, doubts);
+    ExplorationSpec shown = spec.with(Secrets.hidden(spec.configuration().properties()));
+    ExplorationResults results =
+        new ExplorationResults(
+            conclusion.verdict(),
+            conclusion.reason(),
+            new Subject(shown, system.digest(), startedAt),
+            effort,
+            groups,
+            notes);
+    Documents.write(directory.resolve(ExplorationResults.FILE), results);
+    return results;
+  }
+
+  /**
+   * Returns the directory of the exploration that kept an image.
+   *
+   * @throws UsageException if it is no such image
+   */
+  public static Path origin(Path image) {
+    if (!Files.isRegularFile(image.resolve(MOMENT))) {
+      throw new UsageException("%s is no kept image: it has no %s.".formatted(image, MOMENT));
+    }
+    return image.resolve("../..");
+  }
+
+  /** Starts the broker's process on a copy of a kept image, and returns the outcome. */
+  public Outcome repeat(Path image) throws IOException, ClusterException, InterruptedException {
+    Ledger ledger = Documents.read(origin(image).resolve(LEDGER), Ledger.class);
+    Moment crash = Documents.read(image.resolve(MOMENT), Moment.class);
+    try (Bench bench = new Bench(system, cluster, spec.metadata(), directory)) {
+      return process(bench.launch(null), ledger, bench)
+          .recover(to -> copy(image.resolve("store"), to), crash);
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)), LinkOption.NOFOLLOW_LINKS);
+      }
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package org.ordeal.explore.check;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.ordeal.explore.check.Ledger.Request;
+
+/** Compares the bytes that a broker serves with the messages that were sent. Thread-safe. */
+final class Deliveries {
+
+  private static final int MOST_REMEMBERED = 4096;
+
+  /**
+   * One message that was served.
+   *
+   * @param name the message that it is, whole; empty if it is none
+   * @param damage how it differs from all that was sent, as a clause; empty if it is whole
+   */
+  record Delivery(String name, int queue, long offset, String damage) {}
+
+  private final Map<String, Request> sent;
+
+  /** Thousands of images serve the same bytes; decoding them would take most of the time. */
+  private final Map<ByteBuffer, Delivery> remembered = new ConcurrentHashMap<>();
+
+  Deliveries(Collection<Request> messages) {
+    sent = messages.stream().collect(Collectors.toMap(Request::name, request -> request));
+  }
+
+  /** Returns the messages in the body of an answer. */
+  List<Delivery> of(byte[] body) {
+    List<Delivery> deliveries = new ArrayList<>();
+    ByteBuffer all = ByteBuffer.wrap(body);
+    for (int at = 0; at < body.length; ) {
+      int left = body.length - at;
+      int size = left < Integer.BYTES ? 0 : all.getInt(at);
+      if (size < Integer.BYTES || size > left) {
+        deliveries.add(new Delivery("", -1, -1, "it has the length " + size));
+        break;
+      }
+      Delivery delivery = remembered.get(all.slice(at, size));
+      if (delivery == null) {
+        ByteBuffer copy = ByteBuffer.wrap(Arrays.copyOfRange(body, at, at + size));
+        delivery = decode(copy.duplicate());
+        if (remembered.size() < MOST_REMEMBERED) {
+          remembered.put(copy, delivery);
+        }
+      }
+      deliveries.add(delivery);
+      at += size;
+    }
+    return deliveries;
+  }
+
+  private Delivery decode(ByteBuffer bytes) {
+    MessageExt message = MessageDecoder.decode(bytes);
+    if (message == null) {
+      return new Delivery("", -1, -1, "Apache's client cannot decode it");
+    }
+    Map<String, String> properties = Objects.requireNonNullElse(message.getProperties(), Map.of());
+    Request request = sent.get(properties.getOrDefault("KEYS", "").split(" ", 2)[0]);
+    List<String> wrong = new ArrayList<>();
+    if (request == null) {
+      wrong.add("keys");
+    } else {
+      if (!Arrays.equals(message.getBody(), request.message().body())) {
+        wrong.add("body");
+      }
+      if (message.getFlag() != request.message().flag()) {
+        wrong.add("flag");
+      }
+      if (!properties.entrySet().containsAll(request.properties().entrySet())) {
+        wrong.add("properties");
+      }
+      if (!Ledger.TOPIC.equals(message.getTopic()) || message.getQueueId() != request.queue()) {
+        wrong.add("topic or queue");
+      }
+    }
+    boolean whole = request != null && wrong.isEmpty();
+    return new Delivery(
+        request != null && whole ? request.name() : "",
+        message.getQueueId(),
+        message.getQueueOffset(),
+        whole ? "" : "it differs from what was sent in its " + String.join(", ", wrong));
+  }
+}

@@ -1,0 +1,110 @@
+package org.ordeal.explore.check;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.ordeal.history.Obligations;
+import org.ordeal.workloads.client.WholeMessage;
+
+/**
+ * The requests of the recorded load, placed in the record of the disk. A point of the record is the
+ * number of its events that have happened. Immutable.
+ *
+ * @param entries in order of their numbers
+ * @param untested the symptoms that the broker showed without any crash: it lacks the feature
+ */
+public record Ledger(List<Entry> entries, Set<Symptom> untested) {
+
+  /** The point of an acknowledgement that never came, or of a write that was not lost. */
+  public static final int NEVER = Integer.MAX_VALUE;
+
+  /** The topic of all messages. Queues 0 and 1 have plain messages. */
+  public static final String TOPIC = "Explored";
+
+  static final String GROUP = "explorers";
+  static final int DELAYED_QUEUE = 2;
+  static final int HALF_QUEUE = 3;
+  static final int QUEUES = 4;
+
+  /** The kinds of request. */
+  public enum Action {
+    SEND(Obligations.Kind.SEND),
+    /** A message with an exact time of delivery. */
+    TIMER(Obligations.Kind.DELAYED_SEND),
+    /** A message with a delay level. */
+    DELAY(Obligations.Kind.DELAYED_SEND),
+    HALF(Obligations.Kind.HALF_MESSAGE),
+    COMMIT(Obligations.Kind.HALF_MESSAGE),
+    ROLLBACK(Obligations.Kind.HALF_MESSAGE),
+    OFFSET(Obligations.Kind.OFFSET_COMMIT),
+    TOPIC(Obligations.Kind.NAME_CHANGE);
+
+    final Obligations.Kind kind;
+
+    Action(Obligations.Kind kind) {
+      this.kind = kind;
+    }
+  }
+
+  /**
+   * One request.
+   *
+   * @param name the value of a message, or the name of a topic
+   * @param bytes length of a message's body
+   * @param number the offset that is committed; the time of a timer, in milliseconds of the epoch
+   */
+  public record Request(Action action, String name, int queue, int bytes, long number) {
+
+    /** Messages that share a key, so that few queries find them all. */
+    private static final int MESSAGES_OF_A_KEY = 16;
+
+    WholeMessage message() {
+      return new WholeMessage(name, bytes);
+    }
+
+    /** Returns the key that a plain message shares with its neighbours. */
+    String sharedKey() {
+      return "shared-" + (action == Action.SEND ? number / MESSAGES_OF_A_KEY : "none");
+    }
+
+    /** Returns the properties that a consumer must get. */
+    Map<String, String> properties() {
+      Map<String, String> properties = message().properties();
+      properties.merge("KEYS", " " + sharedKey(), String::concat);
+      return properties;
+    }
+  }
+
+  /**
+   * The answer to a send.
+   *
+   * @param offset in its queue
+   * @param position in the commit log
+   */
+  public record Receipt(long offset, long position) {
+    /** Stands for the answer to another request, or for none. */
+    public static final Receipt NONE = new Receipt(-1, -1);
+  }
+
+  /**
+   * A request and its answer.
+   *
+   * @param invoked no image up to this point knows of the request
+   * @param acknowledged every image from this point on answers for it; or {@link #NEVER}
+   * @param millis time of the answer, from the start of the load
+   */
+  public record Entry(
+      Request request, Receipt receipt, int invoked, int acknowledged, long millis) {}
+
+  public Ledger {
+    entries = List.copyOf(entries);
+    untested = Set.copyOf(untested);
+  }
+
+  /** Returns the requests that were acknowledged up to a point. */
+  public List<Entry> acknowledged(int point) {
+    return entries.stream()
+        .filter(entry -> entry.acknowledged != NEVER && entry.acknowledged <= point)
+        .toList();
+  }
+}

@@ -1,0 +1,176 @@
+package org.ordeal.explore.check;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Set;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.sysflag.MessageSysFlag;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.cluster.wire.WireFormat;
+
+/** One connection to a broker, in RocketMQ's remoting protocol. For use by one thread. */
+public final class WireBroker implements MessageAccess.Broker, AutoCloseable {
+
+  private static final int CLIENT_VERSION = 433;
+  private static final int WITH_SUBSCRIPTION = 4;
+  private static final byte[] NOTHING = {};
+
+  private final WireConnection connection;
+  private final Duration atMost;
+  private int opaque;
+
+  /**
+   * Connects to a broker.
+   *
+   * @param atMost bound of each request
+   */
+  public WireBroker(InetSocketAddress address, Duration atMost) throws IOException {
+    this.connection = new WireConnection(address, atMost);
+    this.atMost = atMost;
+  }
+
+  @Override
+  public Batch pull(int queue, long offset, String subscription)
+      throws IOException, InterruptedException {
+    Map<String, Object> fields = ofQueue(queue);
+    fields.putAll(Map.of("queueOffset", offset, "maxMsgNums", 32, "sysFlag", WITH_SUBSCRIPTION));
+    fields.putAll(Map.of("commitOffset", 0, "suspendTimeoutMillis", 0, "subVersion", 0));
+    fields.putAll(Map.of("subscription", subscription, "expressionType", "TAG"));
+    WireAnswer answer = ask(RequestCode.PULL_MESSAGE, fields, NOTHING);
+    return switch (answer.code()) {
+      case ResponseCode.PULL_NOT_FOUND,
+          ResponseCode.PULL_RETRY_IMMEDIATELY,
+          ResponseCode.PULL_OFFSET_MOVED ->
+          new Batch(NOTHING, number(answer, "nextBeginOffset"));
+      default -> new Batch(succeeded(answer).body(), number(answer, "nextBeginOffset"));
+    };
+  }
+
+  @Override
+  public byte[] query(String key) throws IOException, InterruptedException {
+    Map<String, Object> fields = new HashMap<>(Map.of("topic", Ledger.TOPIC, "key", key));
+    fields.putAll(Map.of("maxNum", 64, "beginTimestamp", 0, "endTimestamp", Long.MAX_VALUE));
+    WireAnswer answer = ask(RequestCode.QUERY_MESSAGE, fields, NOTHING);
+    return answer.code() == ResponseCode.QUERY_NOT_FOUND ? NOTHING : succeeded(answer).body();
+  }
+
+  @Override
+  public Ledger.Receipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+      throws IOException, InterruptedException {
+    int system = properties.containsKey("TRAN_MSG") ? MessageSysFlag.TRANSACTION_PREPARED_TYPE : 0;
+    Map<String, Object> fields =
+        new HashMap<>(Map.of("a", Ledger.GROUP, "b", Ledger.TOPIC, "c", "TBW102", "d", 4));
+    fields.putAll(Map.of("e", queue, "f", system, "g", System.currentTimeMillis(), "h", flag));
+    fields.putAll(Map.of("i", MessageDecoder.messageProperties2String(properties), "j", 0));
+    WireAnswer answer = succeeded(ask(RequestCode.SEND_MESSAGE_V2, fields, body));
+    String id = answer.fields().getOrDefault("msgId", "");
+    // The id ends with the position in the commit log.
+    long position =
+        id.matches("\\p{XDigit}{32,}")
+            ? HexFormat.fromHexDigitsToLong(id, id.length() - 16, id.length())
+            : -1;
+    return new Ledger.Receipt(number(answer, "queueOffset"), position);
+  }
+
+  @Override
+  public void createGroup() throws IOException, InterruptedException {
+    byte[] group = ("{\"groupName\":\"" + Ledger.GROUP + "\"}").getBytes(StandardCharsets.UTF_8);
+    succeeded(ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Map.of(), group));
+  }
+
+  @Override
+  public void createTopic(String name) throws IOException, InterruptedException {
+    Map<String, Object> fields = new HashMap<>(Map.of("topic", name, "defaultTopic", "TBW102"));
+    fields.putAll(Map.of("readQueueNums", Ledger.QUEUES, "writeQueueNums", Ledger.QUEUES));
+    fields.putAll(Map.of("perm", 6, "topicFilterType", "SINGLE_TAG", "order", false));
+    succeeded(ask(RequestCode.UPDATE_AND_CREATE_TOPIC, fields, NOTHING));
+  }
+
+  @Override
+  public Set<String> topics() throws IOException, InterruptedException {
+    Set<String> names = new HashSet<>();
+    WireAnswer answer = succeeded(ask(RequestCode.GET_ALL_TOPIC_CONFIG, Map.of(), NOTHING));
+    answer.json().path("topicConfigTable").fieldNames().forEachRemaining(names::add);
+    return names;
+  }
+
+  @Override
+  public long offset(int queue) throws IOException, InterruptedException {
+    WireAnswer answer = ask(RequestCode.QUERY_CONSUMER_OFFSET, ofQueue(queue), NOTHING);
+    return answer.code() == ResponseCode.QUERY_NOT_FOUND ? 0 : number(succeeded(answer), "offset");
+  }
+
+  void commitOffset(int queue, long offset) throws IOException, InterruptedException {
+    Map<String, Object> fields = ofQueue(queue);
+    fields.put("commitOffset", offset);
+    succeeded(ask(RequestCode.UPDATE_CONSUMER_OFFSET, fields, NOTHING));
+  }
+
+  @Override
+  public void decide(String name, Ledger.Receipt half, boolean commit)
+      throws IOException, InterruptedException {
+    int decision =
+        commit ? MessageSysFlag.TRANSACTION_COMMIT_TYPE : MessageSysFlag.TRANSACTION_ROLLBACK_TYPE;
+    Map<String, Object> fields = new HashMap<>(Map.of("producerGroup", Ledger.GROUP));
+    fields.putAll(Map.of("topic", Ledger.TOPIC, "msgId", name, "transactionId", name));
+    fields.putAll(
+        Map.of("tranStateTableOffset", half.offset(), "commitLogOffset", half.position()));
+    fields.putAll(Map.of("commitOrRollback", decision, "fromTransactionCheck", false));
+    succeeded(ask(RequestCode.END_TRANSACTION, fields, NOTHING));
+  }
+
+  private static Map<String, Object> ofQueue(int queue) {
+    return new HashMap<>(
+        Map.of("consumerGroup", Ledger.GROUP, "topic", Ledger.TOPIC, "queueId", queue));
+  }
+
+  private WireAnswer ask(int code, Map<String, Object> fields, byte[] body)
+      throws IOException, InterruptedException {
+    Map<String, String> texts = new HashMap<>();
+    fields.forEach((name, value) -> texts.put(name, value.toString()));
+    Map<String, Object> header = new HashMap<>(Map.of("code", code, "opaque", ++opaque, "flag", 0));
+    header.putAll(Map.of("language", "JAVA", "version", CLIENT_VERSION, "extFields", texts));
+    connection.send(WireFormat.frame(header, body, false));
+    WireConnection.Arrival arrival = connection.answer(opaque, atMost);
+    return arrival
+        .command()
+        .orElseThrow(
+            () ->
+                arrival.closed()
+                    ? new EOFException("It closed the connection at request %d.".formatted(code))
+                    : new SocketTimeoutException(
+                        "It did not answer request %d within %d s."
+                            .formatted(code, atMost.toSeconds())));
+  }
+
+  private static WireAnswer succeeded(WireAnswer answer) throws Refusal {
+    if (!answer.succeeded()) {
+      throw new Refusal("code %d, %s".formatted(answer.code(), answer.remark()));
+    }
+    return answer;
+  }
+
+  private static long number(WireAnswer answer, String field) throws Refusal {
+    try {
+      return Long.parseLong(answer.fields().getOrDefault(field, ""));
+    } catch (NumberFormatException absent) {
+      throw new Refusal("an answer without " + field);
+    }
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

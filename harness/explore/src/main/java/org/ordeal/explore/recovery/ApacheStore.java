@@ -1,0 +1,247 @@
+package org.ordeal.explore.recovery;
+
+import static org.ordeal.explore.recovery.Foreign.call;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.explore.check.Ledger;
+import org.ordeal.explore.check.MessageAccess;
+import org.ordeal.model.store.FileTree;
+
+/**
+ * The message store of Apache RocketMQ 4.9 to 5.5 without its broker: commit log or DLedger's log,
+ * queues, index, checkpoint and epoch file. It follows {@code BrokerController.initialize} and
+ * {@code DLedgerRoleChangeHandler}. For use by one thread.
+ */
+final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
+
+  private static final InetSocketAddress LOOPBACK =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+  private final Foreign classes;
+  private @Nullable Object opened;
+
+  ApacheStore(ClassLoader loader) {
+    classes = new Foreign(loader, "org.apache.rocketmq.");
+  }
+
+  /** Returns whether any setting puts data into RocksDB. */
+  static boolean usesRocksDb(Map<String, String> properties) {
+    return rocksDbQueues(properties)
+        || properties.entrySet().stream()
+            .anyMatch(
+                p -> p.getKey().matches("(?i).*rocksdb.*enable") && p.getValue().equals("true"));
+  }
+
+  private static boolean rocksDbQueues(Map<String, String> properties) {
+    return "defaultRocksDB".equalsIgnoreCase(properties.get("storeType"));
+  }
+
+  @Override
+  public MessageAccess open(Map<String, String> given) throws Exception {
+    Properties properties = new Properties();
+    properties.putAll(given);
+    Path root = Path.of(properties.getProperty("storePathRootDir"));
+    if (Boolean.parseBoolean(String.valueOf(properties.remove("enableControllerMode")))) {
+      // Without a controller the store runs as a fixed master, which would not read this file.
+      String epochs = root.resolve("epochFileCheckpoint").toString();
+      call(classes.create("store.ha.autoswitch.EpochFileCache", epochs), "initCacheFromFile");
+    }
+    if (!usesRocksDb(given)) {
+      // 5.4 and later open a RocksDB that they do not use, and go on if a file is in its place.
+      FileTree.delete(root.resolve("rocksdbstore"));
+      Files.createFile(root.resolve("rocksdbstore"));
+    }
+    boolean dledger = Boolean.parseBoolean(given.get("enableDLegerCommitLog"));
+    if (dledger) {
+      int port = ReferenceBroker.freeAddress().getPort();
+      properties.put("dLegerPeers", given.get("dLegerSelfId") + "-127.0.0.1:" + port);
+    }
+    Object store = construct(properties, rocksDbQueues(given));
+    opened = store;
+    if (!dledger) {
+      withoutSlaves(store);
+    }
+    if (!(Boolean) call(store, "load")) {
+      throw new IOException("DefaultMessageStore.load returns false");
+    }
+    call(store, "start");
+    if (dledger) {
+      lead(store);
+    }
+    return this;
+  }
+
+  private Object construct(Properties properties, boolean rocksDb) throws Exception {
+    Object storeConfig = classes.create("store.config.MessageStoreConfig");
+    Class<?> brokerType = classes.type("common.BrokerConfig");
+    Object brokerConfig = call(brokerType, "new");
+    for (Object config : List.of(storeConfig, brokerConfig)) {
+      call(classes.type("common.MixAll"), "properties2Object", properties, config);
+    }
+    Constructor<?> constructor =
+        classes.type(rocksDb ? "store.RocksDBMessageStore" : "store.DefaultMessageStore")
+            .getConstructors()[0];
+    Object[] arguments = {
+      storeConfig,
+      Statistics.OF_RELEASE.get(classes.type("store.stats.BrokerStatsManager")),
+      idle(classes.type("store.MessageArrivingListener")),
+      brokerConfig,
+      new ConcurrentHashMap<>() // the topics, since 5.1.1
+    };
+    // Two constructors at once break a static TreeMap of StoreStatsService.
+    synchronized (classes.loader()) {
+      return constructor.newInstance(Arrays.copyOf(arguments, constructor.getParameterCount()));
+    }
+  }
+
+  /** One manager of statistics for all stores: each has threads and timers of its own. */
+  private static final class Statistics extends ClassValue<Object> {
+    static final Statistics OF_RELEASE = new Statistics();
+
+    @Override
+    protected Object computeValue(Class<?> type) {
+      return call(type, "new", "explore", false);
+    }
+  }
+
+  private Object idle(Class<?> type) {
+    return Proxy.newProxyInstance(classes.loader(), new Class<?>[] {type}, (_, _, _) -> null);
+  }
+
+  /** Keeps the store from listening for slaves on every address of the machine. */
+  private void withoutSlaves(Object store) throws ReflectiveOperationException {
+    Field service = Foreign.field(classes.type("store.DefaultMessageStore"), "haService");
+    if (service.getType().isInterface()) {
+      service.set(store, idle(service.getType()));
+    } else {
+      Object acceptor =
+          Foreign.field(service.getType(), "acceptSocketService").get(service.get(store));
+      Foreign.field(acceptor.getClass(), "socketAddressListen").set(acceptor, LOOPBACK);
+    }
+  }
+
+  /** Waits until the only member of the group leads, and has dispatched its log. */
+  private static void lead(Object store) throws InterruptedException {
+    Object server = call(call(store, "getCommitLog"), "getdLedgerServer");
+    Object state = call(server, "getMemberState");
+    while (!(Boolean) call(state, "isLeader")) {
+      Thread.sleep(2);
+    }
+    Object log = call(server, "getdLedgerStore");
+    // The leader would do this itself, a second later.
+    call(log, "updateCommittedIndex", call(state, "currTerm"), call(log, "getLedgerEndIndex"));
+    awaitDispatch(store);
+    call(store, "recoverTopicQueueTable");
+  }
+
+  private static void awaitDispatch(Object store) throws InterruptedException {
+    for (int polls = 0; polls < 1000 && (Long) call(store, "dispatchBehindBytes") > 0; polls++) {
+      Thread.sleep(1);
+    }
+  }
+
+  @Override
+  public Batch pull(int queue, long offset, String subscription) throws Refusal {
+    Class<?> filters =
+        classes.type("remoting.protocol.filter.FilterAPI", "common.filter.FilterAPI");
+    Object data = call(filters, "buildSubscriptionData", Ledger.TOPIC, subscription);
+    Object filter = classes.create("broker.filter.ExpressionMessageFilter", data, null, null);
+    Object result = ask("getMessage", "explorers", Ledger.TOPIC, queue, offset, 32, filter);
+    return new Batch(messages(result), (Long) call(result, "getNextBeginOffset"));
+  }
+
+  @Override
+  public byte[] query(String key) throws Refusal {
+    return messages(ask("queryMessage", Ledger.TOPIC, key, 64, 0L, Long.MAX_VALUE));
+  }
+
+  private static byte[] messages(Object result) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (Object message : (List<?>) call(result, "getMessageBufferList")) {
+      byte[] bytes = new byte[((ByteBuffer) message).remaining()];
+      ((ByteBuffer) message).get(bytes);
+      out.writeBytes(bytes);
+    }
+    call(result, "release");
+    return out.toByteArray();
+  }
+
+  @Override
+  public Ledger.Receipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+      throws Refusal, InterruptedException {
+    Object message =
+        call(
+            classes.type("common.message.MessageExtBrokerInner", "store.MessageExtBrokerInner"),
+            "new");
+    CRC32 sum = new CRC32();
+    sum.update(body);
+    call(message, "setTopic", Ledger.TOPIC);
+    call(message, "setQueueId", queue);
+    call(message, "setFlag", flag);
+    call(message, "setBody", (Object) body);
+    call(message, "setBodyCRC", (int) (sum.getValue() & Integer.MAX_VALUE));
+    call(
+        classes.type("common.message.MessageAccessor"),
+        "setProperties",
+        message,
+        new HashMap<>(properties));
+    call(message, "setPropertiesString", MessageDecoder.messageProperties2String(properties));
+    call(message, "setBornHost", LOOPBACK);
+    call(message, "setStoreHost", LOOPBACK);
+    Object result = ask("putMessage", message);
+    String status = call(result, "getPutMessageStatus").toString();
+    if (!status.equals("PUT_OK")) {
+      throw new Refusal(status);
+    }
+    Object appended = call(result, "getAppendMessageResult");
+    return new Ledger.Receipt(
+        (Long) call(appended, "getLogicsOffset"), (Long) call(appended, "getWroteOffset"));
+  }
+
+  /** Calls the store. A broker would answer an exception, or null, with an error code. */
+  private Object ask(String method, Object... arguments) throws Refusal {
+    try {
+      Object result = call(Objects.requireNonNull(opened), method, arguments);
+      if (result instanceof String) {
+        throw new Refusal(method + " returns null");
+      }
+      return result;
+    } catch (IllegalStateException e) {
+      throw new Refusal(String.valueOf(e.getCause()));
+    }
+  }
+
+  @Override
+  public void close() {
+    if (opened == null) {
+      return;
+    }
+    Thread.currentThread().interrupt(); // ends the sleep of 3 s in shutdown
+    try {
+      call(opened, "shutdown");
+    } catch (IllegalStateException halfOpen) {
+      // A store that did not start has nothing more to tell.
+    } finally {
+      boolean _ = Thread.interrupted();
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package org.ordeal.explore.recovery;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.runtime.LogTail;
+import org.ordeal.cluster.runtime.Polling;
+import org.ordeal.explore.check.Inspection;
+import org.ordeal.explore.check.Moment;
+import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.check.Symptom;
+import org.ordeal.explore.check.WireBroker;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.NodeState;
+import org.ordeal.model.store.FileTree;
+
+/**
+ * Recovers a store by starting the broker of a running cluster on it. The node's store is a
+ * symbolic link, which is turned to each image. For use by one thread.
+ */
+public final class BrokerProcess implements Recoverer {
+
+  /** Time for the start, and for each answer: ample on a busy machine, since it fails an image. */
+  private static final Duration BOUND = Duration.ofSeconds(40);
+
+  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Pattern ERROR = Pattern.compile("Exception|Error|ERROR|mqbroker:");
+  private static final int LOG_LINES = 2000;
+
+  private final ClusterNode node;
+  private final Inspection inspection;
+  private final Path directory;
+
+  /**
+   * Takes over a node.
+   *
+   * @param directory where each image is written
+   */
+  public BrokerProcess(ClusterNode node, Inspection inspection, Path directory) {
+    this.node = node;
+    this.inspection = inspection;
+    this.directory = directory;
+  }
+
+  @Override
+  public Outcome recover(Store store, Moment crash) throws IOException, InterruptedException {
+    kill();
+    FileTree.delete(directory);
+    store.writeTo(Files.createDirectories(directory));
+    return recover(directory, crash, () -> {});
+  }
+
+  /** A step between the start and the inspection. */
+  public interface Started {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /** Starts the broker on a directory, inspects it, and kills it. */
+  public Outcome recover(Path store, Moment crash, Started started)
+      throws IOException, InterruptedException {
+    kill();
+    Files.deleteIfExists(node.store());
+    Files.createSymbolicLink(node.store(), store);
+    FileTree.delete(node.directory().resolve("logs"));
+    Files.deleteIfExists(node.directory().resolve(LogTail.CONSOLE));
+    try {
+      node.start();
+      if (!node.awaitServing(BOUND)) {
+        return silent("It did not open its ports within %d s.".formatted(BOUND.toSeconds()));
+      }
+      started.run();
+      return inspect(crash);
+    } catch (FaultException e) {
+      throw new IOException(e.getMessage(), e);
+    } finally {
+      kill();
+    }
+  }
+
+  /** Inspects the broker as it runs. */
+  public Outcome inspect(Moment crash) throws InterruptedException {
+    InetSocketAddress address = node.address().orElseThrow();
+    try (WireBroker broker = new WireBroker(address, BOUND)) {
+      Outcome outcome = inspection.of(broker, crash, PATIENCE);
+      return node.state() == NodeState.GONE ? silent("") : outcome;
+    } catch (IOException e) {
+      if (!(e instanceof SocketTimeoutException)) {
+        // A process that ends closes its connections first.
+        boolean _ = Polling.until(PATIENCE, () -> node.state() == NodeState.GONE);
+      }
+      return silent(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Outcome silent(String how) {
+    if (node.state() != NodeState.GONE) {
+      return Outcome.failure(Symptom.HANGS, how);
+    }
+    String _ = node.stateEvidence(); // waits for the exit code
+    List<String> lines = node.lastLogLines(LOG_LINES);
+    return Outcome.failure(
+        Symptom.DOES_NOT_START,
+        "It ends with exit code %d%s"
+            .formatted(
+                node.exitCode().orElse(-1),
+                lines.stream()
+                    .filter(line -> ERROR.matcher(line).find())
+                    .findFirst()
+                    .map(line -> ": " + line.strip())
+                    .orElse(".")));
+  }
+
+  /** Returns the directory of the node, with the logs of its last start. */
+  public Path nodeDirectory() {
+    return node.directory();
+  }
+
+  /** Kills the broker, if it runs. */
+  public void kill() throws IOException, InterruptedException {
+    try {
+      node.kill();
+    } catch (FaultException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,200 @@
+package org.ordeal.explore.recovery;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.explore.check.Moment;
+import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.check.Symptom;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
+
+/**
+ * Recovers stores in one JVM that has the system's own jars, several at a time. Its findings are
+ * proposals. The JVM is replaced when it ends, hangs or has grown too large. Thread-safe.
+ */
+public final class HelperJvm implements Recoverer, AutoCloseable {
+
+  private static final Duration BOUND = Duration.ofSeconds(30);
+  private static final long MOST_RESIDENT_KIB = 900 << 10;
+  private static final int ATTEMPTS = 3;
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String SILENT = "<configuration><root level=\"OFF\"/></configuration>";
+
+  private final Path directory;
+  private final ProcessBuilder builder;
+  private final AtomicLong numbers = new AtomicLong();
+  private final ReentrantLock lock = new ReentrantLock();
+  private @Nullable Life life;
+
+  /**
+   * Prepares the JVM; the first recovery starts it.
+   *
+   * @param flags of the broker's JVM
+   * @param directory for its files and the images
+   * @param log takes its standard error
+   */
+  public HelperJvm(HelperMain.Setup setup, List<String> flags, Path directory, Path log)
+      throws IOException {
+    this.directory = Files.createDirectories(directory);
+    Path file = directory.resolve("setup.json");
+    Documents.write(file, setup);
+    Path logging = Files.writeString(directory.resolve("logback.xml"), SILENT);
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    flags.stream().filter(flag -> !flag.startsWith("-javaagent")).forEach(command::add);
+    command.addAll(List.of("-Xmx400m", "-Xmn150m", "-XX:TieredStopAtLevel=1"));
+    command.add("-Djava.io.tmpdir=" + directory);
+    command.add("-XX:ErrorFile=" + directory.resolve("hs_err.log"));
+    command.add("-Drmq.logback.configurationFile=" + logging);
+    command.add("-Dlogback.configurationFile=" + logging);
+    command.add("-Dordeal.log.level=OFF");
+    command.add("-cp");
+    command.add(
+        NodeProgram.ownClassPath().stream()
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator)));
+    command.addAll(List.of(HelperMain.class.getName(), file.toString()));
+    builder = new ProcessBuilder(command).directory(directory.toFile());
+    builder.redirectError(log.toFile());
+  }
+
+  @Override
+  public Outcome recover(Store store, Moment crash) throws IOException, InterruptedException {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      long number = numbers.incrementAndGet();
+      Path image = Files.createDirectory(directory.resolve("image-" + number));
+      store.writeTo(image);
+      Life present = life(number % 100 == 0);
+      try {
+        return present
+            .ask(new HelperMain.Question(number, image.toString(), crash))
+            .get(BOUND.toSeconds(), TimeUnit.SECONDS);
+      } catch (TimeoutException e) {
+        present.end();
+        return Outcome.failure(Symptom.HANGS, "No result after %d s.".formatted(BOUND.toSeconds()));
+      } catch (ExecutionException ended) {
+        // Another image may have ended the JVM.
+        present.end();
+      } finally {
+        discard(image);
+      }
+    }
+    return Outcome.failure(Symptom.DOES_NOT_START, "The helper JVM ends.");
+  }
+
+  private static void discard(Path image) {
+    try {
+      FileTree.delete(image);
+    } catch (IOException | UncheckedIOException stillWritten) {
+      // A thread of the store has outlived it. The whole directory is deleted at the end.
+    }
+  }
+
+  private Life life(boolean weigh) throws IOException, InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      if (life != null && weigh && life.residentKib() > MOST_RESIDENT_KIB) {
+        life.end();
+      }
+      if (life == null || !life.process.isAlive()) {
+        life = new Life(builder.start());
+      }
+      return life;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void close() {
+    lock.lock();
+    try {
+      if (life != null) {
+        life.end();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** One process, and the questions that it has not answered. */
+  private static final class Life {
+    private final Process process;
+    private final Map<Long, CompletableFuture<Outcome>> open = new ConcurrentHashMap<>();
+    private volatile boolean ended;
+
+    Life(Process process) {
+      this.process = process;
+      Thread.ofPlatform().daemon().name("helper-answers").start(this::listen);
+    }
+
+    synchronized CompletableFuture<Outcome> ask(HelperMain.Question question) {
+      CompletableFuture<Outcome> answer = new CompletableFuture<>();
+      open.put(question.number(), answer);
+      try {
+        Writer out = process.outputWriter(StandardCharsets.UTF_8);
+        out.write(JSON.writeValueAsString(question) + "\n");
+        out.flush();
+      } catch (IOException e) {
+        answer.completeExceptionally(e);
+      }
+      if (ended) {
+        answer.completeExceptionally(new IOException("ended"));
+      }
+      return answer;
+    }
+
+    private void listen() {
+      try (BufferedReader in = process.inputReader(StandardCharsets.UTF_8)) {
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+          // The JVM itself prints warnings to standard output.
+          if (line.startsWith("{")) {
+            HelperMain.Answer answer = JSON.readValue(line, HelperMain.Answer.class);
+            CompletableFuture<Outcome> waiting = open.remove(answer.number());
+            if (waiting != null) {
+              waiting.complete(answer.outcome());
+            }
+          }
+        }
+      } catch (IOException e) {
+        // It has ended within a line.
+      }
+      ended = true;
+      open.values().forEach(answer -> answer.completeExceptionally(new IOException("ended")));
+    }
+
+    long residentKib() {
+      try {
+        String statm = Files.readString(Path.of("/proc/" + process.pid() + "/statm"));
+        return Long.parseLong(statm.split(" ", -1)[1]) * 4;
+      } catch (IOException gone) {
+        return 0;
+      }
+    }
+
+    void end() {
+      process.destroyForcibly().onExit().join();
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package org.ordeal.explore.recovery;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.ordeal.explore.check.Inspection;
+import org.ordeal.explore.check.Ledger;
+import org.ordeal.explore.check.MessageAccess;
+import org.ordeal.explore.check.Moment;
+import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.check.Symptom;
+import org.ordeal.explore.check.Terms;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
+import org.ordeal.model.store.Documents;
+
+/**
+ * The program of the {@link HelperJvm}: one question on each line of standard input, one answer on
+ * each line of standard output. The system's jars have class loaders of their own, since the
+ * harness contains another version of RocketMQ's client. It ends with its input.
+ */
+public final class HelperMain {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * All that the helper must know.
+   *
+   * @param classPath of the broker
+   * @param properties of the broker
+   */
+  public record Setup(
+      Lineage lineage,
+      List<String> classPath,
+      Map<String, String> properties,
+      Ledger ledger,
+      Terms terms) {
+
+    /** Returns the number of stores that are open at a time; empty if there is no fast way. */
+    public Optional<Integer> lanes() {
+      // A store of Apache mostly waits for its threads; RocksDB allocates 100 MiB and more.
+      return switch (lineage) {
+        case APACHE -> Optional.of(ApacheStore.usesRocksDb(properties) ? 2 : 6);
+        case REFERENCE -> Optional.of(2);
+        case OTHER, UNDECLARED -> Optional.empty();
+      };
+    }
+  }
+
+  record Question(long number, String store, Moment crash) {}
+
+  record Answer(long number, Outcome outcome) {}
+
+  /** A store that the system's classes have recovered. */
+  interface OpenStore extends AutoCloseable {
+    /** Recovers the store; any exception means that it does not start. */
+    MessageAccess open(Map<String, String> properties) throws Exception;
+
+    @Override
+    void close();
+  }
+
+  private final Setup setup;
+  private final Inspection inspection;
+  private final BlockingQueue<ClassLoader> loaders;
+
+  private HelperMain(Setup setup) throws IOException {
+    this.setup = setup;
+    this.inspection = new Inspection(setup.ledger, setup.terms);
+    int lanes = setup.lanes().orElseThrow();
+    this.loaders = new ArrayBlockingQueue<>(lanes);
+    ClassLoader shared = loader();
+    for (int lane = 0; lane < lanes; lane++) {
+      // JRaft takes one node of a name in each class loader.
+      loaders.add(setup.lineage == Lineage.REFERENCE ? loader() : shared);
+    }
+  }
+
+  /** Answers questions; the argument is the file of the {@link Setup}. */
+  public static void main(String[] args) throws IOException {
+    PrintStream answers = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+    System.setOut(System.err);
+    HelperMain helper = new HelperMain(Documents.read(Path.of(args[0]), Setup.class));
+    ExecutorService threads = Executors.newCachedThreadPool();
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      Question question = JSON.readValue(line, Question.class);
+      threads.execute(() -> answers.println(helper.answer(question)));
+    }
+    Runtime.getRuntime().halt(0);
+  }
+
+  private ClassLoader loader() throws IOException {
+    List<URL> jars = new ArrayList<>();
+    for (String jar : setup.classPath) {
+      jars.add(Path.of(jar).toUri().toURL());
+    }
+    return new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+  }
+
+  private String answer(Question question) {
+    try {
+      ClassLoader loader = loaders.take();
+      try {
+        Thread.currentThread().setContextClassLoader(loader);
+        return JSON.writeValueAsString(new Answer(question.number, outcome(question, loader)));
+      } finally {
+        loaders.add(loader);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("Nobody interrupts the helper.", e);
+    }
+  }
+
+  private Outcome outcome(Question question, ClassLoader loader) {
+    Map<String, String> properties = new HashMap<>(setup.properties);
+    properties.remove("namesrvAddr");
+    properties.put("storePathRootDir", question.store);
+    properties.put("storePathCommitLog", Path.of(question.store, "commitlog").toString());
+    properties.put("bindAddress", "127.0.0.1");
+    properties.put("brokerIP1", "127.0.0.1");
+    Symptom symptom = Symptom.DOES_NOT_START;
+    try (OpenStore store =
+        setup.lineage == Lineage.REFERENCE
+            ? new ReferenceBroker(loader)
+            : new ApacheStore(loader)) {
+      MessageAccess access = store.open(properties);
+      symptom = Symptom.HANGS;
+      // The inspection uses the client of the harness, whose logging looks for services.
+      Thread.currentThread().setContextClassLoader(HelperMain.class.getClassLoader());
+      return inspection.of(access, question.crash, PATIENCE);
+    } catch (Exception | Error e) {
+      Throwable cause = e;
+      while (cause.getCause() != null) {
+        cause = cause.getCause();
+      }
+      StackTraceElement[] trace = cause.getStackTrace();
+      return Outcome.failure(symptom, cause + (trace.length == 0 ? "" : " at " + trace[0]));
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package org.ordeal.explore.results;
+
+import java.util.List;
+import org.ordeal.explore.check.Outcome.Finding;
+
+/**
+ * Images that show one symptom for one cause, and the smallest of them.
+ *
+ * @param cause the kinds of write that the smallest image lacks; empty if a kill is enough
+ * @param images the number of images that show the symptom and lack such writes
+ * @param shrunk false if the time did not suffice to leave out every write that does not matter
+ * @param directory of the kept image, relative to the exploration
+ */
+public record FailureGroup(
+    Finding finding,
+    Standing standing,
+    List<String> cause,
+    long images,
+    boolean shrunk,
+    Story story,
+    String directory) {
+
+  /** What the broker's process says. Only a confirmed group can fail an exploration. */
+  public enum Standing {
+    CONFIRMED,
+    /** The helper JVM showed it, and no process has been started on it. */
+    PROPOSED,
+    /** The helper JVM showed it, and the process did not. */
+    NOT_CONFIRMED
+  }
+
+  /**
+   * One crash, told for people.
+   *
+   * @param moment when the power failed, as a sentence
+   * @param losses one clause for each write that is lost
+   */
+  public record Story(String moment, List<String> losses, Timeline timeline) {}
+
+  /** Returns whether a real broker broke a promise. */
+  public boolean fails() {
+    return standing == Standing.CONFIRMED && !finding.permitted();
+  }
+
+  /** Returns the symptom and its cause, as a sentence. */
+  public String sentence() {
+    if (!shrunk) {
+      return "After a power loss, %s.".formatted(finding.symptom().clause());
+    }
+    return cause.isEmpty()
+        ? "After a kill, with no write lost, %s.".formatted(finding.symptom().clause())
+        : "After a power loss that takes %s, %s."
+            .formatted(String.join(" and ", cause), finding.symptom().clause());
+  }
+
+  /** Returns its standing in a few words. */
+  public String status() {
+    return switch (standing) {
+      case CONFIRMED -> finding.permitted() ? "permitted" : "broken";
+      case PROPOSED -> "proposed, not tried by a process";
+      case NOT_CONFIRMED -> "proposed, not confirmed by a process";
+    };
+  }
+}

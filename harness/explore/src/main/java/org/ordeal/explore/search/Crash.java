@@ -1,0 +1,189 @@
+package org.ordeal.explore.search;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ordeal.explore.check.Ledger;
+import org.ordeal.explore.check.Moment;
+import org.ordeal.explore.check.Outcome.Finding;
+import org.ordeal.explore.results.FailureGroup.Story;
+import org.ordeal.explore.results.Timeline;
+import org.ordeal.explore.results.Timeline.Row;
+import org.ordeal.explore.results.Timeline.Sign;
+import org.ordeal.explore.results.Timeline.Tick;
+import org.ordeal.faults.disk.crash.CrashImage;
+import org.ordeal.faults.disk.crash.CrashPoint;
+import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.UnsyncedWrite;
+
+/** An image by the rules of the fault disk. */
+record Crash(Recording recording, CrashPoint point, CrashImage image) implements Image {
+
+  private static final int MOST_TOLD = 12;
+  private static final int MOST_DRAWN = 3;
+  private static final int EVENTS_BEFORE = 12;
+
+  @Override
+  public void writeTo(Path directory) throws IOException {
+    point.store(image).writeTo(directory);
+  }
+
+  @Override
+  public Moment moment() {
+    if (recording.first != null) {
+      // A recovery acknowledges nothing, and may lose nothing that the first crash has left.
+      return recording.first.moment();
+    }
+    int any = Ledger.NEVER;
+    int log = Ledger.NEVER;
+    for (UnsyncedWrite write : lostWrites()) {
+      any = Math.min(any, write.event());
+      // A lost name may be that of a directory above the log.
+      if (write.kind() == UnsyncedWrite.Kind.METADATA || recording.holdsMessages(write.path())) {
+        log = Math.min(log, write.event());
+      }
+    }
+    return new Moment(image.point(), any, log);
+  }
+
+  private List<UnsyncedWrite> lostWrites() {
+    return point.lost(image).stream().map(point.writes()::get).toList();
+  }
+
+  @Override
+  public List<Loss> losses() {
+    Set<Integer> lost = point.lost(image);
+    Set<Integer> named = Set.copyOf(image.lost());
+    // Of the versions of a page, the first lost one stands for all.
+    Predicate<Integer> implied =
+        write -> {
+          int needs = point.writes().get(write).needs();
+          return named.contains(needs) && point.writes().get(needs).page() >= 0;
+        };
+    return Stream.concat(
+            image.lost().stream().filter(implied.negate()).map(write -> loss(write, false)),
+            image.torn().stream().map(tear -> loss(tear.write(), true)))
+        .filter(loss -> lost.contains(loss.write()))
+        .toList();
+  }
+
+  private Loss loss(int number, boolean torn) {
+    UnsyncedWrite write = point.writes().get(number);
+    String part = write.kind() == UnsyncedWrite.Kind.PAGE ? "a page of " : "the name or size of ";
+    return new Loss(
+        number, torn, write.path(), part + Recording.words(recording.classOf(write.path())));
+  }
+
+  @Override
+  public Crash with(List<Loss> losses) {
+    List<Integer> torn = losses.stream().filter(Loss::torn).map(Loss::write).toList();
+    return new Crash(
+        recording,
+        point,
+        new CrashImage(
+            image.point(),
+            losses.stream().filter(loss -> !loss.torn()).map(Loss::write).toList(),
+            image.torn().stream().filter(tear -> torn.contains(tear.write())).toList()));
+  }
+
+  @Override
+  public Story story(Finding finding) {
+    List<String> losses = new ArrayList<>(point.describe(with(losses()).image));
+    if (losses.size() > MOST_TOLD) {
+      int more = losses.size() - MOST_TOLD;
+      losses = new ArrayList<>(losses.subList(0, MOST_TOLD));
+      losses.add("and %d more".formatted(more));
+    }
+    String moment = "The power failed after %s.".formatted(lastEvent());
+    if (recording.first != null) {
+      Story first = recording.first.story(finding);
+      moment =
+          "%s It failed again during the recovery, after %s."
+              .formatted(first.moment(), lastEvent());
+      first.losses().forEach(losses::add);
+    }
+    return new Story(
+        moment, losses, timeline(recording.first == null ? finding.acknowledged() - 1 : -1));
+  }
+
+  private String lastEvent() {
+    if (image.point() == 0) {
+      return "no event";
+    }
+    DiskEvent last = recording.events().get(image.point() - 1);
+    return "event %d, %s"
+        .formatted(
+            image.point(),
+            last.kind() == DiskEvent.Kind.MARK
+                ? "the acknowledgement of " + last.detail().toLowerCase(Locale.ROOT)
+                : last.kind().name().toLowerCase(Locale.ROOT) + " " + last.path());
+  }
+
+  /** Draws the lost pages with their neighbours, the log, and the acknowledgements. */
+  private Timeline timeline(int affected) {
+    List<UnsyncedWrite> drawn =
+        losses().stream().limit(MOST_DRAWN).map(loss -> point.writes().get(loss.write())).toList();
+    int earliest = affected >= 0 ? affected : image.point();
+    for (UnsyncedWrite write : drawn) {
+      earliest = Math.min(earliest, write.event());
+    }
+    int from = Math.max(0, earliest - EVENTS_BEFORE);
+    List<Row> rows = new ArrayList<>();
+    for (UnsyncedWrite write : drawn) {
+      if (write.page() < 0) {
+        rows.add(row(write.path(), from, -1, write.path()::equals));
+      }
+      for (long page = Math.max(0, write.page() - 1);
+          write.page() >= 0 && page <= write.page() + 1;
+          page++) {
+        rows.add(
+            row("page %d of %s".formatted(page, write.path()), from, page, write.path()::equals));
+      }
+    }
+    rows.add(row("the commit log", from, -1, recording::holdsMessages));
+    rows.removeIf(row -> row.ticks().stream().allMatch(tick -> tick.sign() == Sign.SYNCED));
+    List<Tick> acknowledgements = new ArrayList<>();
+    for (int event = from; event < image.point(); event++) {
+      if (recording.events().get(event).kind() == DiskEvent.Kind.MARK) {
+        acknowledgements.add(
+            new Tick(event, event == affected ? Sign.AFFECTED : Sign.ACKNOWLEDGED));
+      }
+    }
+    rows.add(new Row("acknowledgements", acknowledgements));
+    List<DiskEvent> shown = recording.events().subList(from, image.point());
+    long nanos = shown.isEmpty() ? 0 : shown.getLast().nanos() - shown.getFirst().nanos();
+    return new Timeline(from, image.point(), nanos / 1_000_000, rows.stream().distinct().toList());
+  }
+
+  /** Returns the events of some files, or of one page of them if that is not negative. */
+  private Row row(String label, int from, long page, Predicate<String> files) {
+    Set<Integer> lost =
+        lostWrites().stream()
+            .filter(write -> files.test(write.path()) && (page < 0 || write.page() == page))
+            .map(UnsyncedWrite::event)
+            .collect(Collectors.toSet());
+    List<Tick> ticks = new ArrayList<>();
+    for (int number = from; number < image.point(); number++) {
+      DiskEvent event = recording.events().get(number);
+      if (event.kind() == DiskEvent.Kind.MARK || !files.test(event.path())) {
+        continue;
+      }
+      boolean onPage =
+          event.kind() == DiskEvent.Kind.WRITE
+              && event.firstPage() <= page
+              && page <= event.lastPage();
+      if (event.kind() == DiskEvent.Kind.SYNC) {
+        ticks.add(new Tick(number, Sign.SYNCED));
+      } else if (page < 0 || onPage) {
+        ticks.add(new Tick(number, lost.contains(number) ? Sign.LOST : Sign.WRITTEN));
+      }
+    }
+    return new Row(label, ticks);
+  }
+}

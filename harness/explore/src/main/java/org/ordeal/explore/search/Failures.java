@@ -1,0 +1,290 @@
+package org.ordeal.explore.search;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.check.Outcome.Finding;
+import org.ordeal.explore.recovery.Recoverer;
+import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.explore.search.Image.Loss;
+import org.ordeal.explore.search.Shrinker.Shrunk;
+
+/**
+ * The failing images, grouped by symptom and cause. The helper proposes groups, and only the
+ * process confirms one. The cause is the set of kinds of write that the shrunk image lacks.
+ *
+ * <p>A known cause could hide a new one in the same image. So some images are recovered again with
+ * the writes of known causes given back. Thread-safe, but only one thread may use the process.
+ */
+public final class Failures {
+
+  /** Images that the process is given before a proposal counts as not confirmed. */
+  private static final int MOST_TRIES = 3;
+
+  private static final int MOST_GROUPS = 40;
+
+  /**
+   * Of the images of known causes, the first so many are tested for another, then one in so many.
+   */
+  private static final int RETEST = 8;
+
+  /** A group and its smallest image. */
+  public record Kept(FailureGroup group, Image image) {}
+
+  private static final class Group {
+    Shrunk smallest;
+    Standing standing;
+    final List<Image> untried = new ArrayList<>();
+    int tries;
+    long images = 1;
+    boolean awaitsShrinking;
+
+    Group(Shrunk smallest, Standing standing) {
+      this.smallest = smallest;
+      this.standing = standing;
+    }
+
+    Finding finding() {
+      return smallest.finding();
+    }
+
+    List<String> cause() {
+      return kinds(smallest.image());
+    }
+
+    FailureGroup told(String directory) {
+      FailureGroup.Story story = smallest.image().story(finding());
+      return new FailureGroup(
+          finding(), standing, cause(), images, smallest.complete(), story, directory);
+    }
+  }
+
+  private final Recoverer process;
+  private final BooleanSupplier inTime;
+  private final Consumer<String> news;
+  private final List<Group> groups = new ArrayList<>();
+  private final Set<Object> shrinking = new HashSet<>();
+
+  /**
+   * Begins without groups.
+   *
+   * @param inTime whether there is still time for shrinking
+   * @param news takes a line when a group is confirmed
+   */
+  public Failures(Recoverer process, BooleanSupplier inTime, Consumer<String> news) {
+    this.process = process;
+    this.inTime = inTime;
+    this.news = news;
+  }
+
+  private static List<String> kinds(Image image) {
+    return image.losses().stream().map(Loss::kind).distinct().sorted().toList();
+  }
+
+  /**
+   * Returns the worst broken promise and the worst permitted loss; others often follow from them.
+   */
+  private static List<Finding> worst(Outcome outcome) {
+    return Stream.of(false, true)
+        .flatMap(
+            permitted ->
+                outcome.findings().stream()
+                    .filter(finding -> finding.permitted() == permitted)
+                    .min(Comparator.comparing(Finding::symptom))
+                    .stream())
+        .toList();
+  }
+
+  /** Takes an outcome of the helper, and shrinks the image with it if the cause may be new. */
+  public void proposed(Recoverer helper, Image image, Outcome outcome)
+      throws IOException, InterruptedException {
+    for (Finding finding : worst(outcome)) {
+      List<String> known = new ArrayList<>();
+      Optional<Group> group = count(image, finding, _ -> true, known);
+      if (group.isEmpty()) {
+        shrink(helper, image, finding);
+      } else if (!finding.permitted() && !known.isEmpty() && retest(group.get())) {
+        Image healed =
+            image.with(image.losses().stream().filter(l -> !known.contains(l.kind())).toList());
+        Optional<Finding> still = helper.recover(healed, healed.moment()).like(finding);
+        if (still.isPresent()) {
+          shrink(helper, healed, still.get());
+        }
+      }
+    }
+  }
+
+  private synchronized boolean retest(Group group) {
+    return group.images < RETEST || group.images % RETEST == 0;
+  }
+
+  /** Counts an image for the first group that can explain it, and adds the causes of all. */
+  private synchronized Optional<Group> count(
+      Image image, Finding finding, Predicate<Group> eligible, List<String> causes) {
+    List<String> kinds = kinds(image);
+    List<Group> matching =
+        groups.stream()
+            .filter(group -> group.finding().resembles(finding) && eligible.test(group))
+            .filter(g -> finding.permitted() || g.awaitsShrinking || kinds.containsAll(g.cause()))
+            .toList();
+    matching.forEach(group -> causes.addAll(group.cause()));
+    Optional<Group> first = matching.stream().findFirst();
+    first.ifPresent(group -> join(group, image));
+    return first;
+  }
+
+  private static void join(Group group, Image image) {
+    group.images++;
+    if (group.standing != Standing.CONFIRMED && group.tries + group.untried.size() < MOST_TRIES) {
+      group.untried.add(image);
+    }
+  }
+
+  private void shrink(Recoverer helper, Image image, Finding finding)
+      throws IOException, InterruptedException {
+    // Many lanes meet a common failure at once; one of them shrinks it.
+    Object key = List.of(finding.symptom(), finding.permitted());
+    synchronized (this) {
+      if (!shrinking.add(key)) {
+        return;
+      }
+    }
+    Shrunk shrunk = new Shrunk(image, finding, false);
+    try {
+      shrunk = new Shrinker(helper, inTime, image, finding).shrink();
+    } finally {
+      synchronized (this) {
+        shrinking.remove(key);
+        Group group = new Group(shrunk, Standing.PROPOSED);
+        group.untried.add(shrunk.image());
+        add(group);
+      }
+    }
+  }
+
+  /** Adds a group, or merges it into that of the same symptom and cause. */
+  private synchronized void add(Group group) {
+    for (Group same : groups) {
+      if (same.finding().resembles(group.finding()) && same.cause().equals(group.cause())) {
+        same.images += group.images - 1;
+        join(same, group.smallest.image());
+        if (group.standing == Standing.CONFIRMED && same.standing != Standing.CONFIRMED) {
+          same.smallest = group.smallest;
+          same.standing = Standing.CONFIRMED;
+          same.untried.clear();
+        }
+        return;
+      }
+    }
+    if (groups.size() < MOST_GROUPS || group.standing == Standing.CONFIRMED) {
+      groups.add(group);
+    }
+  }
+
+  /** Takes an outcome of the process. Shrinking is left to {@link #work}. */
+  public synchronized void shown(Image image, Outcome outcome) {
+    for (Finding finding : worst(outcome)) {
+      if (count(image, finding, g -> g.standing == Standing.CONFIRMED, new ArrayList<>())
+          .isEmpty()) {
+        Group group =
+            new Group(new Shrunk(image, finding, image.losses().isEmpty()), Standing.CONFIRMED);
+        group.awaitsShrinking = !finding.permitted();
+        add(group);
+        announce(finding);
+      }
+    }
+  }
+
+  private void announce(Finding finding) {
+    news.accept(
+        "%s: %s. %s"
+            .formatted(
+                finding.permitted() ? "permitted" : "found",
+                finding.symptom().clause(),
+                finding.example()));
+  }
+
+  /**
+   * Does the most urgent work of the process: tries a proposal, or else shrinks what it has found.
+   *
+   * @return false if there was none
+   */
+  public boolean work() throws IOException, InterruptedException {
+    Optional<Group> proposal = first(group -> !group.untried.isEmpty() && group.tries == 0);
+    Optional<Group> large = first(group -> group.awaitsShrinking && inTime.getAsBoolean());
+    if (proposal.isEmpty() && large.isPresent()) {
+      Group group = large.get();
+      Shrunk shrunk =
+          new Shrinker(process, inTime, group.smallest.image(), group.finding()).shrink();
+      synchronized (this) {
+        groups.remove(group);
+        group.smallest = shrunk;
+        group.awaitsShrinking = false;
+        add(group);
+      }
+      return true;
+    }
+    proposal = proposal.or(() -> first(group -> !group.untried.isEmpty()));
+    if (proposal.isPresent()) {
+      confirm(proposal.get());
+    }
+    return proposal.isPresent();
+  }
+
+  private synchronized Optional<Group> first(Predicate<Group> wanted) {
+    return groups.stream().filter(wanted).min(order());
+  }
+
+  private static Comparator<Group> order() {
+    return Comparator.comparing((Group group) -> group.finding().permitted())
+        .thenComparing(group -> group.finding().symptom());
+  }
+
+  private void confirm(Group group) throws IOException, InterruptedException {
+    Image image;
+    synchronized (this) {
+      image = group.untried.removeFirst();
+      group.tries++;
+    }
+    Outcome outcome = process.recover(image, image.moment());
+    Optional<Finding> shown = outcome.like(group.finding());
+    synchronized (this) {
+      group.standing = shown.isPresent() ? Standing.CONFIRMED : Standing.NOT_CONFIRMED;
+      if (shown.isPresent()) {
+        boolean shrunk = group.tries == 1 && group.smallest.complete();
+        group.smallest = new Shrunk(image, shown.get(), shrunk);
+        group.awaitsShrinking = !shrunk && !shown.get().permitted();
+        group.untried.clear();
+        announce(shown.get());
+      }
+      List<Finding> others = new ArrayList<>(outcome.findings());
+      others.removeIf(
+          finding -> shown.isPresent() && finding.symptom().compareTo(shown.get().symptom()) >= 0);
+      shown(image, new Outcome(others, outcome.obligations()));
+    }
+  }
+
+  /** Returns the groups, the worst first, each with the name of a directory for its image. */
+  public synchronized List<Kept> groups() {
+    List<Kept> kept = new ArrayList<>();
+    for (Group group :
+        groups.stream()
+            .sorted(Comparator.comparing((Group group) -> group.standing).thenComparing(order()))
+            .toList()) {
+      String directory =
+          "images/%d-%s".formatted(kept.size() + 1, group.finding().symptom().label());
+      kept.add(new Kept(group.told(directory), group.smallest.image()));
+    }
+    return kept;
+  }
+}

@@ -1,0 +1,69 @@
+package org.ordeal.explore.search;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.disk.FileClass;
+import org.ordeal.faults.disk.StoreLayout;
+import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.DiskRecord;
+
+/** The record of a disk under the load, or under the recovery from a first crash. Immutable. */
+public final class Recording {
+
+  final DiskRecord record;
+  final @Nullable Image first;
+  private final Map<String, FileClass> classes;
+  private final boolean knowsLog;
+
+  /**
+   * Classifies the files of a record.
+   *
+   * @param first the image with which the record begins; null for the record of the load
+   */
+  public Recording(DiskRecord record, StoreLayout layout, @Nullable Image first) {
+    this.record = record;
+    this.first = first;
+    this.classes =
+        record.events().stream()
+            .map(DiskEvent::path)
+            .distinct()
+            .collect(Collectors.toMap(Function.identity(), path -> classOf(layout, path)));
+    this.knowsLog = classes.containsValue(FileClass.COMMIT_LOG);
+  }
+
+  /** A directory has the class of the files in it. */
+  private static FileClass classOf(StoreLayout layout, String path) {
+    FileClass own = layout.classOf(path);
+    return own == FileClass.OTHER && !path.isEmpty() ? layout.classOf(path + "/0") : own;
+  }
+
+  List<DiskEvent> events() {
+    return record.events();
+  }
+
+  FileClass classOf(String path) {
+    return classes.getOrDefault(path, FileClass.OTHER);
+  }
+
+  /** Returns whether a file may hold messages; in a store of unknown layout, any file may. */
+  boolean holdsMessages(String path) {
+    return !knowsLog || classOf(path) == FileClass.COMMIT_LOG;
+  }
+
+  /** Returns a class of files as a noun phrase. */
+  static String words(FileClass files) {
+    return switch (files) {
+      case COMMIT_LOG -> "the commit log";
+      case QUEUE -> "a queue";
+      case INDEX -> "an index";
+      case CHECKPOINT -> "a checkpoint";
+      case CONFIG -> "the configuration";
+      case EPOCH -> "a file of epochs or identity";
+      case TIMER -> "the timer store";
+      case OTHER -> "another file";
+    };
+  }
+}

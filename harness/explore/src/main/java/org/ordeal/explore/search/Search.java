@@ -1,0 +1,235 @@
+package org.ordeal.explore.search;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.recovery.Recoverer;
+import org.ordeal.explore.results.ExplorationResults.Effort;
+import org.ordeal.history.Obligations;
+import org.ordeal.runner.run.Progress;
+
+/**
+ * Tries images for a time: most in the lanes of the helper, and some by the process, which also
+ * confirms and has a thread of its own. For one use.
+ */
+public final class Search {
+
+  /** After the time, images are still shrunk for so long, and proposals tried for twice as long. */
+  private static final Duration OVERTIME = Duration.ofSeconds(45);
+
+  /** Beside a helper, the process rests so many times as long as it took for an image. */
+  private static final int REST = 2;
+
+  /** The process records one recovery in so many images. */
+  private static final int SECOND_CRASH_TURN = 12;
+
+  /** Records the recovery of a real broker. */
+  public interface RecoveryRecorder {
+    /** Returns the record of a start on an image; empty if the image itself fails. */
+    Optional<Recording> record(Image first) throws IOException, InterruptedException;
+  }
+
+  private interface Work {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private final Recording load;
+  private final Recoverer process;
+  private final RecoveryRecorder recorder;
+  private final Progress progress;
+  private final Duration time;
+  private final Images images;
+  private final Failures failures;
+  private final long begun = System.nanoTime();
+  private final AtomicLong starts = new AtomicLong();
+  private final AtomicLong failing = new AtomicLong();
+  private final AtomicInteger busyLanes = new AtomicInteger();
+  private final AtomicReference<@Nullable Exception> broken = new AtomicReference<>();
+  private volatile boolean stopped;
+  private Obligations obligations = Obligations.NONE;
+
+  /** Prepares the search; its time begins now. */
+  public Search(
+      Recording load,
+      Recoverer process,
+      RecoveryRecorder recorder,
+      Duration time,
+      long seed,
+      Progress progress) {
+    this.load = load;
+    this.process =
+        (store, crash) -> {
+          Outcome outcome = process.recover(store, crash);
+          starts.incrementAndGet();
+          return outcome;
+        };
+    this.recorder = recorder;
+    this.time = time;
+    this.progress = progress;
+    this.images = new Images(seed);
+    this.failures = new Failures(this.process, () -> within(time.plus(OVERTIME)), progress::say);
+    images.add(load);
+  }
+
+  private boolean within(Duration bound) {
+    return !stopped && System.nanoTime() - begun < bound.toNanos();
+  }
+
+  /**
+   * Searches until the time is over. After an interruption the results so far stay valid.
+   *
+   * @param helper the fast way; null if there is none
+   * @param lanes the number of images that the helper takes at a time
+   */
+  public void run(@Nullable Recoverer helper, int lanes) throws IOException, InterruptedException {
+    List<Work> works = new ArrayList<>();
+    works.add(() -> byProcess(helper));
+    for (int lane = 0; helper != null && lane < lanes; lane++) {
+      busyLanes.incrementAndGet();
+      works.add(() -> byHelper(helper));
+    }
+    CountDownLatch done = new CountDownLatch(works.size());
+    List<Thread> threads =
+        works.stream()
+            .map(work -> Thread.ofPlatform().name("explore").start(() -> guard(work, done)))
+            .toList();
+    try {
+      boolean told = false;
+      while (!done.await(1, TimeUnit.SECONDS)) {
+        if (within(time)) {
+          tick();
+        } else if (!told) {
+          told = true;
+          progress.say(
+              "finishing: at most %d s more to confirm and shrink"
+                  .formatted(2 * OVERTIME.toSeconds()));
+        }
+      }
+    } finally {
+      stopped = true;
+      threads.forEach(Thread::interrupt);
+      done.await();
+      progress.end();
+    }
+    switch (broken.get()) {
+      case null -> {}
+      case IOException machine -> throw machine;
+      case Exception defect -> throw new IllegalStateException("The search has failed.", defect);
+    }
+  }
+
+  private void guard(Work work, CountDownLatch done) {
+    try {
+      work.run();
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      if (!stopped) {
+        broken.set(e);
+        stopped = true;
+      }
+    } finally {
+      done.countDown();
+    }
+  }
+
+  private void tick() {
+    double seconds = (System.nanoTime() - begun) / 1e9;
+    long tried = images.distinct();
+    progress.tick(
+        seconds,
+        time.toMillis() / 1e3,
+        tried,
+        Math.max(0, tried - failing.get()),
+        tried / seconds,
+        "about %.0f images in the end; %d starts of a process"
+            .formatted(tried / seconds * time.toMillis() / 1e3, starts.get()));
+  }
+
+  private void byHelper(Recoverer helper) throws IOException, InterruptedException {
+    try {
+      while (within(time)) {
+        Optional<Images.Drawn> next = images.next();
+        if (next.isEmpty()) {
+          return;
+        }
+        Image image = next.get().image();
+        Outcome outcome = helper.recover(image, image.moment());
+        count(next.get(), outcome, false);
+        failures.proposed(helper, image, outcome);
+      }
+    } finally {
+      busyLanes.decrementAndGet();
+    }
+  }
+
+  private void byProcess(@Nullable Recoverer helper) throws IOException, InterruptedException {
+    long restUntil = begun;
+    int turn = 0;
+    while (within(time.plus(OVERTIME).plus(OVERTIME))) {
+      boolean alone = busyLanes.get() == 0;
+      long start = System.nanoTime();
+      if (failures.work()) {
+        continue;
+      }
+      if (turn == 0 || (within(time) && (alone || start - restUntil >= 0))) {
+        if (turn++ % SECOND_CRASH_TURN == 1) {
+          secondCrash(helper);
+        } else {
+          sample(helper);
+        }
+        restUntil = System.nanoTime() + REST * (System.nanoTime() - start);
+      } else if (alone) {
+        return;
+      } else {
+        Thread.sleep(50);
+      }
+    }
+  }
+
+  private void sample(@Nullable Recoverer helper) throws IOException, InterruptedException {
+    Optional<Images.Drawn> next = helper == null ? images.next() : Optional.empty();
+    Images.Drawn drawn = next.orElseGet(images::nextForProcess);
+    Outcome outcome = process.recover(drawn.image(), drawn.image().moment());
+    count(drawn, outcome, true);
+    failures.shown(drawn.image(), outcome);
+  }
+
+  private void secondCrash(@Nullable Recoverer helper) throws IOException, InterruptedException {
+    Image first = images.damaged(load);
+    for (int tries = 0; helper != null && tries < 20; tries++) {
+      if (helper.recover(first, first.moment()).findings().isEmpty()) {
+        break;
+      }
+      first = images.damaged(load);
+    }
+    recorder.record(first).ifPresent(images::add);
+    starts.incrementAndGet();
+  }
+
+  private synchronized void count(Images.Drawn drawn, Outcome outcome, boolean byProcess) {
+    images.judged(drawn, byProcess);
+    failing.addAndGet(outcome.sound() ? 0 : 1);
+    List<Obligations.Count> counts = new ArrayList<>(obligations.counts());
+    counts.addAll(outcome.obligations().counts());
+    obligations = new Obligations(counts);
+  }
+
+  /** Returns what has been tried. */
+  public synchronized Effort effort() {
+    long millis = Math.min(time.toMillis(), (System.nanoTime() - begun) / 1_000_000);
+    return new Effort(images.distinct(), starts.get(), millis, images.classes(), obligations);
+  }
+
+  /** Returns what has been found, the worst first. */
+  public List<Failures.Kept> groups() {
+    return failures.groups();
+  }
+}

@@ -1,0 +1,77 @@
+package org.ordeal.explore.search;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.ordeal.explore.check.Outcome.Finding;
+import org.ordeal.explore.recovery.Recoverer;
+import org.ordeal.explore.search.Image.Loss;
+
+/**
+ * Gives lost writes back to an image for as long as it shows its finding: all, those of one kind,
+ * then halves down to single ones, as in delta debugging (Zeller and Hildebrandt, 2002). For one
+ * use.
+ */
+final class Shrinker {
+
+  /**
+   * The smallest image that was found.
+   *
+   * @param complete whether it needs each of its losses
+   */
+  record Shrunk(Image image, Finding finding, boolean complete) {}
+
+  private final Recoverer recoverer;
+  private final BooleanSupplier inTime;
+  private Image image;
+  private Finding finding;
+  private boolean complete = true;
+
+  Shrinker(Recoverer recoverer, BooleanSupplier inTime, Image image, Finding finding) {
+    this.recoverer = recoverer;
+    this.inTime = inTime;
+    this.image = image;
+    this.finding = finding;
+  }
+
+  Shrunk shrink() throws IOException, InterruptedException {
+    giveBack(image.losses());
+    for (String kind : image.losses().stream().map(Loss::kind).distinct().toList()) {
+      givePartBack(image.losses().stream().filter(l -> l.kind().equals(kind)).toList());
+    }
+    for (int size = image.losses().size(); size > 1; ) {
+      List<Loss> losses = image.losses();
+      size = (Math.min(size, losses.size()) + 1) / 2;
+      for (int from = 0; from < losses.size(); from += size) {
+        givePartBack(losses.subList(from, Math.min(losses.size(), from + size)));
+      }
+    }
+    return new Shrunk(image, finding, complete);
+  }
+
+  /** The image without any loss was tried first. */
+  private void givePartBack(List<Loss> losses) throws IOException, InterruptedException {
+    if (!losses.containsAll(image.losses())) {
+      giveBack(losses);
+    }
+  }
+
+  private void giveBack(List<Loss> losses) throws IOException, InterruptedException {
+    List<Loss> rest = new ArrayList<>(image.losses());
+    if (!rest.removeAll(losses)) {
+      return;
+    }
+    if (!inTime.getAsBoolean()) {
+      complete = false;
+      return;
+    }
+    Image smaller = image.with(rest);
+    Optional<Finding> shown = recoverer.recover(smaller, smaller.moment()).like(finding);
+    if (shown.isPresent()) {
+      image = smaller;
+      finding = shown.get();
+    }
+  }
+}

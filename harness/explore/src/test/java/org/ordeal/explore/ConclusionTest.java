@@ -1,0 +1,99 @@
+package org.ordeal.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.explore.check.Outcome.Finding;
+import org.ordeal.explore.check.Symptom;
+import org.ordeal.explore.results.ExplorationPage;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.ExplorationResults.Effort;
+import org.ordeal.explore.results.ExplorationSpec;
+import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.explore.results.Timeline;
+import org.ordeal.faults.disk.MetadataMode;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.store.Documents;
+
+class ConclusionTest {
+
+  private static final Effort ENOUGH = effort(500, 3, 50_000);
+  private static final String HOSTILE = "<img src=x>";
+
+  private static Effort effort(long images, long byProcess, long served) {
+    Obligations met = Obligations.of(Obligations.Kind.SEND, Obligations.State.MET, served);
+    return new Effort(images, byProcess, 1000, List.of(), met);
+  }
+
+  private static FailureGroup group(Symptom symptom, boolean permitted, Standing standing) {
+    Timeline timeline = new Timeline(0, 1, 0, List.of(new Timeline.Row(HOSTILE, List.of())));
+    FailureGroup.Story story = new FailureGroup.Story(HOSTILE, List.of(HOSTILE), timeline);
+    return new FailureGroup(
+        new Finding(symptom, permitted, HOSTILE, -1), standing, List.of(), 1, true, story, "");
+  }
+
+  private static Verdict verdict(Effort effort, FailureGroup... groups) {
+    return Conclusion.of(effort, List.of(groups), List.of()).verdict();
+  }
+
+  @Test
+  void shouldFailOnlyByABrokenPromiseThatAProcessConfirmed() {
+    assertThat(verdict(ENOUGH, group(Symptom.LOST, false, Standing.CONFIRMED)))
+        .isEqualTo(Verdict.FAIL);
+    assertThat(verdict(ENOUGH, group(Symptom.LOST, true, Standing.CONFIRMED)))
+        .isEqualTo(Verdict.PASS);
+    assertThat(verdict(ENOUGH, group(Symptom.LOST, false, Standing.NOT_CONFIRMED)))
+        .isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void shouldNeverPassWithoutEvidence() {
+    assertThat(
+            List.of(
+                verdict(effort(5, 3, 50_000)),
+                verdict(effort(500, 0, 50_000)),
+                verdict(effort(500, 3, 0)),
+                verdict(ENOUGH, group(Symptom.LOST, false, Standing.PROPOSED)),
+                verdict(ENOUGH, group(Symptom.STORED_ELSEWHERE, false, Standing.CONFIRMED)),
+                Conclusion.of(ENOUGH, List.of(), List.of("Interrupted.")).verdict()))
+        .containsOnly(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldReadItsResultsBackAndEscapeThemOnThePage(@TempDir Path directory) throws Exception {
+    ExplorationSpec spec =
+        new ExplorationSpec(
+            HOSTILE,
+            Configuration.of(Topology.SINGLE, Map.of()),
+            MetadataMode.EXT4,
+            Requirement.DOCUMENTED,
+            Duration.ofSeconds(1),
+            1);
+    List<FailureGroup> groups = List.of(group(Symptom.LOST, false, Standing.CONFIRMED));
+    ExplorationResults results =
+        new ExplorationResults(
+            Verdict.FAIL,
+            HOSTILE,
+            new ExplorationResults.Subject(spec, "d", "now"),
+            ENOUGH,
+            groups,
+            List.of(HOSTILE));
+    Documents.write(directory.resolve(ExplorationResults.FILE), results);
+    assertThat(ExplorationResults.read(directory)).isEqualTo(results);
+
+    Path page = directory.resolve("report.html");
+    ExplorationPage.write(page, results, _ -> HOSTILE);
+    assertThat(Files.readString(page)).contains("&lt;img").doesNotContain("<img");
+  }
+}

@@ -1,0 +1,222 @@
+package org.ordeal.explore.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.junit.jupiter.api.Test;
+import org.ordeal.explore.check.Ledger.Action;
+import org.ordeal.explore.check.Ledger.Entry;
+import org.ordeal.explore.check.Ledger.Receipt;
+import org.ordeal.explore.check.Ledger.Request;
+import org.ordeal.explore.check.Terms.Losses;
+import org.ordeal.history.Obligations.State;
+
+class InspectionTest {
+
+  private static final Terms SYNC = new Terms(Losses.NONE, true, 15_000);
+  private static final Terms ASYNC = new Terms(Losses.UNSYNCED, true, 15_000);
+  private static final Moment KILL = new Moment(100, Ledger.NEVER, Ledger.NEVER);
+
+  private final long now = System.currentTimeMillis();
+  private final Request first = new Request(Action.SEND, "m0", 0, 50, 0);
+  private final Request second = new Request(Action.SEND, "m1", 0, 50, 1);
+  private final Request afterCrash = new Request(Action.SEND, "m2", 0, 50, 2);
+  private final Request due = new Request(Action.TIMER, "due", 2, 40, now - 5000);
+  private final Request far = new Request(Action.TIMER, "far", 2, 40, now + 86_400_000);
+  private final Request half = new Request(Action.HALF, "half", 3, 40, 0);
+  private final List<Entry> entries =
+      List.of(
+          entry(new Request(Action.TOPIC, Ledger.TOPIC, 0, 0, 0), -1, 5),
+          entry(first, 0, 10),
+          entry(second, 1, 20),
+          entry(due, 0, 30),
+          entry(far, 1, 40),
+          entry(half, 0, 50),
+          entry(new Request(Action.OFFSET, "offset-7", 1, 0, 7), -1, 60),
+          entry(afterCrash, 2, 200));
+
+  private static Entry entry(Request request, long offset, int point) {
+    return new Entry(request, new Receipt(offset, 0), point - 3, point, point * 10L);
+  }
+
+  /** A broker that has recovered everything up to point 100, until a test spoils it. */
+  private final class FakeBroker implements MessageAccess.Broker {
+    final List<List<MessageExt>> queues =
+        List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    final Set<String> topics = new HashSet<>(Set.of(Ledger.TOPIC));
+    boolean tags = true;
+    boolean index = true;
+    boolean writable = true;
+    boolean halves = true;
+    long offset = 7;
+
+    FakeBroker() {
+      List.of(first, second, due).forEach(this::store);
+    }
+
+    void store(Request r) {
+      append(r.queue(), r.message().body(), r.message().flag(), r.properties());
+    }
+
+    long append(int queue, byte[] body, int flag, Map<String, String> properties) {
+      MessageExt message = new MessageExt();
+      message.setTopic(Ledger.TOPIC);
+      message.setQueueId(queue);
+      message.setQueueOffset(queues.get(queue).size());
+      message.setBody(body);
+      message.setFlag(flag);
+      message.setBornHost(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
+      message.setStoreHost(message.getBornHost());
+      MessageAccessor.setProperties(message, properties);
+      queues.get(queue).add(message);
+      return message.getQueueOffset();
+    }
+
+    private static byte[] encoded(List<MessageExt> messages) {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      try {
+        for (MessageExt message : messages) {
+          out.writeBytes(MessageDecoder.encode(message, false));
+        }
+      } catch (Exception e) {
+        throw new AssertionError(e);
+      }
+      return out.toByteArray();
+    }
+
+    @Override
+    public Batch pull(int queue, long from, String tag) {
+      List<MessageExt> all = queues.get(queue);
+      return new Batch(
+          encoded(
+              all.stream()
+                  .skip(from)
+                  .filter(message -> tag.equals("*") || (tags && tag.equals(message.getTags())))
+                  .toList()),
+          all.size());
+    }
+
+    @Override
+    public byte[] query(String key) {
+      return encoded(index ? queues.getFirst() : List.of());
+    }
+
+    @Override
+    public Receipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+        throws Refusal {
+      if (!writable) {
+        throw new Refusal("not writable");
+      }
+      return new Receipt(append(queue, body, flag, properties), 0);
+    }
+
+    @Override
+    public void createGroup() {}
+
+    @Override
+    public void createTopic(String name) {
+      topics.add(name);
+    }
+
+    @Override
+    public Set<String> topics() {
+      return topics;
+    }
+
+    @Override
+    public long offset(int queue) {
+      return offset;
+    }
+
+    @Override
+    public void decide(String name, Receipt receipt, boolean commit) {
+      if (halves) {
+        store(half);
+      }
+    }
+  }
+
+  private Outcome inspect(
+      Terms terms, Moment crash, Set<Symptom> untested, Consumer<FakeBroker> spoil)
+      throws Exception {
+    FakeBroker broker = new FakeBroker();
+    spoil.accept(broker);
+    return new Inspection(new Ledger(entries, untested), terms).of(broker, crash, Duration.ZERO);
+  }
+
+  private void assertBroken(Symptom symptom, Consumer<FakeBroker> spoil) throws Exception {
+    assertThat(inspect(SYNC, KILL, Set.of(), spoil).findings())
+        .as(symptom.label())
+        .anyMatch(finding -> finding.symptom() == symptom && !finding.permitted());
+  }
+
+  @Test
+  void shouldEndEveryObligationOfASoundStore() throws Exception {
+    Outcome outcome = inspect(SYNC, KILL, Set.of(), _ -> {});
+    assertThat(outcome.findings()).isEmpty();
+    assertThat(outcome.obligations().count(State.MET)).isEqualTo(6);
+    assertThat(outcome.obligations().count(State.UNTESTED)).as("the far timer").isEqualTo(1);
+  }
+
+  @Test
+  void shouldCatchEachSymptom() throws Exception {
+    assertBroken(Symptom.LOST, broker -> broker.queues.getFirst().removeLast());
+    assertBroken(Symptom.SKIPPED_BY_TAG, broker -> broker.tags = false);
+    assertBroken(Symptom.NOT_FOUND_BY_KEY, broker -> broker.index = false);
+    assertBroken(Symptom.NEW_MESSAGE_FAILS, broker -> broker.writable = false);
+    assertBroken(Symptom.NOT_AS_SENT, broker -> broker.queues.getFirst().getLast().getBody()[9]++);
+    assertBroken(Symptom.NOT_AS_SENT, broker -> broker.queues.getFirst().getLast().setTags("x"));
+    assertBroken(Symptom.NOT_AS_SENT, broker -> broker.store(first));
+    assertBroken(Symptom.STORED_ELSEWHERE, broker -> broker.store(afterCrash));
+    assertBroken(Symptom.TIMER_LOST, broker -> broker.queues.get(2).clear());
+    assertBroken(Symptom.TIMER_EARLY, broker -> broker.store(far));
+    assertBroken(Symptom.HALF_LOST, broker -> broker.halves = false);
+    assertBroken(Symptom.HALF_EXPOSED, broker -> broker.store(half));
+    assertBroken(Symptom.TOPIC_LOST, broker -> broker.topics.clear());
+    assertBroken(Symptom.OFFSET_REWOUND, broker -> broker.offset = 0);
+    assertBroken(Symptom.OFFSET_INVENTED, broker -> broker.offset = 8);
+  }
+
+  @Test
+  void shouldPermitOnlyTheLossOfWhatAnImageLacks() throws Exception {
+    Consumer<FakeBroker> lose = broker -> broker.queues.getFirst().removeLast();
+    Moment lacksIt = new Moment(100, 18, 18);
+    Outcome permitted = inspect(ASYNC, lacksIt, Set.of(), lose);
+    assertThat(permitted.sound()).isTrue();
+    assertThat(permitted.obligations().count(State.WAIVED)).isEqualTo(1);
+
+    assertThat(inspect(SYNC, lacksIt, Set.of(), lose).sound()).isFalse();
+    assertThat(inspect(ASYNC, KILL, Set.of(), lose).sound()).isFalse();
+    assertThat(inspect(ASYNC, new Moment(100, 25, 25), Set.of(), lose).sound())
+        .as("a later write")
+        .isFalse();
+    assertThat(inspect(ASYNC, new Moment(100, 18, Ledger.NEVER), Set.of(), lose).sound())
+        .as("another file")
+        .isFalse();
+    assertThat(inspect(new Terms(Losses.UNSYNCED, true, 100), lacksIt, Set.of(), lose).sound())
+        .as("too old")
+        .isFalse();
+  }
+
+  @Test
+  void shouldAskForNoMoreThanIsPromised() throws Exception {
+    Terms apache = new Terms(Losses.NONE, false, 15_000);
+    assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 0).sound()).isTrue();
+    assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 8).sound()).isFalse();
+    Outcome withoutIndex =
+        inspect(SYNC, KILL, Set.of(Symptom.NOT_FOUND_BY_KEY), b -> b.index = false);
+    assertThat(withoutIndex.findings()).isEmpty();
+  }
+}

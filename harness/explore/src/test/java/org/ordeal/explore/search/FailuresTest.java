@@ -1,0 +1,120 @@
+package org.ordeal.explore.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.ordeal.explore.check.Moment;
+import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.check.Symptom;
+import org.ordeal.explore.recovery.Recoverer;
+import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.explore.results.Timeline;
+import org.ordeal.history.Obligations;
+
+class FailuresTest {
+
+  private static final int[] ALL = IntStream.range(0, 30).toArray();
+
+  /** Writes 0 to 9 are of the kind "0", 10 to 19 of the kind "1", and so on. */
+  private record FakeImage(List<Loss> losses) implements Image {
+    static Image losing(int... writes) {
+      return new FakeImage(
+          Arrays.stream(writes)
+              .mapToObj(write -> new Loss(write, false, "f", "" + write / 10))
+              .toList());
+    }
+
+    @Override
+    public Moment moment() {
+      return Moment.END;
+    }
+
+    @Override
+    public Image with(List<Loss> some) {
+      return new FakeImage(some);
+    }
+
+    @Override
+    public FailureGroup.Story story(Outcome.Finding finding) {
+      List<String> writes = losses.stream().map(loss -> "" + loss.write()).toList();
+      return new FailureGroup.Story("", writes, new Timeline(0, 0, 0, List.of()));
+    }
+
+    @Override
+    public void writeTo(Path directory) {}
+  }
+
+  private static Recoverer losesIf(Predicate<List<Integer>> lost) {
+    return (store, _) ->
+        lost.test(((Image) store).losses().stream().map(Image.Loss::write).toList())
+            ? Outcome.failure(Symptom.LOST, "")
+            : new Outcome(List.of(), Obligations.NONE);
+  }
+
+  private static List<FailureGroup> groups(Failures failures) throws Exception {
+    while (failures.work()) {
+      // until the process has nothing left to do
+    }
+    return failures.groups().stream().map(Failures.Kept::group).toList();
+  }
+
+  private static Failures propose(Recoverer helper, Recoverer process, Image... images)
+      throws Exception {
+    Failures failures = new Failures(process, () -> true, _ -> {});
+    for (Image image : images) {
+      failures.proposed(helper, image, helper.recover(image, image.moment()));
+    }
+    return failures;
+  }
+
+  @Test
+  void shouldShrinkToTheWritesThatMatterAndGroupByThem() throws Exception {
+    Recoverer broker = losesIf(lost -> lost.containsAll(List.of(3, 27)));
+    assertThat(groups(propose(broker, broker, FakeImage.losing(ALL), FakeImage.losing(3, 11, 27))))
+        .singleElement()
+        .satisfies(
+            group -> {
+              assertThat(group.fails()).isTrue();
+              assertThat(group.images()).isEqualTo(2);
+              assertThat(group.story().losses()).containsExactly("3", "27");
+            });
+  }
+
+  @Test
+  void shouldFindACauseThatAnotherOneHides() throws Exception {
+    Recoverer broker = losesIf(lost -> lost.contains(3) || lost.contains(27));
+    assertThat(groups(propose(broker, broker, FakeImage.losing(3), FakeImage.losing(ALL))))
+        .extracting(FailureGroup::cause)
+        .containsExactlyInAnyOrder(List.of("0"), List.of("2"));
+  }
+
+  @Test
+  void shouldLetOnlyTheProcessFailAnImage() throws Exception {
+    Failures failures =
+        propose(losesIf(lost -> lost.contains(3)), losesIf(_ -> false), FakeImage.losing(ALL));
+    assertThat(failures.groups().getFirst().group().standing()).isEqualTo(Standing.PROPOSED);
+    assertThat(groups(failures))
+        .extracting(FailureGroup::standing)
+        .containsExactly(Standing.NOT_CONFIRMED);
+  }
+
+  @Test
+  void shouldShrinkWhatOnlyTheProcessShowsWhileThereIsTime() throws Exception {
+    Recoverer process = losesIf(lost -> lost.contains(14));
+    for (boolean time : List.of(true, false)) {
+      Failures failures = new Failures(process, () -> time, _ -> {});
+      Image image = FakeImage.losing(ALL);
+      failures.shown(image, process.recover(image, image.moment()));
+      FailureGroup group = groups(failures).getFirst();
+      assertThat(group.fails()).isTrue();
+      assertThat(group.shrunk()).isEqualTo(time);
+      assertThat(group.story().losses()).hasSize(time ? 1 : ALL.length);
+    }
+  }
+}
