@@ -27,6 +27,11 @@ public final class DelayWorkload extends DescribedWorkload {
   }
 
   @Override
+  public boolean holdsMessages() {
+    return true;
+  }
+
+  @Override
   public ClientProgram program(ClientEnvironment environment) {
     return new DelayedProgram(
         environment,
@@ -34,7 +39,6 @@ public final class DelayWorkload extends DescribedWorkload {
           int level = random.nextInt(LEVEL_MILLIS.length) + 1;
           return (operations, process, queue) ->
               operations.sendDelayed(process, queue, level, LEVEL_MILLIS[level - 1]);
-        },
-        LEVEL_MILLIS[LEVEL_MILLIS.length - 1]);
+        });
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.workloads;
 
+import org.ordeal.workloads.client.QueueFollower;
 import java.util.random.RandomGenerator;
 import org.ordeal.checks.delivery.DelayCheck;
 import org.ordeal.workloads.client.ClientEnvironment;
@@ -11,10 +12,8 @@ import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
-/** Sends messages that are to come later, and follows the queues until the last has come. */
+/** Sends messages that are to come later. */
 final class DelayedProgram implements ClientProgram {
-
-  private static final int DEFAULT_TIMEOUT_MILLIS = 3_000;
 
   /** Draws a delay. */
   interface Delays {
@@ -29,37 +28,14 @@ final class DelayedProgram implements ClientProgram {
   private final ClientEnvironment environment;
   private final Delays delays;
 
-  /** Time to wait for the last messages, so that a missing one is noticed. */
-  private final long settleMillis;
-
-  /**
-   * Makes the program of a client node.
-   *
-   * @param longestMillis the longest delay that is drawn
-   */
-  DelayedProgram(ClientEnvironment environment, Delays delays, long longestMillis) {
+  DelayedProgram(ClientEnvironment environment, Delays delays) {
     this.environment = environment;
     this.delays = delays;
-    this.settleMillis = longestMillis + DelayCheck.LATE_BOUND.toMillis() + 2_000;
   }
 
   @Override
   public Traffic traffic(Request.Load load, RandomGenerator random) {
     return new Delayed(environment, load, random);
-  }
-
-  // Goes on following: what was sent towards the end comes after the load.
-  @Override
-  public void settle(Request.Drain drain) throws InterruptedException {
-    Operations operations =
-        new Operations(environment, MessageSizes.exactly(1), DEFAULT_TIMEOUT_MILLIS);
-    try (Readers _ =
-        Readers.ofQueues(
-            environment.recorder(),
-            drain.layout().queues(),
-            queue -> QueueFollower.of(operations, queue))) {
-      Thread.sleep(settleMillis);
-    }
   }
 
   private final class Delayed extends SendTraffic {

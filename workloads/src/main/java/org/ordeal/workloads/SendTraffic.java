@@ -1,5 +1,6 @@
 package org.ordeal.workloads;
 
+import org.ordeal.workloads.client.QueueFollower;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;

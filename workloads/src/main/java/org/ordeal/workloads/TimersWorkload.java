@@ -25,13 +25,17 @@ public final class TimersWorkload extends DescribedWorkload {
   }
 
   @Override
+  public boolean holdsMessages() {
+    return true;
+  }
+
+  @Override
   public ClientProgram program(ClientEnvironment environment) {
     return new DelayedProgram(
         environment,
         random -> {
           long delayMillis = random.nextInt(SHORTEST_MILLIS, LONGEST_MILLIS + 1);
           return (operations, process, queue) -> operations.sendTimed(process, queue, delayMillis);
-        },
-        LONGEST_MILLIS);
+        });
   }
 }

@@ -19,14 +19,6 @@ public final class TransactionsWorkload extends DescribedWorkload {
 
   private static final String GROUP = "ordeal-transactions";
 
-  /**
-   * The group whose committed offset says, in both brokers, up to where all half messages ended.
-   */
-  private static final String PROGRESS_GROUP = "CID_RMQ_SYS_TRANS";
-
-  private static final String HALF_TOPIC = "RMQ_SYS_TRANS_HALF_TOPIC";
-  private static final long SETTLE_MILLIS = 90_000;
-
   public TransactionsWorkload() {
     super(
         "transactions",
@@ -46,24 +38,13 @@ public final class TransactionsWorkload extends DescribedWorkload {
   }
 
   @Override
-  public ClientProgram program(ClientEnvironment environment) {
-    return new ClientProgram() {
-      @Override
-      public Traffic traffic(Request.Load load, RandomGenerator random) throws MQClientException {
-        return new Transactions(environment, load, random);
-      }
+  public boolean holdsMessages() {
+    return true;
+  }
 
-      @Override
-      public void settle(Request.Drain drain) throws InterruptedException {
-        GroupCatchUp.await(
-            environment,
-            PROGRESS_GROUP,
-            drain.layout().groups().stream()
-                .map(group -> new Layout.Queue(HALF_TOPIC, group, 0))
-                .toList(),
-            SETTLE_MILLIS);
-      }
-    };
+  @Override
+  public ClientProgram program(ClientEnvironment environment) {
+    return (load, random) -> new Transactions(environment, load, random);
   }
 
   private static final class Transactions extends SendTraffic {

@@ -50,6 +50,14 @@ public interface Workload {
   }
 
   /**
+   * Returns whether brokers hold its messages back, as delayed and transactional ones. A run then
+   * waits for them before it reads the queues.
+   */
+  default boolean holdsMessages() {
+    return false;
+  }
+
+  /**
    * Makes the part that runs in a client node.
    *
    * @param environment what a program may use: connections to the system, recorder, settings

@@ -1,5 +1,8 @@
 package org.ordeal.workloads.client;
 
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.recorder.RecordedProcess;
+import org.ordeal.checks.delivery.DeliveryOperations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +32,7 @@ public final class ClientNode implements AutoCloseable {
     ClientProgram program(String workload, ClientEnvironment environment);
   }
 
+  private static final long POLL_MILLIS = 3_000;
   private static final int WARM_UP_SEGMENT_BYTES = 4 << 20;
 
   private final ClientConfig config;
@@ -45,6 +49,7 @@ public final class ClientNode implements AutoCloseable {
 
   /** The recorder of a warm-up that is under way. */
   private @Nullable Recorder warmUp;
+  private @Nullable Readers following;
 
   private ClientNode(
       ClientConfig config, Programs programs, ClusterAccess access, Recorder recorder)
@@ -125,7 +130,9 @@ public final class ClientNode implements AutoCloseable {
         }
         case Request.Review review ->
             new Drainer(wire, recorder, topics, marks.next(review.old())).drain(review.drain());
+        case Request.Follow follow -> follow(follow.layout());
         case Request.Drain drain -> {
+          endFollowing();
           program(drain.workload()).settle(drain);
           yield new Drainer(wire, recorder, topics).drain(drain);
         }
@@ -141,6 +148,23 @@ public final class ClientNode implements AutoCloseable {
       throw e;
     } catch (Exception e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private synchronized Reply follow(Layout layout) {
+    ClientEnvironment environment = new ClientEnvironment(config, recorder, sender, wire, leaders);
+    Operations operations = new Operations(environment, MessageSizes.exactly(1), POLL_MILLIS);
+    following = Readers.ofQueues(recorder, layout.queues(), queue -> QueueFollower.of(operations, queue));
+    return new Reply.Done();
+  }
+
+  private synchronized void endFollowing() {
+    if (following != null) {
+      following.close();
+      following = null;
+      RecordedProcess process = recorder.newProcess();
+      process.invoke(DeliveryOperations.SETTLE, null, null, null);
+      process.ok(null, null);
     }
   }
 

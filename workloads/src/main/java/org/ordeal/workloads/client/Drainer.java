@@ -48,6 +48,7 @@ final class Drainer {
   private final BrokerWire wire;
   private final Recorder recorder;
   private final TopicSetup topics;
+  private final Map<List<?>, QueueReader.Source> sources = new ConcurrentHashMap<>();
 
   private final @Nullable ReviewMarks marks;
   private final String readName;
@@ -183,11 +184,17 @@ final class Drainer {
     long max = Math.max(0, wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
     // A node that has no consume queue file yet names a first offset of -1 or 0.
     long min = Math.max(0, wire.minOffset(node.address(), queue, REQUEST_MILLIS));
-    QueueReader reader =
-        new QueueReader(
-            (offset, messages) ->
-                wire.pull(node.address(), queue, offset, messages, REQUEST_MILLIS));
-    return new EndWatch.Ends(min, max, reader.servedEnd(min, max));
+    try {
+      return new EndWatch.Ends(min, max, new QueueReader(source(node, queue)).servedEnd(min, max));
+    } catch (RemotingException | MQBrokerException ofThisQueue) {
+      return new EndWatch.Ends(min, max, max); // its own drain will fail, and no other
+    }
+  }
+
+  private QueueReader.Source source(ServingNode node, Layout.Queue queue) {
+    return sources.computeIfAbsent(
+        List.of(node, queue),
+        _ -> new DeadOffsets((at, most) -> wire.pull(node.address(), queue, at, most, REQUEST_MILLIS)));
   }
 
   private Reply.NodeDrain drainNode(
@@ -243,8 +250,7 @@ final class Drainer {
     QueueReader reader =
         new QueueReader(
             (at, most) ->
-                retrying(
-                    deadline, () -> wire.pull(node.address(), queue, at, most, REQUEST_MILLIS)));
+                retrying(deadline, () -> source(node, queue).pull(at, most)));
     TagReader byTag =
         new TagReader(
             (tag, at, most) ->

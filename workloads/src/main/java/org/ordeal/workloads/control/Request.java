@@ -17,6 +17,7 @@ import java.util.Map;
   @JsonSubTypes.Type(value = Request.Stop.class, name = "stop"),
   @JsonSubTypes.Type(value = Request.Hold.class, name = "hold"),
   @JsonSubTypes.Type(value = Request.Review.class, name = "review"),
+  @JsonSubTypes.Type(value = Request.Follow.class, name = "follow"),
   @JsonSubTypes.Type(value = Request.Drain.class, name = "drain"),
   @JsonSubTypes.Type(value = Request.Shutdown.class, name = "shutdown")
 })
@@ -134,6 +135,12 @@ public sealed interface Request {
    * @param old whether to read the older messages again, too
    */
   record Review(Drain drain, boolean old) implements Request {}
+
+  /**
+   * Poll every queue from its beginning until the next {@link Drain}, which records that the
+   * clients have waited ({@code settle}). Answered by {@link Reply.Done}.
+   */
+  record Follow(Layout layout) implements Request {}
 
   /** Close everything and exit with code 0. Answered by {@link Reply.Done} just before. */
   record Shutdown() implements Request {}

@@ -143,14 +143,13 @@ public final class ConsumptionCheck extends DescribedCheck {
       } else if (operation.f().equals(LogOperations.COMMITTED)) {
         answers++;
         long offset = operation.value() == null ? 0 : whole(operation.value(), operation);
-        offsets.answered(invoked.key, offset, invoked.position, position);
+        offsets.answered(invoked.key, offset, invoked.position, position, operation.node());
       } else if (operation.f().equals(LogOperations.COMMIT)) {
         offsets.acknowledged(
             invoked.key,
             whole(invoked.asked, operation),
             invoked.position,
-            position,
-            operation.index());
+            position, operation);
       }
     }
   }

@@ -1,5 +1,7 @@
 package org.ordeal.checks.log;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +34,16 @@ final class GroupOffsets {
   private static final Ending NOT_STORED_YET =
       Ending.of(State.WAIVED, "a fault came before the offset had stood for 10 s");
 
-  private record Commit(long offset, int invokedAt, int position, long index, long nanos) {}
+  private record Commit(long offset, int invokedAt, int position, Operation answer) {
+
+    long nanos() {
+      return answer.time();
+    }
+
+    long index() {
+      return answer.index();
+    }
+  }
 
   private static final class Committed {
     final Set<Long> tried = new HashSet<>();
@@ -137,7 +148,7 @@ final class GroupOffsets {
   /** Counts as written what has stood long enough since the last disturbance. */
   private void store(Committed committed) {
     for (int i = committed.stored; inForce.isEmpty() && i < committed.standing.size(); i++) {
-      long nanos = committed.standing.get(i).nanos;
+      long nanos = committed.standing.get(i).nanos();
       if (nanos >= disturbedNanos && nowNanos - nanos >= STORED_AFTER.toNanos()) {
         committed.stored = i + 1;
       }
@@ -153,13 +164,13 @@ final class GroupOffsets {
     queue(key).unanswered.add(offset);
   }
 
-  void acknowledged(String key, long offset, int invokedAt, int position, long index) {
+  void acknowledged(String key, long offset, int invokedAt, int position, Operation answer) {
     Committed committed = queue(key);
     committed.unanswered.remove(offset);
     committed
         .beyond(offset, position)
         .forEach(later -> end(later, Ending.of(State.EXPIRED, "the group itself went back")));
-    committed.standing.add(new Commit(offset, invokedAt, position, index, nowNanos));
+    committed.standing.add(new Commit(offset, invokedAt, position, answer));
     committed.presentAt = position;
   }
 
@@ -169,7 +180,7 @@ final class GroupOffsets {
    * @param offset 0 where the broker knows none
    * @param invokedAt position of the question, which names the commits that count
    */
-  void answered(String key, long offset, int invokedAt, int position) {
+  void answered(String key, long offset, int invokedAt, int position, @Nullable String node) {
     Committed committed = queue(key);
     if (offset != 0 && !committed.tried.contains(offset)) {
       findings.add(
@@ -196,7 +207,11 @@ final class GroupOffsets {
     } else if (committed.unanswered.contains(offset)) {
       undone.forEach(commit -> end(commit, Ending.of(State.EXPIRED, "an older commit came late")));
     } else {
-      wentBack(key, offset, undone, committed.stored < stored, invokedAt, position);
+      // A broker that no fault has touched since it took a commit still has it in memory.
+      Commit last = undone.get(undone.size() - 1);
+      boolean remembered =
+          inForce.isEmpty() && disturbedNanos < last.nanos() && Objects.equals(node, last.answer.node());
+      wentBack(key, offset, undone, remembered || committed.stored < stored, invokedAt, position);
     }
   }
 
@@ -234,6 +249,6 @@ final class GroupOffsets {
   }
 
   private void end(Commit commit, Ending ending) {
-    findings.endings.end(commit.index, ending);
+    findings.endings.end(commit.index(), ending);
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.runner.load;
 
+import org.ordeal.workloads.Workloads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -212,6 +213,10 @@ public final class ClientFleet implements Fleet {
   public Reply.Drained drain(
       String workload, Layout layout, List<ServingNode> nodes, Duration bound)
       throws IOException, InterruptedException {
+    if (Workloads.named(workload).holdsMessages()) {
+      any().ask(new Request.Follow(layout), Reply.Done.class, ANSWER);
+      HeldMessages.await(directories());
+    }
     // Node after node, each within the bound.
     return any()
         .ask(

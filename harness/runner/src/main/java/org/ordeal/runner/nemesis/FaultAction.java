@@ -1,5 +1,14 @@
 package org.ordeal.runner.nemesis;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.Collection;
+import java.util.concurrent.ConcurrentHashMap;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.NodeKind;
+import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.disk.DiskControl;
+import org.ordeal.faults.disk.DiskException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,6 +61,11 @@ public final class FaultAction {
   /** True where the system failed under it before the injection was complete. */
   volatile boolean brokeSystem;
 
+  private final Map<Trait, Map<String, Long>> before = new ConcurrentHashMap<>();
+
+  /** A declared effect that processes or disks contradict. */
+  private volatile @Nullable String unshown;
+
   public FaultAction(int number, Schedule.Entry entry, long seed) {
     this.number = number;
     this.entry = entry;
@@ -62,6 +76,48 @@ public final class FaultAction {
   public void begin(long nanos) {
     begunNanos = nanos;
     stage = Stage.BEGINNING;
+  }
+
+  /** Notes the processes and disks as they are before the injection. */
+  void witness(FaultEnvironment environment) {
+    for (Trait claim : List.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED)) {
+      if (entry.traits().has(claim)) {
+        before.put(claim, lives(environment, claim));
+      }
+    }
+  }
+
+  /** Returns by node the id of its process, or how often its disk has lost power, where known. */
+  private static Map<String, Long> lives(FaultEnvironment environment, Trait claim) {
+    Map<String, Long> lives = new HashMap<>();
+    for (TargetNode node : environment.targets()) {
+      Optional<DiskControl> disks = environment.disks();
+      try {
+        if (claim == Trait.ENDS_PROCESS) {
+          node.pid().ifPresent(pid -> lives.put(node.name(), pid));
+        } else if (disks.isPresent() && node.member().kind() == NodeKind.BROKER) {
+          lives.put(node.name(), disks.get().statistics(node.name()).epoch());
+        } else if (node.pid().isPresent()) {
+          lives.put(node.name(), 0L); // without a fault disk, nothing drops its data
+        }
+      } catch (DiskException gone) {
+        lives.remove(node.name());
+      }
+    }
+    return lives;
+  }
+
+  /** Compares what the fault declares with the processes and disks of the nodes that it hit. */
+  private void verify(FaultEnvironment environment) {
+    before.forEach(
+        (claim, then) -> {
+          Map<String, Long> now = lives(environment, claim);
+          Collection<String> hit = nodes().isEmpty() ? then.keySet() : nodes();
+          if (!hit.isEmpty()
+              && hit.stream().allMatch(node -> then.containsKey(node) && then.get(node).equals(now.get(node)))) {
+            unshown = "It declares %s, and its nodes show nothing of that.".formatted(claim.label());
+          }
+        });
   }
 
   /** Records that the fault is in force. */
@@ -89,6 +145,7 @@ public final class FaultAction {
     try {
       Objects.requireNonNull(injection).heal();
       endNanos = environment.nanos();
+      verify(environment);
       trouble = null;
       stage = Stage.HEALED;
     } catch (FaultException | RuntimeException failed) {
@@ -184,6 +241,10 @@ public final class FaultAction {
     if (present != null && what != null && !present.healed()) {
       evidence.add(new Evidence(healBegunNanos, String.join(" ", present.nodes()), what));
     }
+    String contradicted = unshown;
+    if (contradicted != null) {
+      evidence.add(new Evidence(healBegunNanos, String.join(" ", nodes()), contradicted));
+    }
     return new FaultRecord(
         entry.fault(),
         entry.traits(),
@@ -192,7 +253,7 @@ public final class FaultAction {
         present == null ? entry.attributes() : present.attributes(),
         startNanos().orElse(begunNanos),
         endNanos,
-        present != null && present.took(),
+        present != null && present.took() && contradicted == null,
         evidence);
   }
 }

@@ -321,6 +321,7 @@ public final class Nemesis {
               hitByOthers);
       // Asked now: a restart or a transfer returns only when another node leads.
       Set<String> leaders = binding.leaders();
+      action.witness(environment);
       Injection injection = fault.inject(environment, order);
       action.injected(injection);
       action.roles = binding.roles(entry, injection.nodes(), leaders);

@@ -93,11 +93,13 @@ public final class Service {
   /** By node and queue: the end of the last drain. */
   private final Map<String, Map<String, Operation>> drains = new TreeMap<>();
 
+  /** By name: the operations that succeeded after the last fault. */
+  private final Map<String, Long> after = new HashMap<>();
+
   private final List<Anomaly> broken = new ArrayList<>();
   private final Set<String> stayedDown = new HashSet<>();
   private boolean restarting;
   private boolean received;
-  private long acknowledgedAfter;
   private @Nullable String truncated;
 
   private Service(List<FaultRecord> faults) {
@@ -142,8 +144,8 @@ public final class Service {
         sent(calm, operation);
       }
     }
-    if (ok && (LogOperations.writes(f) || f.equals("cas")) && operation.time() > lastHealNanos) {
-      acknowledgedAfter++;
+    if (ok && operation.time() > lastHealNanos) {
+      after.merge(LogOperations.writes(f) || f.equals("cas") ? LogOperations.SEND : f, 1L, Long::sum);
     }
   }
 
@@ -302,8 +304,8 @@ public final class Service {
       String why = "The history has no drain of %s.".formatted(String.join(", ", unread));
       doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, why));
     }
-    if (!faults.isEmpty() && ordered.isEmpty()) {
-      lacks.accept("The history has none of the run's faults.");
+    if (!faults.isEmpty() && (ordered.isEmpty() || roles.groups.isEmpty())) {
+      doubts.add(new Doubt(Doubt.Kind.HARNESS, "The history has no faults, or no roles."));
     }
     if (truncated != null) {
       lacks.accept("The history was cut short: %s.".formatted(truncated));
@@ -331,6 +333,10 @@ public final class Service {
                 .formatted(sends.succeeded, sends.begun));
       }
     }
+    if (attempts(LogOperations.READ).succeeded >= ATTEMPTS && !after.containsKey(LogOperations.READ)) {
+      reasons.add("No read succeeded after the faults.");
+    }
+    long acknowledgedAfter = after.getOrDefault(LogOperations.SEND, 0L);
     if (!faults.isEmpty() && acknowledgedAfter < floor) {
       reasons.add(
           "Only %d sends were acknowledged after the faults, fewer than the floor of %d."

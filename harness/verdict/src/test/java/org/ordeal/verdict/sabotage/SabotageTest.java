@@ -108,13 +108,6 @@ class SabotageTest {
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
       names = {
-        // Open defects: the judge passes these.
-        "NO_READS_AFTER_THE_FAULT",
-        "NO_OPERATIONS_OF_A_KIND",
-        "NO_NEMESIS_LINES",
-        "NO_FAULT_LINES",
-        "NO_ROLES",
-        "RETURN_AN_OLDER_VALUE",
         // No run of the workload orderly is stored yet.
         "GRANT_A_HELD_LOCK",
         "NEVER_CONSUME",

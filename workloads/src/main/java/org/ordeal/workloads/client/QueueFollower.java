@@ -1,8 +1,6 @@
-package org.ordeal.workloads;
+package org.ordeal.workloads.client;
 
 import java.util.concurrent.atomic.AtomicLong;
-import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 

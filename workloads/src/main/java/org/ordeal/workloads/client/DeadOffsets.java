@@ -1,0 +1,52 @@
+package org.ordeal.workloads.client;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+
+/**
+ * Pulls from one queue of one node, and takes an offset that never answers for one without a
+ * message. The drain then steps over it, and the checks report the gap with queue and offset.
+ *
+ * <p>An offset is dead if two pulls of it alone fail, and after each the node answers a pull beyond
+ * the end of the same queue. A queue with more than a few is not readable. Thread-safe.
+ */
+final class DeadOffsets implements QueueReader.Source {
+
+  private static final int MOST = 3;
+  private static final int TRIES = 2;
+  private static final long BEYOND_ANY_END = 1L << 40;
+
+  private final QueueReader.Source node;
+  private final Set<Long> dead = ConcurrentHashMap.newKeySet();
+
+  /** Offsets in front of this one are pulled one by one, since a batch of them has failed. */
+  private volatile long singlyUntil;
+
+  DeadOffsets(QueueReader.Source node) {
+    this.node = node;
+  }
+
+  @Override
+  public BrokerWire.Pulled pull(long offset, int messages)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    for (int failures = 0; !dead.contains(offset); ) {
+      int asked = offset < singlyUntil ? 1 : messages;
+      try {
+        return node.pull(offset, asked);
+      } catch (RemotingException | MQBrokerException failed) {
+        node.pull(BEYOND_ANY_END, 1);
+        if (dead.size() >= MOST) {
+          throw failed;
+        } else if (asked > 1) {
+          singlyUntil = offset + asked;
+        } else if (++failures == TRIES) {
+          dead.add(offset);
+        }
+      }
+    }
+    return new BrokerWire.Pulled(0, offset + 1, 0, 0, List.of(), null);
+  }
+}
