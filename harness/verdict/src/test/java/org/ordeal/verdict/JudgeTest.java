@@ -37,6 +37,11 @@ class JudgeTest {
     "async-everything-lost, FAIL, unreadable",
     "copy-lost-concurrent, FAIL, inconsistent-offset",
     "copy-lost-concurrent-quiet, FAIL, inconsistent-offset",
+    "keeps-only-first-commit, FAIL, group-offset-regression",
+    "never-asks, FAIL, never-asked",
+    "refuses-after-20, FAIL, not-serving",
+    "one-queue-of-four, UNKNOWN, No follower served every queue",
+    "master-never-down, UNKNOWN, No follower served every queue",
     "tx-cut, UNKNOWN, cut short"
   })
   void shouldReachTheVerdictThatTheHistoryDeserves(String name, Verdict verdict, String why)
@@ -65,6 +70,13 @@ class JudgeTest {
     assertThat(judge(run, CheckBudget.standard()).reason()).contains("m3", "consumer of its tag");
     assertThat(Judge.of(new RunDirectory(run)).judgeOrRefuse(CheckBudget.standard()).verdict())
         .isEqualTo(Verdict.FAIL);
+  }
+
+  @Test
+  void shouldCountSecondCopiesOfCommittedMessages() throws IOException {
+    Results results = judge(copy("every-commit-twice"), CheckBudget.standard());
+    assertThat(results.messages().duplicated()).isGreaterThan(50);
+    assertThat(results.obligations().opened()).isEqualTo(results.messages().acknowledged());
   }
 
   @Test

@@ -29,6 +29,11 @@ final class DeadOffsets implements QueueReader.Source {
     this.node = node;
   }
 
+  /** Returns whether an offset was found dead: a pull by tag would hang there too. */
+  boolean any() {
+    return !dead.isEmpty();
+  }
+
   @Override
   public BrokerWire.Pulled pull(long offset, int messages)
       throws RemotingException, MQBrokerException, InterruptedException {

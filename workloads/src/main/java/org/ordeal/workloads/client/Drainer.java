@@ -48,7 +48,7 @@ final class Drainer {
   private final BrokerWire wire;
   private final Recorder recorder;
   private final TopicSetup topics;
-  private final Map<List<?>, QueueReader.Source> sources = new ConcurrentHashMap<>();
+  private final Map<List<?>, DeadOffsets> sources = new ConcurrentHashMap<>();
 
   private final @Nullable ReviewMarks marks;
   private final String readName;
@@ -191,7 +191,7 @@ final class Drainer {
     }
   }
 
-  private QueueReader.Source source(ServingNode node, Layout.Queue queue) {
+  private DeadOffsets source(ServingNode node, Layout.Queue queue) {
     return sources.computeIfAbsent(
         List.of(node, queue),
         _ -> new DeadOffsets((at, most) -> wire.pull(node.address(), queue, at, most, REQUEST_MILLIS)));
@@ -270,7 +270,7 @@ final class Drainer {
         List<Long> skipped;
         try {
           offset = reader.read(found, offset, named, PAIRS_PER_OPERATION);
-          skipped = byTag.skipped(found);
+          skipped = source(node, queue).any() ? List.of() : byTag.skipped(found);
         } catch (RemotingException | MQBrokerException e) {
           process.fail(node.node(), null, Outcomes.text(e));
           throw e;

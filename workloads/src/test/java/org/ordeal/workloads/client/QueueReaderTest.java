@@ -1,7 +1,10 @@
 package org.ordeal.workloads.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.function.LongPredicate;
+import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -49,6 +52,29 @@ class QueueReaderTest {
   void shouldFindEachMessageBetweenOnesThatAreMissing() throws Exception {
     List<Long> found = read(serving(LongStream.range(0, 3_000).filter(at -> at % 7 == 3)), 3_000);
     assertThat(found).hasSize(429).startsWith(3L, 10L).endsWith(2_999L);
+  }
+
+  /** Like a node on which each pull that would return one of these offsets times out. */
+  private QueueReader.Source hangingAt(LongPredicate dead) {
+    QueueReader.Source sound = serving(LongStream.range(0, 100));
+    return new DeadOffsets(
+        (offset, most) -> {
+          if (LongStream.range(offset, offset + most).anyMatch(dead)) {
+            throw new RemotingTimeoutException("no answer");
+          }
+          return sound.pull(offset, most);
+        });
+  }
+
+  @Test
+  void shouldStepOverOffsetsThatNeverAnswer() throws Exception {
+    assertThat(read(hangingAt(at -> at == 0 || at == 40), 100)).hasSize(98).doesNotContain(0L, 40L);
+  }
+
+  @Test
+  void shouldNotTakeASilentNodeOrQueueForAnEmptyOne() {
+    assertThatThrownBy(() -> hangingAt(_ -> true).pull(0, 1)).isInstanceOf(RemotingTimeoutException.class);
+    assertThatThrownBy(() -> read(hangingAt(at -> at < 100), 100)).isInstanceOf(RemotingTimeoutException.class);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.ordeal.runner.nemesis;
 
+import java.util.OptionalLong;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -25,13 +26,14 @@ public final class Brokers implements FaultEnvironment {
   private final RunClock clock;
 
   public volatile @Nullable String leader;
+  volatile OptionalLong pid = OptionalLong.empty();
 
   public Brokers(RunClock clock, String... names) {
     this.clock = clock;
-    nodes = Stream.of(names).map(Brokers::node).toList();
+    nodes = Stream.of(names).map(this::node).toList();
   }
 
-  private static TargetNode node(String name) {
+  private TargetNode node(String name) {
     return (TargetNode)
         Proxy.newProxyInstance(
             TargetNode.class.getClassLoader(),
@@ -39,6 +41,7 @@ public final class Brokers implements FaultEnvironment {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "name" -> name;
+ case "pid" -> pid;
                   case "member" -> new PlannedNode(name, NodeKind.BROKER, "g0");
                   default -> throw new UnsupportedOperationException(method.getName());
                 });

@@ -1,5 +1,6 @@
 package org.ordeal.verdict.evidence;
 
+import java.util.HashMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -333,8 +334,8 @@ public final class Service {
                 .formatted(sends.succeeded, sends.begun));
       }
     }
-    if (attempts(LogOperations.READ).succeeded >= ATTEMPTS && !after.containsKey(LogOperations.READ)) {
-      reasons.add("No read succeeded after the faults.");
+    if (attempts(LogOperations.READ).succeeded >= ATTEMPTS && after.getOrDefault(LogOperations.READ, 0L) < floor / 4) {
+      reasons.add("Hardly any read succeeded after the faults.");
     }
     long acknowledgedAfter = after.getOrDefault(LogOperations.SEND, 0L);
     if (!faults.isEmpty() && acknowledgedAfter < floor) {

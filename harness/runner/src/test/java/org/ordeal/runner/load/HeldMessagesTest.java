@@ -1,0 +1,37 @@
+package org.ordeal.runner.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+
+class HeldMessagesTest {
+
+  private final List<Operation> history = new ArrayList<>();
+
+  private Set<Object> after(OperationType type, String f, Object value) {
+    history.add(new Operation(history.size(), 0, 1, type, f, value, "q", "n0", null));
+    return HeldMessages.awaited(history.iterator());
+  }
+
+  @Test
+  void shouldWaitUntilEachOpenTransactionIsRolledBackOrReceived() {
+    after(OperationType.OK, "send", "a");
+    after(OperationType.OK, "send", "b");
+    assertThat(after(OperationType.OK, "end", List.of("a", "unknown"))).containsOnly("a", "b");
+    assertThat(after(OperationType.OK, "answer", List.of("a", "rollback"))).containsOnly("b");
+    assertThat(after(OperationType.OK, "answer", List.of("b", "commit"))).containsOnly("b");
+    assertThat(after(OperationType.OK, "poll", List.of(List.of(0L, "b")))).isEmpty();
+  }
+
+  @Test
+  void shouldWaitAgainForWhatOnlyAnEarlierReaderReceived() {
+    after(OperationType.OK, "send", "a");
+    after(OperationType.OK, "poll", List.of(List.of(0L, "a")));
+    assertThat(after(OperationType.INVOKE, "poll", 0L)).containsOnly("a");
+  }
+}
