@@ -1,13 +1,9 @@
 package org.ordeal.workloads;
 
-import org.ordeal.workloads.client.QueueFollower;
 import java.util.random.RandomGenerator;
-import org.ordeal.checks.delivery.DelayCheck;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.client.Operations;
-import org.ordeal.workloads.client.Readers;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.RecordedProcess;

@@ -1,11 +1,11 @@
 package org.ordeal.workloads;
 
-import org.ordeal.workloads.client.QueueFollower;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.Operations;
+import org.ordeal.workloads.client.QueueFollower;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 

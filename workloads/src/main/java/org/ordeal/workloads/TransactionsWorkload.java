@@ -6,9 +6,7 @@ import java.util.random.RandomGenerator;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
-import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
-import org.ordeal.workloads.features.GroupCatchUp;
 import org.ordeal.workloads.features.TransactionSender;
 
 /**

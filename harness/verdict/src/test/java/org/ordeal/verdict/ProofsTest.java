@@ -121,7 +121,9 @@ class ProofsTest {
     sends(_ -> true).stored.removeLast();
     Results results = drained().judge();
 
-    assertThat(results.obligations().count(State.BROKEN)).isEqualTo(results.messages().lost()).isOne();
+    assertThat(results.obligations().count(State.BROKEN))
+        .isEqualTo(results.messages().lost())
+        .isOne();
     assertThat(verdicts(results).getFirst()).isNotEqualTo(Verdict.FAIL);
     assertThat(verdicts(results).getLast()).isEqualTo(Verdict.FAIL);
   }
@@ -165,15 +167,28 @@ class ProofsTest {
   }
 
   private void role(long millis, String node, BrokerRole role) {
-    history.add(new ClusterEvent.RoleChanged(node, "g0", role, OptionalLong.empty()).at(0, millis * MILLI));
+    history.add(
+        new ClusterEvent.RoleChanged(node, "g0", role, OptionalLong.empty()).at(0, millis * MILLI));
   }
 
   private void fault(FaultTraits traits, long from, long to) {
     List<String> nodes = List.of("n0");
-    var fault = new ClusterEvent.Fault("f", faults.size(), traits, FaultTarget.LEADER, nodes, Map.of(), null);
+    var fault =
+        new ClusterEvent.Fault(
+            "f", faults.size(), traits, FaultTarget.LEADER, nodes, Map.of(), null);
     history.add(new ClusterEvent.FaultChanged(fault, Stage.BEGINNING, null).at(0, from * MILLI));
     history.add(new ClusterEvent.FaultChanged(fault, Stage.HEALED, null).at(0, to * MILLI));
-    faults.add(new FaultRecord("f", traits, FaultTarget.LEADER, nodes, Map.of(), from * MILLI, to * MILLI, true, List.of()));
+    faults.add(
+        new FaultRecord(
+            "f",
+            traits,
+            FaultTarget.LEADER,
+            nodes,
+            Map.of(),
+            from * MILLI,
+            to * MILLI,
+            true,
+            List.of()));
   }
 
   /** Sends for 20 s, at the milliseconds that are accepted. */
@@ -198,10 +213,18 @@ class ProofsTest {
     done(30_010, "drain-end", node, null, List.of(0L, (long) end), error);
   }
 
-  private void done(long millis, String f, String node, @Nullable Object asked, Object answer, @Nullable String error) {
+  private void done(
+      long millis,
+      String f,
+      String node,
+      @Nullable Object asked,
+      Object answer,
+      @Nullable String error) {
     int process = processes++;
     OperationType end = error == null ? OperationType.OK : OperationType.FAIL;
-    history.add(new Operation(0, millis * MILLI, process, OperationType.INVOKE, f, asked, QUEUE, node, null));
+    history.add(
+        new Operation(
+            0, millis * MILLI, process, OperationType.INVOKE, f, asked, QUEUE, node, null));
     history.add(new Operation(0, millis * MILLI + 1, process, end, f, answer, QUEUE, node, error));
   }
 
@@ -214,13 +237,26 @@ class ProofsTest {
       long index = 0;
       for (Operation o : history) {
         // Indexes may have gaps.
-        writer.write(new Operation(index += 2, o.time(), o.process(), o.type(), o.f(), o.value(), o.key(), o.node(), o.error()));
+        writer.write(
+            new Operation(
+                index += 2,
+                o.time(),
+                o.process(),
+                o.type(),
+                o.f(),
+                o.value(),
+                o.key(),
+                o.node(),
+                o.error()));
       }
     }
     RunInfo info = new RunDirectory(Path.of("src/test/runs/log")).info();
     RunEvidence.Nodes nodes = new RunEvidence.Nodes(unrecovered, List.of(), List.of());
-    return new Judge(info, new RunEvidence(faults, nodes, 0, List.of(), List.of(), List.of()),
-            HistorySource.of(file), new WorkloadChecks(checks, HistoryChecks.byName()))
+    return new Judge(
+            info,
+            new RunEvidence(faults, nodes, 0, List.of(), List.of(), List.of()),
+            HistorySource.of(file),
+            new WorkloadChecks(checks, HistoryChecks.byName()))
         .judge(CheckBudget.standard());
   }
 }

@@ -1,8 +1,5 @@
 package org.ordeal.workloads.client;
 
-import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.recorder.RecordedProcess;
-import org.ordeal.checks.delivery.DeliveryOperations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,9 +10,12 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.MQVersion;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.workloads.control.ClientControl;
+import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
 
 /** A running client node: one operation log, one control port, at most one load at a time. */
@@ -49,6 +49,7 @@ public final class ClientNode implements AutoCloseable {
 
   /** The recorder of a warm-up that is under way. */
   private @Nullable Recorder warmUp;
+
   private @Nullable Readers following;
 
   private ClientNode(
@@ -154,7 +155,8 @@ public final class ClientNode implements AutoCloseable {
   private synchronized Reply follow(Layout layout) {
     ClientEnvironment environment = new ClientEnvironment(config, recorder, sender, wire, leaders);
     Operations operations = new Operations(environment, MessageSizes.exactly(1), POLL_MILLIS);
-    following = Readers.ofQueues(recorder, layout.queues(), queue -> QueueFollower.of(operations, queue));
+    following =
+        Readers.ofQueues(recorder, layout.queues(), queue -> QueueFollower.of(operations, queue));
     return new Reply.Done();
   }
 

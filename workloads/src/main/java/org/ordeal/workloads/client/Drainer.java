@@ -194,7 +194,9 @@ final class Drainer {
   private DeadOffsets source(ServingNode node, Layout.Queue queue) {
     return sources.computeIfAbsent(
         List.of(node, queue),
-        _ -> new DeadOffsets((at, most) -> wire.pull(node.address(), queue, at, most, REQUEST_MILLIS)));
+        _ ->
+            new DeadOffsets(
+                (at, most) -> wire.pull(node.address(), queue, at, most, REQUEST_MILLIS)));
   }
 
   private Reply.NodeDrain drainNode(
@@ -248,9 +250,7 @@ final class Drainer {
       long deadline)
       throws RemotingException, MQBrokerException, InterruptedException {
     QueueReader reader =
-        new QueueReader(
-            (at, most) ->
-                retrying(deadline, () -> source(node, queue).pull(at, most)));
+        new QueueReader((at, most) -> retrying(deadline, () -> source(node, queue).pull(at, most)));
     TagReader byTag =
         new TagReader(
             (tag, at, most) ->

@@ -3,15 +3,15 @@ package org.ordeal.workloads.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.function.LongPredicate;
-import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -73,8 +73,10 @@ class QueueReaderTest {
 
   @Test
   void shouldNotTakeASilentNodeOrQueueForAnEmptyOne() {
-    assertThatThrownBy(() -> hangingAt(_ -> true).pull(0, 1)).isInstanceOf(RemotingTimeoutException.class);
-    assertThatThrownBy(() -> read(hangingAt(at -> at < 100), 100)).isInstanceOf(RemotingTimeoutException.class);
+    assertThatThrownBy(() -> hangingAt(_ -> true).pull(0, 1))
+        .isInstanceOf(RemotingTimeoutException.class);
+    assertThatThrownBy(() -> read(hangingAt(at -> at < 100), 100))
+        .isInstanceOf(RemotingTimeoutException.class);
   }
 
   @Test

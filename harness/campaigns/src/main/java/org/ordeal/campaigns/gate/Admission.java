@@ -9,8 +9,8 @@ import java.util.Set;
 import org.ordeal.campaigns.gate.Gate.Finding;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
-import org.ordeal.history.Failure;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.verdict.evidence.Causes;
 

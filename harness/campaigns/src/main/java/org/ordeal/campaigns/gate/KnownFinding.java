@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Failure;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 
 /**

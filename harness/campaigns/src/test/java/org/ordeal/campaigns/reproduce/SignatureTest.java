@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Failure;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 
 class SignatureTest {

@@ -146,10 +146,7 @@ public final class ConsumptionCheck extends DescribedCheck {
         offsets.answered(invoked.key, offset, invoked.position, position, operation.node());
       } else if (operation.f().equals(LogOperations.COMMIT)) {
         offsets.acknowledged(
-            invoked.key,
-            whole(invoked.asked, operation),
-            invoked.position,
-            position, operation);
+            invoked.key, whole(invoked.asked, operation), invoked.position, position, operation);
       }
     }
   }

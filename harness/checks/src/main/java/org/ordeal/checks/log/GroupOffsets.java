@@ -1,15 +1,15 @@
 package org.ordeal.checks.log;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
@@ -210,7 +210,9 @@ final class GroupOffsets {
       // A broker that no fault has touched since it took a commit still has it in memory.
       Commit last = undone.get(undone.size() - 1);
       boolean remembered =
-          inForce.isEmpty() && disturbedNanos < last.nanos() && Objects.equals(node, last.answer.node());
+          inForce.isEmpty()
+              && disturbedNanos < last.nanos()
+              && Objects.equals(node, last.answer.node());
       wentBack(key, offset, undone, remembered || committed.stored < stored, invokedAt, position);
     }
   }

@@ -1,14 +1,14 @@
 package org.ordeal.runner.load;
 
-import java.util.Map;
-import java.util.HashMap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.LogOperations;
@@ -47,8 +47,8 @@ final class HeldMessages {
   }
 
   /**
-   * Returns the acknowledged messages that were neither rolled back, nor received since
-   * the last time that their queue was read from its beginning.
+   * Returns the acknowledged messages that were neither rolled back, nor received since the last
+   * time that their queue was read from its beginning.
    */
   static Set<Object> awaited(Iterator<Operation> history) {
     Set<Object> sent = new HashSet<>();

@@ -1,28 +1,28 @@
 package org.ordeal.runner.nemesis;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
-import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.NodeKind;
-import org.ordeal.faults.TargetNode;
-import org.ordeal.faults.disk.DiskControl;
-import org.ordeal.faults.disk.DiskException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.NotRecoveredException;
+import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.disk.DiskControl;
+import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 
 /** One fault of a schedule, or one that a user ordered, and its state. Thread-safe. */
@@ -114,8 +114,11 @@ public final class FaultAction {
           Map<String, Long> now = lives(environment, claim);
           Collection<String> hit = nodes().isEmpty() ? then.keySet() : nodes();
           if (!hit.isEmpty()
-              && hit.stream().allMatch(node -> then.containsKey(node) && then.get(node).equals(now.get(node)))) {
-            unshown = "It declares %s, and its nodes show nothing of that.".formatted(claim.label());
+              && hit.stream()
+                  .allMatch(
+                      node -> then.containsKey(node) && then.get(node).equals(now.get(node)))) {
+            unshown =
+                "It declares %s, and its nodes show nothing of that.".formatted(claim.label());
           }
         });
   }

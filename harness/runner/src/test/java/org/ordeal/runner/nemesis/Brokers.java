@@ -1,11 +1,11 @@
 package org.ordeal.runner.nemesis;
 
-import java.util.OptionalLong;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public final class Brokers implements FaultEnvironment {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "name" -> name;
- case "pid" -> pid;
+                  case "pid" -> pid;
                   case "member" -> new PlannedNode(name, NodeKind.BROKER, "g0");
                   default -> throw new UnsupportedOperationException(method.getName());
                 });

@@ -13,10 +13,10 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.verdict.evidence.Accounts.Lapse;
 
 /**

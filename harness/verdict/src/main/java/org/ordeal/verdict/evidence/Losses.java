@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Failure;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.verdict.evidence.Accounts.Lapse;
 
 /**

@@ -1,9 +1,9 @@
 package org.ordeal.verdict.evidence;
 
-import java.util.HashMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +146,8 @@ public final class Service {
       }
     }
     if (ok && operation.time() > lastHealNanos) {
-      after.merge(LogOperations.writes(f) || f.equals("cas") ? LogOperations.SEND : f, 1L, Long::sum);
+      after.merge(
+          LogOperations.writes(f) || f.equals("cas") ? LogOperations.SEND : f, 1L, Long::sum);
     }
   }
 
@@ -334,7 +335,8 @@ public final class Service {
                 .formatted(sends.succeeded, sends.begun));
       }
     }
-    if (attempts(LogOperations.READ).succeeded >= ATTEMPTS && after.getOrDefault(LogOperations.READ, 0L) < floor / 4) {
+    if (attempts(LogOperations.READ).succeeded >= ATTEMPTS
+        && after.getOrDefault(LogOperations.READ, 0L) < floor / 4) {
       reasons.add("Hardly any read succeeded after the faults.");
     }
     long acknowledgedAfter = after.getOrDefault(LogOperations.SEND, 0L);
