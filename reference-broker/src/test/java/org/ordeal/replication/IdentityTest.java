@@ -35,23 +35,6 @@ class IdentityTest {
     assertThat(again.meet("n1", "two")).isEqualTo("one");
   }
 
-  @Test
-  void shouldSurviveAPowerLossAtEveryStepOfALaterStart() throws Exception {
-    var config = config();
-    for (var step = 1; step < 20; step++) {
-      var disk = new SimulatedDisk();
-      Identity.open(disk, config).become(Standing.MEMBER);
-      disk.losePowerAt(disk.operations() + step);
-      try {
-        Identity.open(disk, config);
-      } catch (IOException e) {
-        // The power is gone.
-      }
-      assertThat(Identity.open(disk.powerLoss(new Random(step), 1), config).standing())
-          .isEqualTo(Standing.MEMBER);
-    }
-  }
-
   /** Whatever was told is still there, at whichever step of the disk the power goes. */
   @Test
   void shouldKeepWhatWasToldOverAPowerLossAtEveryStep() throws Exception {

@@ -156,6 +156,27 @@ class CommitLogRecoveryTest {
     }
   }
 
+  @Test
+  void shouldSurviveAPowerLossAtEachStepOfARecovery() throws IOException {
+    var recovered = false;
+    for (var step = 1; !recovered; step++) {
+      var disk = new SimulatedDisk();
+      var progress = new Progress();
+      workload(disk, progress);
+      disk.losePowerAt(disk.operations() + step);
+      try (var _ = open(disk, OnDamage.REFUSE)) {
+        recovered = true;
+      } catch (IOException e) {
+        // The power is gone.
+      }
+      for (var seed = 0; seed < 5; seed++) {
+        try (var log = open(disk.powerLoss(new Random(seed), 1), OnDamage.REFUSE)) {
+          verify(log, progress, "power lost at step " + step);
+        }
+      }
+    }
+  }
+
   /** State that is certain at the moment. */
   private static final class Progress {
     long acknowledged;

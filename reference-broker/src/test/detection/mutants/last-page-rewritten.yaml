@@ -1,0 +1,26 @@
+summary: Recovery cuts the commit log at its last page boundary, and writes the intact rest again.
+promise: What is acknowledged under SYNC_FLUSH survives a crash during recovery.
+anomalies: [lost, consumed-then-lost]
+from: []
+code:
+  edits:
+    - file: CommitLog.java
+      find: log.active().file.force();
+      replace: |
+        org.ordeal.mutants.Reached.mark();
+        var last = log.active().file;
+        var boundary = (last.size() - 1) / 4096 * 4096;
+        var rest = ByteBuffer.allocate((int) (last.size() - boundary));
+        last.read(rest, boundary);
+        last.truncate(boundary);
+        last.write(rest.rewind(), boundary);
+        last.force();
+  proof: org.ordeal.store.CommitLogRecoveryTest#shouldSurviveAPowerLossAtEachStepOfARecovery
+scenario:
+  workload: durability
+  topology: single
+  rate: 100
+  messageBytes: 128
+  seconds: 8
+  faults:
+    - {fault: "kill:all@during=start@operation=write@files=commit-log", at: 2000, lasts: 500}
