@@ -125,7 +125,8 @@ final class FakeCluster implements RunningCluster {
   public Optional<DiskControl> disks() {
     InvocationHandler answer =
         (proxy, method, arguments) -> {
-          if (world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK_WITH_DEAD_DISKS) {
+          if (world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK_WITH_DEAD_DISKS
+              || method.getName().equals("statistics")) {
             throw new DiskException("The disk daemon does not answer.");
           }
           if (method.getName().equals("sync")) {
