@@ -26,10 +26,27 @@ final class Deliveries {
    */
   record Delivery(String name, int queue, long offset, String damage) {}
 
+  /** The bytes of a message. Its header alone is hashed: that has its offset and its position. */
+  @SuppressWarnings("ArrayRecordComponent") // compared by content
+  private record Key(byte[] bytes, int from, int to) {
+    private static final int HASHED_BYTES = 36;
+
+    @Override
+    public int hashCode() {
+      return ByteBuffer.wrap(bytes, from, Math.min(HASHED_BYTES, to - from)).hashCode();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Key key
+          && Arrays.equals(bytes, from, to, key.bytes, key.from, key.to);
+    }
+  }
+
   private final Map<String, Request> sent;
 
   /** Thousands of images serve the same bytes; decoding them would take most of the time. */
-  private final Map<ByteBuffer, Delivery> remembered = new ConcurrentHashMap<>();
+  private final Map<Key, Delivery> remembered = new ConcurrentHashMap<>();
 
   Deliveries(Collection<Request> messages) {
     sent = messages.stream().collect(Collectors.toMap(Request::name, request -> request));
@@ -46,12 +63,13 @@ final class Deliveries {
         deliveries.add(new Delivery("", -1, -1, "it has the length " + size));
         break;
       }
-      Delivery delivery = remembered.get(all.slice(at, size));
+      Key key = new Key(body, at, at + size);
+      Delivery delivery = remembered.get(key);
       if (delivery == null) {
-        ByteBuffer copy = ByteBuffer.wrap(Arrays.copyOfRange(body, at, at + size));
-        delivery = decode(copy.duplicate());
+        byte[] copy = Arrays.copyOfRange(body, at, at + size);
+        delivery = decode(ByteBuffer.wrap(copy));
         if (remembered.size() < MOST_REMEMBERED) {
-          remembered.put(copy, delivery);
+          remembered.put(new Key(copy, 0, size), delivery);
         }
       }
       deliveries.add(delivery);

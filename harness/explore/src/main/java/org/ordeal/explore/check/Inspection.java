@@ -116,15 +116,19 @@ public final class Inspection {
         report(Symptom.NEW_MESSAGE_FAILS, "The broker refuses: " + refusal.getMessage() + ".");
       }
       plainMessages();
-      if (store instanceof Broker broker) {
+      // A broker that has failed is not waited for: that would make shrinking slow.
+      boolean failed = findings.stream().anyMatch(f -> !f.permitted() && !f.symptom().optional());
+      if (store instanceof Broker broker && !failed) {
         offsets(broker);
         halfMessages(broker, patience);
         timers(patience);
       } else {
         owed.stream()
             .filter(entry -> entry.request().action() != Action.SEND)
+            .filter(entry -> entry.request().action() != Action.TOPIC || !(store instanceof Broker))
             .filter(entry -> !entry.equals(decisions.get(entry.request().name())))
-            .forEach(entry -> count(entry, State.UNTESTED, "needs the whole broker"));
+            .forEach(
+                entry -> count(entry, State.UNTESTED, failed ? "after a failure" : "store alone"));
       }
       return new Outcome(findings, new Obligations(counts));
     }

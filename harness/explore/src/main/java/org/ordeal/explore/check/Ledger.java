@@ -10,7 +10,7 @@ import org.ordeal.workloads.client.WholeMessage;
  * The requests of the recorded load, placed in the record of the disk. A point of the record is the
  * number of its events that have happened. Immutable.
  *
- * @param entries in order of their numbers
+ * @param entries in order of their answers
  * @param untested the symptoms that the broker showed without any crash: it lacks the feature
  */
 public record Ledger(List<Entry> entries, Set<Symptom> untested) {

@@ -95,7 +95,7 @@ public final class Load {
         TimeUnit.NANOSECONDS.sleep(start + length.toNanos() * round / ROUNDS - System.nanoTime());
         int number = round * CLIENTS + client;
         // Only a long message has a page or a sector that lies wholly within its body.
-        int bytes = random.nextInt(24) == 0 ? random.nextInt(1200, 9000) : random.nextInt(1, 100);
+        int bytes = random.nextInt(24) == 0 ? random.nextInt(3000, 10_000) : random.nextInt(1, 100);
         Request send = new Request(Action.SEND, "m" + number, client == 0 ? 1 : 0, bytes, number);
         call(broker, send, Receipt.NONE);
         if (round % 10 == 2 * client + 1) {

@@ -55,10 +55,11 @@ public record FailureGroup(
 
   /** Returns its standing in a few words. */
   public String status() {
+    String kind = finding.permitted() ? "permitted" : "proposed";
     return switch (standing) {
       case CONFIRMED -> finding.permitted() ? "permitted" : "broken";
-      case PROPOSED -> "proposed, not tried by a process";
-      case NOT_CONFIRMED -> "proposed, not confirmed by a process";
+      case PROPOSED -> kind + ", not tried by a process";
+      case NOT_CONFIRMED -> kind + ", not confirmed by a process";
     };
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,7 +78,19 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     UnsyncedWrite write = point.writes().get(number);
     String part = write.kind() == UnsyncedWrite.Kind.PAGE ? "a page of " : "the name or size of ";
     return new Loss(
-        number, torn, write.path(), part + Recording.words(recording.classOf(write.path())));
+        number,
+        torn,
+        write.kind() == UnsyncedWrite.Kind.METADATA,
+        part + Recording.words(recording.classOf(write.path())));
+  }
+
+  @Override
+  public Crash expanded() {
+    Set<Integer> lost = new TreeSet<>(point.lost(image));
+    image.torn().forEach(tear -> lost.remove(tear.write()));
+    lost.addAll(image.lost());
+    return new Crash(
+        recording, point, new CrashImage(image.point(), List.copyOf(lost), image.torn()));
   }
 
   @Override

@@ -131,7 +131,7 @@ public final class Failures {
   /** Counts an image for the first group that can explain it, and adds the causes of all. */
   private synchronized Optional<Group> count(
       Image image, Finding finding, Predicate<Group> eligible, List<String> causes) {
-    List<String> kinds = kinds(image);
+    List<String> kinds = kinds(image.expanded());
     List<Group> matching =
         groups.stream()
             .filter(group -> group.finding().resembles(finding) && eligible.test(group))
@@ -219,9 +219,10 @@ public final class Failures {
    *
    * @return false if there was none
    */
-  public boolean work() throws IOException, InterruptedException {
+  public boolean work(boolean mayShrink) throws IOException, InterruptedException {
     Optional<Group> proposal = first(group -> !group.untried.isEmpty() && group.tries == 0);
-    Optional<Group> large = first(group -> group.awaitsShrinking && inTime.getAsBoolean());
+    Optional<Group> large =
+        first(group -> mayShrink && group.awaitsShrinking && inTime.getAsBoolean());
     if (proposal.isEmpty() && large.isPresent()) {
       Group group = large.get();
       Shrunk shrunk =

@@ -15,11 +15,14 @@ public interface Image extends Recoverer.Store {
    * @param write its number among the unsynced writes
    * @param kind a noun phrase that equal causes share, such as {@code a page of a queue}
    */
-  record Loss(int write, boolean torn, String path, String kind) {}
+  record Loss(int write, boolean torn, boolean metadata, String kind) {}
 
   Moment moment();
 
   List<Loss> losses();
+
+  /** Returns the same store, with the writes that depend on its losses as losses of their own. */
+  Image expanded();
 
   /** Returns the image of the same crash that has only some of these losses. */
   Image with(List<Loss> losses);

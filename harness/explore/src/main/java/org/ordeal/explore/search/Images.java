@@ -112,6 +112,9 @@ public final class Images {
       if (event.kind() == DiskEvent.Kind.WRITE && pages.add(event.lastPage() + event.path())) {
         verb = "write a new page";
       }
+      if (event.kind() == DiskEvent.Kind.WRITE && event.length() > PAGE_BYTES) {
+        verb = "write several pages";
+      }
       String name = files.label() + ": " + verb;
       if (event.kind() == DiskEvent.Kind.MARK) {
         Ledger.Action action = Ledger.Action.valueOf(event.detail().split(" ", 2)[0]);
@@ -202,6 +205,14 @@ public final class Images {
       at++;
     }
     CrashPoint point = recording.record.at(at);
+    if (events.get(event.number).kind() == DiskEvent.Kind.WRITE
+        && damage != Damage.LOSE_ALL
+        && damage != Damage.LOSE_NOTHING
+        && select(point, write -> write.event() == event.number).isEmpty()) {
+      // The write has been synced since: crash while it can still be damaged.
+      at = event.number + 1;
+      point = recording.record.at(at);
+    }
     CrashImage image = point.losing(List.of());
     if (!point.writes().isEmpty()) {
       Predicate<UnsyncedWrite> ofClass =

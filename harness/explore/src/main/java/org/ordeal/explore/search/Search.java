@@ -26,6 +26,9 @@ public final class Search {
   /** After the time, images are still shrunk for so long, and proposals tried for twice as long. */
   private static final Duration OVERTIME = Duration.ofSeconds(45);
 
+  /** A slow machine goes into overtime for so many images. */
+  private static final int FEWEST_IMAGES = 40;
+
   /** Beside a helper, the process rests so many times as long as it took for an image. */
   private static final int REST = 2;
 
@@ -55,6 +58,7 @@ public final class Search {
   private final AtomicInteger busyLanes = new AtomicInteger();
   private final AtomicReference<@Nullable Exception> broken = new AtomicReference<>();
   private volatile boolean stopped;
+  private long millis;
   private Obligations obligations = Obligations.NONE;
 
   /** Prepares the search; its time begins now. */
@@ -78,6 +82,10 @@ public final class Search {
     this.images = new Images(seed);
     this.failures = new Failures(this.process, () -> within(time.plus(OVERTIME)), progress::say);
     images.add(load);
+  }
+
+  private boolean wantsImages() {
+    return within(time) || (within(time.plus(OVERTIME)) && images.distinct() < FEWEST_IMAGES);
   }
 
   private boolean within(Duration bound) {
@@ -155,7 +163,7 @@ public final class Search {
 
   private void byHelper(Recoverer helper) throws IOException, InterruptedException {
     try {
-      while (within(time)) {
+      while (wantsImages()) {
         Optional<Images.Drawn> next = images.next();
         if (next.isEmpty()) {
           return;
@@ -176,17 +184,18 @@ public final class Search {
     while (within(time.plus(OVERTIME).plus(OVERTIME))) {
       boolean alone = busyLanes.get() == 0;
       long start = System.nanoTime();
-      if (failures.work()) {
+      // Shrinking by the process takes long, and must not use up the time of a short search.
+      if (failures.work(within(time.minus(OVERTIME).minus(OVERTIME)) || !within(time))) {
         continue;
       }
-      if (turn == 0 || (within(time) && (alone || start - restUntil >= 0))) {
+      if (turn == 0 || (wantsImages() && (alone || start - restUntil >= 0))) {
         if (turn++ % SECOND_CRASH_TURN == 1) {
           secondCrash(helper);
         } else {
           sample(helper);
         }
         restUntil = System.nanoTime() + REST * (System.nanoTime() - start);
-      } else if (alone) {
+      } else if (alone && !failures.work(true)) {
         return;
       } else {
         Thread.sleep(50);
@@ -216,6 +225,7 @@ public final class Search {
 
   private synchronized void count(Images.Drawn drawn, Outcome outcome, boolean byProcess) {
     images.judged(drawn, byProcess);
+    millis = (System.nanoTime() - begun) / 1_000_000;
     failing.addAndGet(outcome.sound() ? 0 : 1);
     List<Obligations.Count> counts = new ArrayList<>(obligations.counts());
     counts.addAll(outcome.obligations().counts());
@@ -224,7 +234,6 @@ public final class Search {
 
   /** Returns what has been tried. */
   public synchronized Effort effort() {
-    long millis = Math.min(time.toMillis(), (System.nanoTime() - begun) / 1_000_000);
     return new Effort(images.distinct(), starts.get(), millis, images.classes(), obligations);
   }
 

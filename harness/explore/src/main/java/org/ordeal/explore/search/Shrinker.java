@@ -32,12 +32,20 @@ final class Shrinker {
   Shrinker(Recoverer recoverer, BooleanSupplier inTime, Image image, Finding finding) {
     this.recoverer = recoverer;
     this.inTime = inTime;
-    this.image = image;
+    this.image = image.expanded();
     this.finding = finding;
   }
 
   Shrunk shrink() throws IOException, InterruptedException {
     giveBack(image.losses());
+    // A journal loses all commits after a lost one: find the latest that has to be lost.
+    for (int size = commits().size(); size > 0; size /= 2) {
+      List<Loss> before;
+      do {
+        before = commits();
+        givePartBack(before.subList(0, Math.min(size, before.size())));
+      } while (commits().size() < before.size());
+    }
     for (String kind : image.losses().stream().map(Loss::kind).distinct().toList()) {
       givePartBack(image.losses().stream().filter(l -> l.kind().equals(kind)).toList());
     }
@@ -49,6 +57,10 @@ final class Shrinker {
       }
     }
     return new Shrunk(image, finding, complete);
+  }
+
+  private List<Loss> commits() {
+    return image.losses().stream().filter(Loss::metadata).toList();
   }
 
   /** The image without any loss was tried first. */

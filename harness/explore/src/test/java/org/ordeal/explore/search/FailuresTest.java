@@ -26,13 +26,21 @@ class FailuresTest {
     static Image losing(int... writes) {
       return new FakeImage(
           Arrays.stream(writes)
-              .mapToObj(write -> new Loss(write, false, "f", "" + write / 10))
+              .mapToObj(write -> new Loss(write, false, write >= 100, "" + write / 10))
               .toList());
     }
 
     @Override
     public Moment moment() {
       return Moment.END;
+    }
+
+    /** Writes 100 to 119 are the commits of a journal. */
+    @Override
+    public Image expanded() {
+      int first = losses.stream().filter(Loss::metadata).mapToInt(Loss::write).min().orElse(120);
+      IntStream own = losses.stream().mapToInt(Loss::write).filter(write -> write < 100);
+      return losing(IntStream.concat(IntStream.range(first, 120), own).toArray());
     }
 
     @Override
@@ -52,13 +60,13 @@ class FailuresTest {
 
   private static Recoverer losesIf(Predicate<List<Integer>> lost) {
     return (store, _) ->
-        lost.test(((Image) store).losses().stream().map(Image.Loss::write).toList())
+        lost.test(((Image) store).expanded().losses().stream().map(Image.Loss::write).toList())
             ? Outcome.failure(Symptom.LOST, "")
             : new Outcome(List.of(), Obligations.NONE);
   }
 
   private static List<FailureGroup> groups(Failures failures) throws Exception {
-    while (failures.work()) {
+    while (failures.work(true)) {
       // until the process has nothing left to do
     }
     return failures.groups().stream().map(Failures.Kept::group).toList();
@@ -92,6 +100,14 @@ class FailuresTest {
     assertThat(groups(propose(broker, broker, FakeImage.losing(3), FakeImage.losing(ALL))))
         .extracting(FailureGroup::cause)
         .containsExactlyInAnyOrder(List.of("0"), List.of("2"));
+  }
+
+  @Test
+  void shouldBlameTheCommitThatMattersAndNotAnEarlierOne() throws Exception {
+    Recoverer broker = losesIf(lost -> lost.contains(113));
+    assertThat(groups(propose(broker, broker, FakeImage.losing(102, 5), FakeImage.losing(108))))
+        .extracting(group -> group.story().losses())
+        .containsExactly(List.of("113"));
   }
 
   @Test
