@@ -8,19 +8,42 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The gate gives a run with a history the verdict that {@code ordeal check} gives it. */
+/** The gate with the real judge. */
 class StoredRunsTest {
+  private static final Path RUNS =
+      Path.of(System.getProperty("ordeal.home"), "harness/verdict/src/test/runs");
 
   @TempDir private Path scratch;
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "faults: kill            | true",
+        "faults: kill, trials: 2 | false",
+        "faults: kill, nodes: 5  | false",
+        "faults: partition       | false"
+      })
+  void shouldCountTheOneFailOverOfARealRun(String demand, boolean open) throws IOException {
+    Gate.Decision decision =
+        new Gate().decide(policy(demand), List.of(RUNS.resolve("queue")), List.of(), List.of());
+
+    assertThat(decision.open()).as("%s", decision.findings()).isEqualTo(open);
+  }
+
   @Test
   void shouldCloseForAPassThatItsHistoryDoesNotBearOut() throws IOException {
-    Path policy =
-        Files.writeString(
-            scratch.resolve("policy.yaml"), "name: release\npromises:\n  - workload: durability\n");
-    Path run = new FakeRun().writeTo(scratch.resolve("store"));
-    assertThat(FakeRun.GATE.decide(policy, List.of(run), List.of(), List.of()).open()).isTrue();
-    assertThat(new Gate().decide(policy, List.of(run), List.of(), List.of()).open()).isFalse();
+    Path policy = policy("workload: durability");
+    List<Path> run = List.of(new FakeRun().writeTo(scratch.resolve("store")));
+
+    assertThat(FakeRun.GATE.decide(policy, run, List.of(), List.of()).open()).isTrue();
+    assertThat(new Gate().decide(policy, run, List.of(), List.of()).open()).isFalse();
+  }
+
+  private Path policy(String demand) throws IOException {
+    return Files.writeString(scratch.resolve("policy.yaml"), "promises: [{" + demand + "}]");
   }
 }
