@@ -267,8 +267,17 @@ final class Oracle {
                   w -> (w.is(write) || w.is("cas")) && !w.failed() && call.key().equals(w.key()))
               .filter(w -> w.start() < call.end())
               .toList();
+      // The offset of a group may go back across a fault.
+      long disturbed =
+          history.stream()
+              .filter(
+                  line -> write.equals("commit") && line.ofNemesis() && line.time() < call.end())
+              .mapToLong(Line::time)
+              .max()
+              .orElse(0);
       long overwritten =
           writes.stream()
+              .filter(w -> w.start() > disturbed)
               .filter(w -> w.completion().type().equals("ok") && w.end() < call.start())
               .mapToLong(Call::start)
               .max()
