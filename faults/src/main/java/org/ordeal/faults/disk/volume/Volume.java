@@ -220,6 +220,8 @@ public final class Volume implements AutoCloseable {
         throw new IllegalArgumentException("The disk is being recorded already.");
       }
       durability.syncAll();
+      // What a failed sync has dropped is not in the copy, so no later write may bring it back.
+      dirtyFiles.forEach(inode -> inode.file().evictForsaken());
       Recorder begun = new Recorder(file);
       try {
         begun.add(new Operation.Mount(settings.metadata(), settings.flushOnReplace()));

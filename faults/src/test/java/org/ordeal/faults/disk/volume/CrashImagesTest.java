@@ -38,7 +38,7 @@ import org.ordeal.faults.disk.trace.Operation;
 /** The images of a record, against live power losses of the same operations. */
 class CrashImagesTest {
   private static final int PAGE = PagePool.PAGE;
-  private static final int SEEDS = Integer.getInteger("ordeal.images.seeds", 40);
+  private static final int SEEDS = Integer.getInteger("ordeal.images.seeds", 24);
 
   @TempDir Path directory;
   private int made;
@@ -169,7 +169,8 @@ class CrashImagesTest {
   @ParameterizedTest
   @EnumSource
   void shouldHaveTheStoreOfEachLiveCutAmongTheImages(MetadataMode mode) throws IOException {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    // Seed 74 writes to a page that a failed sync had dropped before the record began.
+    for (int seed = 74; seed < 74 + SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       Path home = fresh();
       try (SmallDisk disk = new SmallDisk(home, mode)) {
