@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
@@ -34,14 +34,9 @@ final class Readiness {
 
   void startAndAwait() throws ClusterException, InterruptedException {
     long begun = System.nanoTime();
-    startAll();
-    Stream<PlannedNode> servers =
-        launch.spec().members().stream().filter(member -> member.kind() != NodeKind.CLIENT);
-    for (PlannedNode member : servers.toList()) {
-      if (!cluster.node(member.name()).awaitServing(remaining(begun))) {
-        throw failed(member, "did not open its ports");
-      }
-    }
+    // A broker that finds no NameServer at its start registers only 10 s later.
+    start(kind -> kind != NodeKind.BROKER, begun);
+    start(kind -> kind == NodeKind.BROKER, begun);
     launch
         .progress()
         .accept(
@@ -52,11 +47,25 @@ final class Readiness {
     }
   }
 
-  /** Starts all nodes at once: a container takes a second to be created. */
-  private void startAll() throws ClusterException, InterruptedException {
+  private void start(Predicate<NodeKind> kinds, long begun)
+      throws ClusterException, InterruptedException {
+    List<? extends ClusterNode> nodes =
+        cluster.nodes().stream().filter(node -> kinds.test(node.member().kind())).toList();
+    startAll(nodes);
+    for (ClusterNode node : nodes) {
+      if (node.member().kind() != NodeKind.CLIENT
+          && !cluster.node(node.name()).awaitServing(remaining(begun))) {
+        throw failed(node.member(), "did not open its ports");
+      }
+    }
+  }
+
+  /** Starts nodes at once: a container takes a second to be created. */
+  private void startAll(List<? extends ClusterNode> nodes)
+      throws ClusterException, InterruptedException {
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> started = new ArrayList<>();
-      for (ClusterNode node : cluster.nodes()) {
+      for (ClusterNode node : nodes) {
         started.add(
             each.submit(
                 () -> {

@@ -39,7 +39,7 @@ record Saturation(long medianMillis) {
   }
 
   String sentence() {
-    return "The load saturated the cluster before the first fault: half of the sends took %.1f s or more. Give a lower --rate, or none."
+    return "The load saturated the cluster before the first fault: half of the sends took %.1f s or more. Give a lower --rate."
         .formatted(medianMillis / 1e3);
   }
 }
