@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Holds on nodes by several faults: of two that both took a node down, healing the first leaves it
@@ -12,7 +13,37 @@ import java.util.Set;
  */
 public final class NodeHolds {
 
+  /** The condition of a node whose process a fault has ended. */
+  public static final String DOWN = "down";
+
+  /** Reader of the files of a node that is still {@link #DOWN}, as a fault has left them. */
+  public interface Inspector {
+
+    /**
+     * @param injection id of the order that lets go of the node
+     * @param dropped see {@link #dropped}
+     */
+    void inspect(String node, String injection, Map<String, Long> dropped);
+  }
+
   private final Map<String, Set<String>> holders = new HashMap<>();
+  private final Map<String, Map<String, Long>> dropped = new ConcurrentHashMap<>();
+  private volatile Inspector inspector = (node, injection, files) -> {};
+
+  /** Sets who is called each time that an injection lets go of a node that it held down. */
+  public void beforeStart(Inspector next) {
+    inspector = next;
+  }
+
+  /** Notes the first byte that a power cut has dropped, by path within a node's disk. */
+  public void dropped(String node, Map<String, Long> files) {
+    dropped.merge(node, files, (earlier, later) -> later.isEmpty() ? earlier : later);
+  }
+
+  /** Returns whether a fault holds a node {@link #DOWN}. */
+  public synchronized boolean isDown(String node) {
+    return holders.containsKey(key(node, DOWN));
+  }
 
   /**
    * Notes that an injection wants a node to stay so.
@@ -46,7 +77,18 @@ public final class NodeHolds {
    *
    * @return whether nobody else wants the node to stay so
    */
-  public synchronized boolean release(String node, String condition, String injection) {
+  public boolean release(String node, String condition, String injection) {
+    if (condition.equals(DOWN) && isDown(node)) {
+      inspector.inspect(node, injection, dropped.getOrDefault(node, Map.of()));
+    }
+    boolean free = forget(node, condition, injection);
+    if (!isDown(node)) {
+      dropped.remove(node);
+    }
+    return free;
+  }
+
+  private synchronized boolean forget(String node, String condition, String injection) {
     Set<String> others = holders.getOrDefault(key(node, condition), new HashSet<>());
     others.remove(injection);
     if (others.isEmpty()) {

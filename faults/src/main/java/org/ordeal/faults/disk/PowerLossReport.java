@@ -60,6 +60,8 @@ public record PowerLossReport(long beganNanos, long cutNanos, long endedNanos, L
    * @param sizeBefore its size before the cut
    * @param sizeAfter its durable size, or -1 if the file is gone
    * @param pagesLost unsynced pages of it that are gone
+   * @param firstLostByte position of the first byte that is not what was written, or -1
    */
-  public record FileLoss(String path, long sizeBefore, long sizeAfter, long pagesLost) {}
+  public record FileLoss(
+      String path, long sizeBefore, long sizeAfter, long pagesLost, long firstLostByte) {}
 }

@@ -2,24 +2,26 @@ package org.ordeal.faults.storage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.ordeal.faults.EvidenceLog;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeActions;
+import org.ordeal.faults.NodeHolds;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport;
+import org.ordeal.faults.disk.PowerLossReport.FileLoss;
 
 /**
  * Brokers that are down while something is done to their disks: killed together, held down, started
  * again. For use by one thread.
  */
 public final class Outage {
-  private static final String DOWN = "down";
-
   private final FaultEnvironment environment;
   private final String id;
   private final List<TargetNode> hit;
@@ -41,7 +43,7 @@ public final class Outage {
    * @return whether all are gone
    */
   public boolean kill() throws FaultException, InterruptedException {
-    hit.forEach(node -> environment.holds().hold(node.name(), DOWN, id));
+    hit.forEach(node -> environment.holds().hold(node.name(), NodeHolds.DOWN, id));
     NodeActions.onEach(hit, TargetNode::kill);
     boolean gone = true;
     for (TargetNode node : hit) {
@@ -59,6 +61,11 @@ public final class Outage {
   int cut(DiskControl disks, PowerLoss spec) throws DiskException {
     PowerLossReport report = disks.powerLoss(spec);
     for (PowerLossReport.Loss loss : report.disks()) {
+      Map<String, Long> dropped =
+          loss.files().stream()
+              .filter(file -> file.firstLostByte() >= 0)
+              .collect(Collectors.toMap(FileLoss::path, FileLoss::firstLostByte, Math::min));
+      environment.holds().dropped(loss.disk(), dropped);
       log.add(
           loss.disk(),
           "its disk lost %d unsynced pages (%d survived, %d of them torn) and %d changes of metadata (%d survived); epoch %d"
@@ -78,7 +85,7 @@ public final class Outage {
   List<TargetNode> start() throws FaultException, InterruptedException {
     List<TargetNode> mine = new ArrayList<>();
     for (TargetNode node : hit) {
-      if (environment.holds().release(node.name(), DOWN, id)) {
+      if (environment.holds().release(node.name(), NodeHolds.DOWN, id)) {
         mine.add(node);
       } else {
         log.add(node.name(), "stays down: another fault holds it there");

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.messages.MessageSet;
 
 /**
  * An entry of a history that no client wrote: a fault, a change of role, a step of the run. Files
@@ -85,30 +86,28 @@ public sealed interface ClusterEvent {
   /**
    * A fault has reached a stage.
    *
-   * @param lastIntact by node whose log the fault damaged: the value of the last message in front
-   *     of the damage. Only a run's journal has it
-   * @param sparedUntilNanos by such a node: the time at which that message was sent. Replaces
-   *     {@code lastIntact} in the merged history
    * @param error why the injection or the healing failed
    */
-  record FaultChanged(
-      Fault fault,
-      Stage stage,
-      Map<String, String> lastIntact,
-      Map<String, Long> sparedUntilNanos,
-      @Nullable String error)
-      implements ClusterEvent {
+  record FaultChanged(Fault fault, Stage stage, @Nullable String error) implements ClusterEvent {}
 
-    public FaultChanged {
-      lastIntact = Map.copyOf(lastIntact);
-      sparedUntilNanos = Map.copyOf(sparedUntilNanos);
-    }
+  /**
+   * The harness has read a broker's log files. They hold what earlier readings have added and not
+   * removed. A message that a running broker throws away is not removed, nor is the last one added
+   * while it may be incomplete. Nobody may change the sets.
+   *
+   * @param afterLoss whether a fault has taken data from the files, and no broker has run since
+   * @param removed messages that the fault took, or that stand behind the first byte that it took
+   * @param error why the reading tells nothing
+   */
+  record LogRead(
+      String node, boolean afterLoss, MessageSet added, MessageSet removed, @Nullable String error)
+      implements ClusterEvent {}
 
-    /** Creates an event that says nothing about damaged logs. */
-    public FaultChanged(Fault fault, Stage stage, @Nullable String error) {
-      this(fault, stage, Map.of(), Map.of(), error);
-    }
-  }
+  /**
+   * Nobody can read the brokers' files, as in an audit. Later faults are assumed to take what was
+   * acknowledged within a window before them, or within a longer flush interval.
+   */
+  record LogsUnread(Duration window) implements ClusterEvent {}
 
   /**
    * A broker reported its role for the first time, or another role or term than before.

@@ -5,7 +5,6 @@ import static org.ordeal.history.OperationType.INFO;
 import static org.ordeal.history.OperationType.INVOKE;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +17,8 @@ import org.ordeal.history.ClusterEvent.Fault;
 import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.Foreign;
 import org.ordeal.history.ClusterEvent.LinksProbed;
+import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.ClusterEvent.LogsUnread;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.ClusterEvent.NodeStarted;
@@ -26,6 +27,7 @@ import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
+import org.ordeal.history.messages.MessageSet;
 
 /**
  * The form of a {@link ClusterEvent} in a history. An optional field may be absent, but a field of
@@ -54,6 +56,16 @@ public record EventFormat(Operation operation, String source, long line) {
       f = "role";
       type = FAIL;
       error = unknown.error();
+    } else if (event instanceof LogRead read) {
+      f = "read-log";
+      node = read.node();
+      error = read.error();
+      type = error == null ? INFO : FAIL;
+      value.putAll(Map.of("node", node, "after_loss", read.afterLoss()));
+      value.putAll(Map.of("added", read.added().ranges(), "removed", read.removed().ranges()));
+    } else if (event instanceof LogsUnread unread) {
+      f = "logs-unread";
+      value.put("window_ms", unread.window().toMillis());
     } else if (event instanceof RecoveryEnded recovery) {
       f = "recovery";
       type = recovery.recovered() ? INFO : FAIL;
@@ -116,11 +128,6 @@ public record EventFormat(Operation operation, String source, long line) {
     if (fault.flushInterval() != null) {
       value.put("flush_interval_ms", fault.flushInterval().toMillis());
     }
-    Map<String, Object> spared = new TreeMap<>(change.lastIntact());
-    spared.putAll(change.sparedUntilNanos());
-    if (!spared.isEmpty()) {
-      value.put("spared_until", spared);
-    }
     value.put(
         "stage",
         switch (change.stage()) {
@@ -145,6 +152,15 @@ public record EventFormat(Operation operation, String source, long line) {
     boolean failed = operation.type() == FAIL;
     return switch (operation.f()) {
       case "role" -> failed ? new RolesUnknown(error) : roleChanged();
+      case "read-log" ->
+          new LogRead(
+              required("node", String.class),
+              required("after_loss", Boolean.class),
+              messages("added"),
+              messages("removed"),
+              failed ? String.valueOf(error) : null);
+      case "logs-unread" ->
+          new LogsUnread(Duration.ofMillis(required("window_ms", Number.class).longValue()));
       case "recovery" -> new RecoveryEnded(operation.type() == INFO, names("unrecovered"), error);
       // Jepsen's nemesis has a "start" too, without a node.
       case "start" -> node == null ? new Foreign(operation) : new NodeStarted(node, error);
@@ -183,20 +199,15 @@ public record EventFormat(Operation operation, String source, long line) {
             names("nodes"),
             map("attributes"),
             number("flush_interval_ms").map(Duration::ofMillis).orElse(null));
-    Map<String, String> lastIntact = new HashMap<>();
-    Map<String, Long> sparedUntil = new HashMap<>();
-    map("spared_until")
-        .forEach(
-            (node, spared) -> {
-              if (spared instanceof Number nanos) {
-                sparedUntil.put(node, nanos.longValue());
-              } else if (spared instanceof String message) {
-                lastIntact.put(node, message);
-              } else {
-                throw malformed("no time for " + node + " in 'spared_until'");
-              }
-            });
-    return new FaultChanged(fault, stage(), lastIntact, sparedUntil, operation.error());
+    return new FaultChanged(fault, stage(), operation.error());
+  }
+
+  private MessageSet messages(String key) {
+    try {
+      return MessageSet.ofRanges(map(key));
+    } catch (IllegalArgumentException wrong) {
+      throw malformed("no ranges of numbers for " + wrong.getMessage() + " in '" + key + "'");
+    }
   }
 
   private Stage stage() {

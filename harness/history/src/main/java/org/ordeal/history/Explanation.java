@@ -1,14 +1,16 @@
 package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Occurrences of one anomaly that the same faults explain, as a check found it in the history. They
- * are excused where the configuration does not promise to survive one of the faults by the cause
- * that is named with it.
+ * are waived where the configuration does not promise to survive one of the faults by the cause
+ * that is named with it, and the copies that it relies on were lacking.
  *
  * @param anomaly the anomaly that is explained
  * @param count occurrences; each is counted in one explanation at most
@@ -41,21 +43,52 @@ public record Explanation(
   }
 
   /**
-   * A fault that can have taken the messages, with the window in which an affected message was
-   * acknowledged or sent.
+   * The members of a group by whether their logs had what is gone, when a node began to lead. Of
+   * the other members it is not known.
+   *
+   * @param leader that node; null if it is not known who led
+   * @param assumed whether times and targets stand in for readings of the logs: in an audit, and
+   *     for what is no message
+   */
+  public record Copies(
+      @Nullable String leader, List<String> lacking, List<String> holding, boolean assumed) {
+
+    /** Copies of which nothing is known. */
+    public static final Copies UNKNOWN = new Copies(null, List.of(), List.of(), false);
+
+    /** Orders copies by how well they account for a loss. */
+    public static final Comparator<Copies> BY_LOSS =
+        Comparator.comparing(Copies::leaderLacks)
+            .thenComparing(copies -> !copies.leaderHolds())
+            .thenComparingInt(copies -> copies.lacking.size())
+            .thenComparingInt(copies -> -copies.holding.size());
+
+    public Copies {
+      lacking = List.copyOf(lacking);
+      holding = List.copyOf(holding);
+    }
+
+    public boolean leaderLacks() {
+      return leader != null && lacking.contains(leader);
+    }
+
+    public boolean leaderHolds() {
+      return leader != null && holding.contains(leader);
+    }
+  }
+
+  /**
+   * A fault that can have taken the messages.
    *
    * @param cause the way in which it took them
    * @param fault name of the fault, such as {@code power-loss}
    * @param number the fault's position in the schedule, from 0
-   * @param fromNanos start of the window, since the start of the run
-   * @param toNanos end of the window
+   * @param copies what the replicas had after it
    */
-  public record Candidate(LossCause cause, String fault, int number, long fromNanos, long toNanos) {
+  public record Candidate(LossCause cause, String fault, int number, Copies copies) {
 
     public Candidate {
-      if (fromNanos > toNanos) {
-        throw new IllegalArgumentException("The window of a fault ends before it begins.");
-      }
+      copies = copies == null ? Copies.UNKNOWN : copies; // earlier versions measured nothing
     }
 
     /**

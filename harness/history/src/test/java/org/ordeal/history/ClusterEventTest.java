@@ -32,6 +32,7 @@ import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistoryWriter;
+import org.ordeal.history.messages.MessageSet;
 
 class ClusterEventTest {
 
@@ -54,7 +55,15 @@ class ClusterEventTest {
     return Stream.concat(
         Stream.of(Stage.values()).map(stage -> new FaultChanged(CUT, stage, null)),
         Stream.of(
-            new FaultChanged(CUT, Stage.IN_FORCE, Map.of("n0", "c0-7"), Map.of("n1", 9L), null),
+            new FaultChanged(CUT, Stage.IN_FORCE, null),
+            new ClusterEvent.LogRead(
+                "n0",
+                true,
+                MessageSet.of(List.of("0.1", "0.2", "5ms-0.7", "probe")),
+                MessageSet.of(List.of("3.4-1of2")),
+                null),
+            new ClusterEvent.LogRead("n1", false, new MessageSet(), new MessageSet(), "It hangs."),
+            new ClusterEvent.LogsUnread(Duration.ofSeconds(11)),
             new RoleChanged("n0", "g0", BrokerRole.LEADER, OptionalLong.of(3)),
             new RoleChanged("n0", "g0", BrokerRole.DOWN, OptionalLong.empty()),
             new RolesUnknown("closed"),
@@ -120,7 +129,7 @@ class ClusterEventTest {
         "'type':'info','f':'kill','value':{'stage':'healed'}",
         "'type':'info','f':'kill','value':{'state':'healed','number':1}",
         "'type':'info','f':'kill','value':{'stage':'in force','number':1,'nodes':'n0'}",
-        "'type':'info','f':'kill','value':{'stage':'in force','number':1,'spared_until':[1]}",
+        "'type':'info','f':'read-log','value':{'node':'n0','after_loss':true,'added':{'0.':[5,1]}}",
         "'type':'info','f':'role','value':{'node':'n0','role':'leader'}",
         "'type':'info','f':'role','value':{'node':'n0','group':'g0','role':'master'}",
         "'type':'info','f':'expiry','value':{'queues':'topic-g0'}"

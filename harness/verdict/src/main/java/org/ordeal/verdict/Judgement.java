@@ -20,6 +20,7 @@ import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
 import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Ruling;
 
 /**
  * The verdict of a run, with its reasons.
@@ -89,6 +90,7 @@ public record Judgement(
     List<CheckResult> failed = new ArrayList<>();
     List<CheckResult> excused = new ArrayList<>();
     Set<String> excuses = new LinkedHashSet<>();
+    Set<String> facts = new LinkedHashSet<>();
     // The harness's own doubts come first: the doubts of checks are often their consequence.
     List<Doubt> doubts = new ArrayList<>(evidence.doubts());
     boolean read = doubts.stream().map(Doubt::kind).noneMatch(NOT_READ::contains);
@@ -99,12 +101,14 @@ public record Judgement(
               Set<AnomalyKind> found = Causes.anomalies(result);
               if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
                 Optional<String> excuse = evidence.excuses().of(result, found, evidence.faults());
-                Optional<FaultRecord> undeclared =
-                    evidence.excuses().undeclared(result, found, evidence.faults());
+                Optional<String> undecided =
+                    evidence.excuses().undecided(result, found, evidence.faults());
                 if (!read && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(found)) {
                   judged = unread(result);
-                } else if (undeclared.isPresent()) {
-                  judged = underUnknownFault(result, undeclared.get());
+                } else if (undecided.isPresent()) {
+                  judged =
+                      result.with(
+                          Verdict.UNKNOWN, "%s (%s)".formatted(undecided.get(), result.reason()));
                 } else if (excuse.isPresent()) {
                   judged = permitted(result, excuse.get());
                   excused.add(result);
@@ -113,6 +117,10 @@ public record Judgement(
               }
               if (judged.verdict() == Verdict.FAIL) {
                 failed.add(unexcused(judged, evidence));
+                facts.addAll(
+                    evidence
+                        .excuses()
+                        .facts(Ruling.State.BROKEN, result, found, evidence.faults()));
               } else if (judged.verdict() == Verdict.UNKNOWN) {
                 doubts.add(
                     new Doubt(Doubt.Kind.UNDECIDED_CHECK, name + ": " + sentence(judged.reason())));
@@ -136,7 +144,8 @@ public record Judgement(
     List<Doubt> unlikeReality = DiskFacts.doubts(evidence.faults());
     doubts.addAll(unlikeReality);
     if (!failures.isEmpty() && unlikeReality.isEmpty()) {
-      return new Judgement(Verdict.FAIL, sentences(failures), checks, failures, doubts);
+      String reason = (sentences(failures) + " " + String.join(" ", facts)).strip();
+      return new Judgement(Verdict.FAIL, reason, checks, failures, doubts);
     }
     if (doubts.isEmpty()
         && evidence.lapses().stream().anyMatch(lapse -> lapse.count().state() == State.BROKEN)) {
@@ -154,7 +163,7 @@ public record Judgement(
     }
     String reason =
         excused.isEmpty()
-            ? evidence.excuses().promise().sentence()
+            ? evidence.excuses().promise(evidence.faults()).sentence()
             : "%s This is permitted: %s"
                 .formatted(sentences(causes.of(excused)), String.join(" ", excuses));
     return new Judgement(Verdict.PASS, reason, checks, failures, doubts);
@@ -206,13 +215,6 @@ public record Judgement(
         Verdict.UNKNOWN,
         "Not every queue was read to its end, so that what is missing may be there. (%s)"
             .formatted(result.reason()));
-  }
-
-  private static CheckResult underUnknownFault(CheckResult result, FaultRecord fault) {
-    return result.with(
-        Verdict.UNKNOWN,
-        "The run does not say what the fault %s can do to data, so it is not known whether this is permitted. Declare the fault's traits and run again. (%s)"
-            .formatted(fault.fault(), result.reason()));
   }
 
   /** Marks the findings as permitted; an incomplete check may have missed further findings. */

@@ -36,6 +36,9 @@ final class RoundHistories implements AutoCloseable {
   /** The last report of each broker's role before the next round. */
   private final Map<String, Operation> roles = new HashMap<>();
 
+  /** The readings of logs before the next round: each builds on the earlier ones. */
+  private final List<Operation> readings = new ArrayList<>();
+
   /** By queue and offset: the values that the reviews so far have returned. */
   private final Map<String, NavigableMap<Long, Object>> served = new HashMap<>();
 
@@ -103,6 +106,7 @@ final class RoundHistories implements AutoCloseable {
     Set<Object> older = new HashSet<>();
     dropWhatWasJudged(own, older);
     List<Operation> all = new ArrayList<>(roles.values());
+    all.addAll(readings);
     Set<Object> sent = new HashSet<>();
     Set<Object> missing = new HashSet<>();
     for (Operation operation : own) {
@@ -110,6 +114,8 @@ final class RoundHistories implements AutoCloseable {
       if (operation.byNemesis()) {
         if (ClusterEvent.of(operation) instanceof ClusterEvent.RoleChanged change) {
           roles.put(change.node(), operation);
+        } else if (ClusterEvent.of(operation) instanceof ClusterEvent.LogRead) {
+          readings.add(operation);
         }
       } else if (sends(operation, OperationType.INVOKE)) {
         sent.add(operation.value());
@@ -282,8 +288,7 @@ final class RoundHistories implements AutoCloseable {
               f.nodes(),
               f.attributes(),
               f.flushInterval());
-      return new ClusterEvent.FaultChanged(
-              fault, change.stage(), change.lastIntact(), change.sparedUntilNanos(), change.error())
+      return new ClusterEvent.FaultChanged(fault, change.stage(), change.error())
           .at(operation.index(), operation.time());
     }
     return operation;

@@ -119,7 +119,8 @@ class JudgementTest {
   void shouldSayInItsReasonWhatItPermitted() {
     Map<String, Long> lost = Map.of("lost", 3L);
     assertThat(judgement(MAY, lost, lost).reason())
-        .isEqualTo("3 acknowledged messages are lost. This is permitted: It may lose.");
+        .isEqualTo(
+            "3 acknowledged messages are lost. This is permitted: It may lose. After power-loss, the log of n0 lacked what is missing, as read in the files.");
   }
 
   @Test
@@ -193,7 +194,11 @@ class JudgementTest {
                             List.of(),
                             Map.of())));
     Explanation.Candidate fault =
-        new Explanation.Candidate(LossCause.UNSYNCED, "power-loss", 0, 0, 1);
+        new Explanation.Candidate(
+            LossCause.UNSYNCED,
+            "power-loss",
+            0,
+            new Explanation.Copies("n0", List.of("n0"), List.of(), false));
     List<Explanation> explanations = new ArrayList<>();
     explained.forEach(
         (name, count) ->

@@ -3,6 +3,7 @@ package org.ordeal.faults.disk.volume;
 import static org.ordeal.faults.disk.volume.PagePool.PAGE;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.HashSet;
 import java.util.Set;
@@ -415,6 +416,27 @@ final class FileData {
     if (followed || size < newDurableSize || pages.dirty() == 0) {
       size = newDurableSize;
     }
+  }
+
+  /** Returns the position of the first byte in memory that the open backing file lacks, or -1. */
+  synchronized long firstVolatileByte() throws IOException {
+    long[] first = {-1};
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment durable = arena.allocate(PAGE);
+      pages.forEach(
+          (page, slot, dirty) -> {
+            if (first[0] < 0) {
+              int length = Math.clamp(size - page * PAGE, 0, PAGE);
+              backing.read(page * PAGE, length, durable);
+              long at =
+                  pool.memory()
+                      .asSlice((long) slot * PAGE, length)
+                      .mismatch(durable.asSlice(0, length));
+              first[0] = at < 0 ? -1 : page * PAGE + at;
+            }
+          });
+    }
+    return first[0];
   }
 
   /** Drops all pages; returns how many were dirty. */

@@ -159,10 +159,14 @@ public final class PowerCut {
     boolean durable = !inode.durableNames.isEmpty();
     int dirty = data.dirtyPages();
     long kept = 0;
-    if (dirty > 0 && durable && spec.keepData() > 0) {
+    long firstLost = durable ? -1 : 0;
+    if (data.pages() > 0 && durable) {
       volume.tree.open(inode);
       Survivors survivors = new Survivors();
-      data.cut(survivors, growth);
+      if (dirty > 0 && spec.keepData() > 0) {
+        data.cut(survivors, growth);
+      }
+      firstLost = data.firstVolatileByte();
       volume.names().closeIfIdle(inode);
       kept = survivors.kept;
       tally.torn += survivors.torn;
@@ -170,9 +174,10 @@ public final class PowerCut {
     tally.kept += kept;
     tally.lost += dirty - kept;
     long sizeAfter = durable ? data.durableSize() : -1;
-    boolean changed = dirty > kept || sizeAfter != data.size();
+    boolean changed = dirty > kept || firstLost >= 0 || sizeAfter != data.size();
     if (changed && inode.links > 0 && tally.files.size() < Loss.MAX_FILES) {
-      tally.files.add(new FileLoss(volume.path(inode), data.size(), sizeAfter, dirty - kept));
+      tally.files.add(
+          new FileLoss(volume.path(inode), data.size(), sizeAfter, dirty - kept, firstLost));
     }
   }
 

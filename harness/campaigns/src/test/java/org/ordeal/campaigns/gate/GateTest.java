@@ -319,9 +319,6 @@ class GateTest {
     CheckResult lost = lost(3, 3);
     control().seed(4).require("keeps", true).mayLoseTo(0).lost(3, 1).checked(lost).writeTo(store);
     assertThat(decide(POLICY).open()).isTrue();
-
-    control().seed(5).require("keeps", true).lost(3, 1).checked(lost).writeTo(store);
-    assertThat(refusals(POLICY)).as("one that is promised to keep them").hasSize(1);
   }
 
   @Test
@@ -335,7 +332,12 @@ class GateTest {
   }
 
   private static CheckResult lost(long count, long explained) {
-    var fault = new Explanation.Candidate(LossCause.UNSYNCED, "power-loss", 0, 0, 1_000_000_000);
+    var fault =
+        new Explanation.Candidate(
+            LossCause.UNSYNCED,
+            "power-loss",
+            0,
+            new Explanation.Copies("n0", List.of("n0"), List.of(), false));
     return new CheckResult(
         "durability",
         Verdict.FAIL,

@@ -212,7 +212,8 @@ public final class BatchCheck extends DescribedCheck {
           faults.explain(
               AnomalyKind.TORN_BATCH,
               drain.key(),
-              Disappearance.inTheEnd(sent.invoked.index(), stored, stored)));
+              new Disappearance(
+                  sent.invoked.index(), stored, stored, Long.MAX_VALUE, found.batch)));
     }
   }
 }

@@ -2,7 +2,6 @@ package org.ordeal.checks.delivery;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Explanations;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.OccurrenceTimes;
+import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -79,7 +79,7 @@ public final class DeliveryAnomalies {
    * @param faults of {@link FaultTimeline#explain}; an empty set explains nothing
    * @param broken the acknowledgement whose obligation it breaks, if any
    */
-  public void explain(AnomalyKind kind, BitSet faults, @Nullable Operation... broken) {
+  public void explain(AnomalyKind kind, Suspects faults, @Nullable Operation... broken) {
     Arrays.stream(broken).forEach(acknowledgement -> end(acknowledgement, Ending.broken(kind)));
     explanations.add(
         kind,

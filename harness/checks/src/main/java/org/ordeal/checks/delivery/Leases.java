@@ -50,8 +50,7 @@ final class Leases {
     }
     if (change.fault().traits().destroys()) {
       leases.clear();
-      // After a failed attempt to heal the data is gone already: a later grant counts.
-      if (change.stage().over() || change.stage() == ClusterEvent.Stage.NOT_HEALED) {
+      if (change.stage().over()) {
         forgetting.remove(change.fault().id());
       } else if (change.stage() == ClusterEvent.Stage.BEGINNING) {
         forgetting.add(change.fault().id());

@@ -65,6 +65,6 @@ final class MessageTimes {
   Disappearance of(String value) {
     Times times = messages.getOrDefault(value, new Times(0));
     return new Disappearance(
-        times.sentAt, Math.max(times.storedAt, times.sentAt), times.seenAt, Long.MAX_VALUE, true);
+        times.sentAt, Math.max(times.storedAt, times.sentAt), times.seenAt, Long.MAX_VALUE, value);
   }
 }

@@ -25,7 +25,7 @@ final class ReceivedOffsets {
 
     Disappearance disappearance() {
       return new Disappearance(
-          first.position, first.position, first.position, second.position, true);
+          first.position, first.position, first.position, second.position, first.value);
     }
   }
 

@@ -1,44 +1,40 @@
 package org.ordeal.checks.explanation;
 
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.EnumMap;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Endings;
 import org.ordeal.history.Explanation;
+import org.ordeal.history.Explanation.Candidate;
 
-/** Counts explained occurrences by anomaly and by the faults that explain them. */
+/** Counts explained occurrences by anomaly, and by the faults and facts that explain them. */
 public final class Explanations {
 
-  private final Map<AnomalyKind, Map<List<BitSet>, Long>> counts = new EnumMap<>(AnomalyKind.class);
+  private record Occurrence(AnomalyKind anomaly, List<Suspects> needed, List<Long> broken) {}
 
-  /** By anomaly and sets of faults: the acknowledgements whose obligations the anomaly breaks. */
-  private final Map<List<?>, List<Long>> broken = new LinkedHashMap<>();
+  private record Reason(AnomalyKind anomaly, List<List<Candidate>> needed) {}
+
+  private final List<Occurrence> occurrences = new ArrayList<>();
 
   /**
    * Counts one occurrence.
    *
-   * @param candidates of {@link FaultTimeline#explain}; an empty set explains nothing and is not
-   *     counted
+   * @param suspects of {@link FaultTimeline#explain}
    * @param acknowledgements indexes of those whose obligations it breaks
    */
-  public void add(AnomalyKind anomaly, BitSet candidates, long... acknowledgements) {
-    addJoint(anomaly, List.of(candidates));
-    for (long index : acknowledgements) {
-      broken
-          .computeIfAbsent(List.of(anomaly, List.of(candidates)), same -> new ArrayList<>())
-          .add(index);
+  public void add(AnomalyKind anomaly, Suspects suspects, long... acknowledgements) {
+    if (!suspects.isEmpty()) {
+      List<Long> broken = Arrays.stream(acknowledgements).boxed().toList();
+      occurrences.add(new Occurrence(anomaly, List.of(suspects), broken));
     }
   }
 
   /** Counts one occurrence that takes a fault of each set, such as a register set back twice. */
-  public void addJoint(AnomalyKind anomaly, List<BitSet> candidates) {
-    if (!candidates.isEmpty() && candidates.stream().noneMatch(BitSet::isEmpty)) {
-      counts.computeIfAbsent(anomaly, a -> new LinkedHashMap<>()).merge(candidates, 1L, Long::sum);
-    }
+  public void addJoint(AnomalyKind anomaly, List<Suspects> needed) {
+    occurrences.add(new Occurrence(anomaly, needed, List.of()));
   }
 
   /** Returns the explanations of a result. */
@@ -48,22 +44,22 @@ public final class Explanations {
 
   /** Returns the explanations of a result, and adds each to the obligations that it is about. */
   public List<Explanation> list(FaultTimeline faults, Endings endings) {
+    Map<Reason, List<Occurrence>> alike = new LinkedHashMap<>();
+    for (Occurrence one : occurrences) {
+      List<List<Candidate>> needed =
+          one.needed.stream().map(suspects -> faults.candidates(one.anomaly, suspects)).toList();
+      if (!needed.isEmpty() && needed.stream().noneMatch(List::isEmpty)) {
+        alike.computeIfAbsent(new Reason(one.anomaly, needed), any -> new ArrayList<>()).add(one);
+      }
+    }
     List<Explanation> list = new ArrayList<>();
-    counts.forEach(
-        (anomaly, bySet) ->
-            bySet.forEach(
-                (sets, count) -> {
-                  List<List<Explanation.Candidate>> needed =
-                      sets.stream().map(set -> faults.candidates(anomaly, set)).toList();
-                  if (needed.stream().noneMatch(List::isEmpty)) {
-                    list.add(
-                        new Explanation(
-                            anomaly, count, needed.get(0), needed.subList(1, needed.size())));
-                    broken
-                        .getOrDefault(List.of(anomaly, sets), List.of())
-                        .forEach(index -> endings.explain(index, list.get(list.size() - 1)));
-                  }
-                }));
+    alike.forEach(
+        (reason, all) -> {
+          List<List<Candidate>> more = reason.needed.subList(1, reason.needed.size());
+          Explanation why = new Explanation(reason.anomaly, all.size(), reason.needed.get(0), more);
+          list.add(why);
+          all.forEach(one -> one.broken.forEach(index -> endings.explain(index, why)));
+        });
     return list;
   }
 }

@@ -1,118 +1,86 @@
 package org.ordeal.checks.explanation;
 
-import java.util.Map;
-import java.util.Set;
+import java.util.List;
 import org.ordeal.history.ClusterEvent;
-import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.NodeKind;
 
-/**
- * One fault of a history, from the order to inject it until the group had recovered.
- *
- * <p>A {@code position} is that of an event in the history. Not thread-safe.
- */
+/** One fault of a history until its group had recovered, by positions of events. */
 final class FaultWindow {
 
-  static final long OPEN = Long.MAX_VALUE;
-
-  final String fault;
+  final ClusterEvent.Fault fault;
   final FaultTraits traits;
   final long beganAt;
   final long beganNanos;
 
-  private final int number;
-
   /** First event at which an acknowledged message may not have been synced or replicated yet. */
   final long reachesBackTo;
 
-  private final long reachesBackToNanos;
+  /** Nodes that the fault hits; empty where the history does not name them. */
+  List<String> nodes;
 
   /**
-   * By node whose data the fault damages: the first event at which an acknowledged message may
-   * stand in what it damaged. Nodes that are missing may have lost everything.
+   * The event by which its nodes had lost all that it takes from them, if that is its injection.
    */
-  Map<String, Long> damagedSince = Map.of();
+  long struckAt = Long.MAX_VALUE;
 
-  /** The earliest time in place of {@link #damagedSince}. */
-  long sparedUntilNanos;
-
-  /** Nodes that the fault hits; empty where the history does not name them. */
-  Set<String> nodes = Set.of();
-
-  /** True once a fail-over was seen that only this fault, or one like it, can have caused. */
-  boolean causedFailOver;
-
-  long healedNanos = OPEN;
+  long healedAt = Long.MAX_VALUE;
+  long healedNanos = Long.MAX_VALUE;
 
   /** Last event of the time in which a message that is sent may be lost to this fault. */
-  long settledAt = OPEN;
+  long settledAt = Long.MAX_VALUE;
 
-  long settledNanos = OPEN;
+  /** Beginning of the first fault after {@link #settledAt}. */
+  long followedAt = Long.MAX_VALUE;
 
-  FaultWindow(
-      ClusterEvent.Fault fault,
-      long beganAt,
-      long beganNanos,
-      long reachesBackTo,
-      long reachesBackToNanos) {
-    this.fault = fault.name();
+  FaultWindow(ClusterEvent.Fault fault, long beganAt, long beganNanos, long reachesBackTo) {
+    this.fault = fault;
     this.traits = fault.traits();
-    this.number = fault.number();
+    this.nodes = fault.nodes();
     this.beganAt = beganAt;
     this.beganNanos = beganNanos;
     this.reachesBackTo = reachesBackTo;
-    this.reachesBackToNanos = reachesBackToNanos;
   }
 
-  void settle(long position, long nanos) {
-    settledAt = position;
-    settledNanos = nanos;
+  void inForce(List<String> hit, long position) {
+    nodes = hit.isEmpty() ? nodes : hit;
+    if (traits.has(Trait.DROPS_UNSYNCED, Trait.DAMAGES_FILES, Trait.LOSES_DISK)) {
+      struckAt = position;
+    }
   }
 
-  /** Returns whether the fault can take messages by a cause: by its traits, or as was seen. */
+  /** Returns whether it can take data by a cause. Any fault of a server can cause a fail-over. */
   boolean takes(LossCause cause) {
-    return traits.takes(cause) || (cause == LossCause.UNREPLICATED && causedFailOver);
+    return switch (cause) {
+      case UNSYNCED -> traits.takes(cause) || traits.has(Trait.ENDS_PROCESS);
+      case UNREPLICATED -> nodes.isEmpty() || !nodes.stream().allMatch(NodeKind.CLIENT::names);
+      case DAMAGED -> traits.takes(cause);
+    };
   }
 
-  /**
-   * Returns whether the fault can have taken a message by this cause, if the replicas that it
-   * spared did not have the message.
-   */
-  boolean explains(LossCause cause, Disappearance gone) {
+  /** Returns whether the fault came at the right time to take something by a cause. */
+  boolean covers(LossCause cause, Disappearance gone) {
     return takes(cause)
         && beganAt < gone.missedAt()
-        && gone.sentAt() <= settledAt
-        && gone.presentAt() <= settledAt
-        && gone.storedAt() >= (cause == LossCause.DAMAGED ? damagedSince(gone) : reachesBackTo);
+        && Math.max(gone.sentAt(), gone.presentAt()) <= settledAt
+        && (gone.storedAt() >= reachesBackTo || (cause == LossCause.DAMAGED && ofAnyAge()));
   }
 
-  /** Returns the first event at which a message may stand in the damaged data of any node. */
-  private long damagedSince(Disappearance gone) {
-    return gone.storedAgain()
-        ? 0
-        : nodes.stream().mapToLong(node -> damagedSince(node)).min().orElse(0);
+  /** Returns whether it can end a leadership, or a group has had a new one since it began. */
+  boolean disrupts(Replicas group) {
+    return traits.takes(LossCause.UNREPLICATED) || group.leads.higherKey(beganAt) != null;
   }
 
-  /** Returns the first event at which a message may stand in the damaged data of a node. */
-  long damagedSince(String node) {
-    return damagedSince.getOrDefault(node, traits.has(Trait.ROLLS_BACK_FILES) ? reachesBackTo : 0);
+  private boolean ofAnyAge() {
+    return traits.has(Trait.DAMAGES_FILES, Trait.LOSES_DISK, Trait.UNKNOWN);
   }
 
-  private long damagedSinceNanos() {
-    if (traits.has(Trait.ROLLS_BACK_FILES)) {
-      return reachesBackToNanos;
-    }
-    return damagedSince.keySet().containsAll(nodes) ? sparedUntilNanos : 0;
-  }
-
-  Explanation.Candidate candidate(LossCause cause, long lastNanos) {
-    return new Explanation.Candidate(
-        cause,
-        fault,
-        number,
-        cause == LossCause.DAMAGED ? damagedSinceNanos() : reachesBackToNanos,
-        Math.max(beganNanos, Math.min(settledNanos, lastNanos)));
+  /** Returns whether it can take data of any age from most members of a group. */
+  boolean damagesMost(Replicas group) {
+    return ofAnyAge()
+        && 2 * group.members().stream().filter(node -> !nodes.contains(node)).count()
+            <= group.members().size();
   }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Explanations;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.FaultTimeline.LossWindow;
+import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
@@ -79,16 +80,17 @@ final class LossesOfObjects {
   }
 
   /** Returns sets of faults: one fault of each explains the failure; empty where nothing does. */
-  private List<BitSet> explaining(
+  private List<Suspects> explaining(
       Partition partition, List<LossWindow> windows, RemainingBudget limits) {
     LongList positions = events.getOrDefault(partition.key, new LongList());
     if (!(partition.model instanceof RegisterModel || partition.model instanceof LogModel)) {
       // What began after the object had gone wrong explains nothing.
-      BitSet any = new BitSet();
-      windows.stream()
+      return windows.stream()
           .filter(window -> sound(partition, 0, positions.countBelow(window.beganAt()), limits))
-          .forEach(window -> any.or(window.faults()));
-      return List.of(any);
+          .map(LossWindow::faults)
+          .reduce(Suspects::or)
+          .stream()
+          .toList();
     }
     List<LossWindow> needed = new ArrayList<>(windows);
     if (!explained(partition, positions, needed, limits)) {

@@ -130,7 +130,8 @@ final class CopiesVerdict {
         pass.faults.explain(
             AnomalyKind.NONMONOTONIC_OFFSET,
             queue.key,
-            new Disappearance(values.sentAt[before], toldAt, toldAt, send.endedAt)));
+            new Disappearance(values.sentAt[before], toldAt, toldAt, send.endedAt)
+                .of(values.value(before))));
   }
 
   /** Two sends are two messages, so they cannot have one place. */
@@ -157,6 +158,7 @@ final class CopiesVerdict {
         pass.faults.explain(
             AnomalyKind.INCONSISTENT_OFFSET,
             queue.key,
-            new Disappearance(first.sentAt, first.endedAt, first.endedAt, second.endedAt)));
+            new Disappearance(first.sentAt, first.endedAt, first.endedAt, second.endedAt)
+                .of(values.value(value))));
   }
 }

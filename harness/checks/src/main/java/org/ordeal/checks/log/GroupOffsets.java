@@ -226,7 +226,7 @@ final class GroupOffsets {
             kind,
             key,
             new Disappearance(first.invokedAt, first.position, queue(key).presentAt, position));
-    if (!stored && !explaining.isEmpty()) {
+    if (!stored && explaining.includeDisruption()) {
       undone.forEach(commit -> end(commit, NOT_STORED_YET));
       if (offset == 0) {
         goneEarly.add(key);

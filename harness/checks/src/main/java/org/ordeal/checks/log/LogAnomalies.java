@@ -3,7 +3,6 @@ package org.ordeal.checks.log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Explanations;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.OccurrenceTimes;
+import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Endings;
@@ -91,7 +91,7 @@ final class LogAnomalies {
    * @param faults of {@link FaultTimeline#explain}; an empty set explains nothing
    * @param acknowledgements indexes of those whose obligations it breaks
    */
-  void explain(AnomalyKind name, BitSet faults, long... acknowledgements) {
+  void explain(AnomalyKind name, Suspects faults, long... acknowledgements) {
     explanations.add(name, faults, acknowledgements);
   }
 

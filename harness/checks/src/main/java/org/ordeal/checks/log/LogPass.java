@@ -1,7 +1,6 @@
 package org.ordeal.checks.log;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -347,11 +347,12 @@ final class LogPass {
     int storedAt =
         values.has(value, ValueRecords.ACKNOWLEDGED) ? values.endedAt[value] : values.seenAt[value];
     return new Disappearance(
-        values.sentAt[value], storedAt, values.lastSeenAt[value], values.missedAt[value]);
+            values.sentAt[value], storedAt, values.lastSeenAt[value], values.missedAt[value])
+        .of(values.value(value));
   }
 
   /** Returns the faults that explain why a message is gone. */
-  BitSet explainGone(AnomalyKind anomaly, int value) {
+  Suspects explainGone(AnomalyKind anomaly, int value) {
     int queue = values.sentAt[value] >= 0 ? values.queue[value] : -1;
     return faults.explain(
         anomaly, queue < 0 ? null : queueList.get(queue).key, disappearance(value));
@@ -381,9 +382,9 @@ final class LogPass {
    * Explains that a queue was said to be shorter than proved. Both the message that is the first to
    * be missing and the latest one that is known to have stood beyond it must have been taken.
    */
-  BitSet explainShorter(
+  Suspects explainShorter(
       AnomalyKind anomaly, QueueLog queue, long offset, EndProof proof, int missedAt) {
-    BitSet explaining =
+    Suspects explaining =
         faults.explain(
             anomaly,
             queue.key,
@@ -395,7 +396,8 @@ final class LogPass {
           faults.explain(
               anomaly,
               queue.key,
-              new Disappearance(values.sentAt[value], toldAt, toldAt, missedAt)));
+              new Disappearance(values.sentAt[value], toldAt, toldAt, missedAt)
+                  .of(values.value(value))));
     }
     return explaining;
   }

@@ -1,9 +1,9 @@
 package org.ordeal.checks.log;
 
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.checks.explanation.Disappearance;
+import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
 
 /**
@@ -199,11 +199,12 @@ final class LogVerdict {
             before,
             value,
             both
-                ? new BitSet()
+                ? Suspects.none()
                 : pass.faults.explain(
                     AnomalyKind.NONMONOTONIC_OFFSET,
                     queue.key,
-                    new Disappearance(values.sentAt[before], storedAt, storedAt, toldAt)),
+                    new Disappearance(values.sentAt[before], storedAt, storedAt, toldAt)
+                        .of(values.value(before))),
             toldAt,
             Map.of("value", values.value(value), "offset", offset, "earlierOffset", bound),
             () ->

@@ -284,7 +284,10 @@ final class MessageAccounts {
     findings.explain(
         kind,
         pass.faults.explain(
-            kind, queue.key, Disappearance.inTheEnd(send.sentAt, send.endedAt, send.endedAt)),
+            kind,
+            queue.key,
+            new Disappearance(send.sentAt, send.endedAt, send.endedAt, Long.MAX_VALUE)
+                .of(values.value(value))),
         pass.index(send.endedAt));
   }
 

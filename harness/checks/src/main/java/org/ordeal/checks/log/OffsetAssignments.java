@@ -1,11 +1,11 @@
 package org.ordeal.checks.log;
 
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
 
 /**
@@ -62,8 +62,10 @@ final class OffsetAssignments {
     if (latest == value) {
       return;
     }
-    Disappearance gone = new Disappearance(values.sentAt[latest], latestAt, latestAt, position);
-    BitSet explaining = faults.explain(AnomalyKind.INCONSISTENT_OFFSET, queue.key, gone);
+    Disappearance gone =
+        new Disappearance(values.sentAt[latest], latestAt, latestAt, position)
+            .of(values.value(latest));
+    Suspects explaining = faults.explain(AnomalyKind.INCONSISTENT_OFFSET, queue.key, gone);
     if (explaining.isEmpty()) {
       if (queue.inconsistent.add(offset)) {
         twoValues(queue, offset, latest, value, latestAt, position, explaining);
@@ -79,7 +81,7 @@ final class OffsetAssignments {
   /** Two drains of one place differ, though nothing lay between that could have changed it. */
   void inconsistent(QueueLog queue, long offset, int first, int second, int firstAt, int position) {
     if (queue.inconsistent.add(offset)) {
-      twoValues(queue, offset, first, second, firstAt, position, new BitSet());
+      twoValues(queue, offset, first, second, firstAt, position, Suspects.none());
     }
   }
 
@@ -90,7 +92,7 @@ final class OffsetAssignments {
       int second,
       int firstAt,
       int position,
-      BitSet explaining) {
+      Suspects explaining) {
     consequences.add(
         new PossibleConsequences.Candidate(
             AnomalyKind.INCONSISTENT_OFFSET,

@@ -1,10 +1,10 @@
 package org.ordeal.checks.log;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
 
 /**
@@ -34,7 +34,7 @@ final class PossibleConsequences {
       String key,
       int message,
       int successor,
-      BitSet faults,
+      Suspects faults,
       int position,
       Map<String, Object> details,
       LogAnomalies.Summary summary,
@@ -114,8 +114,6 @@ final class PossibleConsequences {
     if (pass.values.has(gone, ValueRecords.IN_FILES)) {
       return true; // Nothing excuses a message that is stored and not served.
     }
-    BitSet loss = pass.explainGone(AnomalyKind.LOST, gone);
-    loss.andNot(candidate.faults);
-    return loss.isEmpty();
+    return candidate.faults.include(pass.explainGone(AnomalyKind.LOST, gone));
   }
 }

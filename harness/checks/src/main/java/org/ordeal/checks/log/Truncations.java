@@ -1,10 +1,10 @@
 package org.ordeal.checks.log;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
 
 /**
@@ -27,11 +27,11 @@ final class Truncations {
 
   private static final class Run {
     final long from;
-    final BitSet explaining;
+    final Suspects explaining;
     long to;
     long length = 1;
 
-    Run(long offset, BitSet explaining) {
+    Run(long offset, Suspects explaining) {
       this.from = offset;
       this.to = offset;
       this.explaining = explaining;
@@ -57,7 +57,7 @@ final class Truncations {
       return;
     }
     // A fault explains a run where it explains each message of it.
-    BitSet explaining = pass.explainGone(AnomalyKind.TRUNCATED, value);
+    Suspects explaining = pass.explainGone(AnomalyKind.TRUNCATED, value);
     Run run = current;
     if (run == null) {
       current = new Run(offset, explaining);

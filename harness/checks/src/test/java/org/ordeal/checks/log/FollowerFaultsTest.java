@@ -67,7 +67,7 @@ class FollowerFaultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"disk-loss, n0", "power-loss, n0", "bit-flip, ''"})
+  @CsvSource({"disk-loss, n0", "power-loss, n0"})
   void shouldExplainALossWhereAnotherFaultTookTheLeadersCopy(String other, String nodes) {
     acknowledge();
     fault("disk-error", "n1");
@@ -90,17 +90,6 @@ class FollowerFaultsTest {
     fault("power-loss", "n1");
     roles(roles);
     assertThat(explaining()).containsExactly("power-loss");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"'n0 follower', 'n2 follower', 0", "'n2 follower', 'n0 follower', 1"})
-  void shouldExplainALossOnlyIfTheOldLeaderStillClaimedToLead(
-      String before, String after, int explaining) {
-    acknowledge();
-    roles("n1 leader, " + before);
-    fault("power-loss", "n0");
-    roles(after);
-    assertThat(explaining()).hasSize(explaining);
   }
 
   @Test

@@ -3,7 +3,6 @@ package org.ordeal.checks.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -148,7 +147,7 @@ class LogExplanationsTest {
     "kill, UNREPLICATED, true",
     "partition, UNREPLICATED, true",
     "pause, UNREPLICATED, true",
-    "kill, UNSYNCED, false",
+    "partition, UNSYNCED, false",
     "power-loss, DAMAGED, false",
     "bit-flip, DAMAGED, true",
     "disk-loss, DAMAGED, true"
@@ -197,61 +196,13 @@ class LogExplanationsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"power-loss, 1", "kill, 1", "truncate, 2"})
+  @CsvSource({"power-loss, 1", "kill, 1", "stale-restore, 1", "truncate, 2"})
   void shouldExplainLossesOfOldMessagesByDamageOnly(String fault, long explained) {
     CheckResult result =
         fault(new LogHistory().sent("a", 0).at(30_000).sent("b", 1).at(60_000), fault)
             .drain("n0")
             .durability();
     assertExplained(result, AnomalyKind.LOST, explained, 2);
-  }
-
-  /** Old messages a and b, then c and d; the nodes that a fault hits lack what follows a time. */
-  private static CheckResult damaged(String fault, Map<String, Long> sparedUntilMillis) {
-    LogHistory history = new LogHistory();
-    for (String node : List.of("n0", "n1", "n2")) {
-      history.nemesis(
-          OperationType.INFO, "role", Map.of("group", "g", "node", node, "role", "follower"));
-    }
-    history.at(10_000).sent("a", 0).at(20_000).sent("b", 1).at(30_000).sent("c", 2).sent("d", 3);
-    Map<String, Object> value = Map.of("stage", "inject", "number", 0L, "nodes", HIT);
-    Map<String, Object> nanos = new HashMap<>();
-    sparedUntilMillis.forEach((node, millis) -> nanos.put(node, millis * 1_000_000));
-    return recovered(
-            history
-                .at(90_000)
-                .nemesis(OperationType.INVOKE, fault, value)
-                .nemesis(
-                    OperationType.INFO,
-                    fault,
-                    Map.of("stage", "in force", "number", 0L, "nodes", HIT, "spared_until", nanos))
-                .nemesis(OperationType.INFO, fault, Map.of("stage", "healed", "number", 0L)))
-        .drain("n0")
-        .durability();
-  }
-
-  private static final List<String> HIT = List.of("n0", "n1");
-
-  @Test
-  void shouldNotExplainTheLossOfWhatADamageHasSpared() {
-    assertExplained(
-        damaged("truncate", Map.of("n0", 25_000L, "n1", 15_000L)), AnomalyKind.LOST, 2, 4);
-    assertExplained(
-        damaged("bit-flip", Map.of("n0", 15_000L, "n1", 15_000L)), AnomalyKind.LOST, 3, 4);
-    assertExplained(
-        damaged("truncate", Map.of("n0", 80_000L, "n1", 80_000L)), AnomalyKind.LOST, 0, 4);
-  }
-
-  @Test
-  void shouldExplainAllThatADamageMayHaveHit() {
-    assertExplained(damaged("truncate", Map.of()), AnomalyKind.LOST, 4, 4);
-    assertExplained(damaged("truncate", Map.of("n1", 15_000L)), AnomalyKind.LOST, 3, 4);
-    assertExplained(damaged("disk-loss", Map.of()), AnomalyKind.LOST, 4, 4);
-  }
-
-  @Test
-  void shouldExplainNothingOlderThanRestoredFiles() {
-    assertExplained(damaged("stale-restore", Map.of()), AnomalyKind.LOST, 0, 4);
   }
 
   @ParameterizedTest

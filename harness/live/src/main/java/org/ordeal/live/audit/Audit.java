@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.ordeal.history.ClusterEvent.LogsUnread;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
@@ -53,6 +54,9 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  * repaired it yet.
  */
 public final class Audit {
+
+  /** Age of what a fault is assumed to take: Apache syncs a quiet log only every 10 s. */
+  private static final Duration ASSUMED_AT_RISK = Duration.ofSeconds(11);
 
   private static final Duration WHOLE_BOUND = Duration.ofSeconds(60);
   private static final Duration LOOK_INTERVAL = Duration.ofMillis(500);
@@ -183,6 +187,7 @@ public final class Audit {
       doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why));
     }
     List<Operation> events = new ArrayList<>(watch.roles());
+    events.addFirst(new LogsUnread(ASSUMED_AT_RISK).at(0, 0));
     for (int number = 0; number < faults.size(); number++) {
       events.addAll(faults.get(number).events(number));
     }

@@ -1,16 +1,15 @@
 package org.ordeal.runner.load;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.ordeal.history.messages.MessageSet;
 import org.ordeal.workloads.client.MessageBody;
 
 /**
@@ -34,13 +33,26 @@ import org.ordeal.workloads.client.MessageBody;
  */
 public final class StoreSearch {
 
-  private static final byte[] MAGIC = MessageBody.MAGIC.getBytes(StandardCharsets.US_ASCII);
-  private static final int CHUNK = 1 << 20;
+  private static final int CHUNK = 1 << 16;
+
+  /** The first messages of a log are within so many bytes. */
+  private static final long EARLY = 1 << 20;
 
   /** Maximum length of a value, with its checksum and colons. */
   private static final int LONGEST = 256;
 
-  private static final byte[] BLANK = new byte[4096];
+  private static final byte[] BLANK = new byte[CHUNK + LONGEST];
+
+  /** The place in a file at which the value of a message stands. */
+  record Mark(Path file, long offset, String value) {
+
+    static final Comparator<Mark> IN_ORDER =
+        Comparator.comparing(Mark::file).thenComparingLong(Mark::offset);
+
+    MessageSet.Id id() {
+      return MessageSet.Id.of(value);
+    }
+  }
 
   private StoreSearch() {}
 
@@ -52,77 +64,56 @@ public final class StoreSearch {
    * @param last the value of a message that was appended to every log after all others
    */
   public static Set<String> find(Path directory, Set<String> values, String last) {
-    Set<String> wanted = new HashSet<>(values);
-    wanted.add(last);
     Set<String> live = new TreeSet<>();
     Map<Path, Set<String>> logs = new HashMap<>();
     for (Path file : files(directory)) {
       Set<String> sinceProbe = logs.computeIfAbsent(file.resolveSibling(""), f -> new HashSet<>());
-      search(
-          file,
-          Long.MAX_VALUE,
-          wanted::contains,
-          value -> {
-            if (value.equals(last)) {
-              live.addAll(sinceProbe);
-              sinceProbe.clear();
-            } else {
-              sinceProbe.add(value);
-            }
-          });
+      try {
+        scan(
+            file,
+            0,
+            Long.MAX_VALUE,
+            false,
+            mark -> {
+              if (mark.value.equals(last)) {
+                live.addAll(sinceProbe);
+                sinceProbe.clear();
+              } else if (values.contains(mark.value)) {
+                sinceProbe.add(mark.value);
+              }
+            });
+      } catch (IOException unreadable) {
+        // A message that only this file has counts as lost.
+      }
     }
     return live;
   }
 
   /**
-   * Returns the value of the last message that begins before a byte of a log; empty where there is
-   * none.
-   *
-   * @param file the file of the log that has the byte; the files before it in its folder belong to
-   *     the same log
-   * @param unless a value that does not count
+   * Finds the first file below a directory that has a value where the first messages of a log are.
    */
-  public static Optional<String> lastBefore(Path file, long offset, String unless) {
-    List<Path> log =
-        files(file.resolveSibling("")).stream()
-            .filter(other -> other.resolveSibling("").equals(file.resolveSibling("")))
-            .filter(other -> other.compareTo(file) <= 0)
-            .toList();
-    for (Path part : log.reversed()) {
-      try (FileChannel channel = FileChannel.open(part, StandardOpenOption.READ)) {
-        long end = part.equals(file) ? Math.min(offset, channel.size()) : channel.size();
-        byte[] bytes = new byte[CHUNK + LONGEST];
-        for (long from = end; from > 0; ) {
-          long to = Math.min(end, from + LONGEST);
-          from = Math.max(0, from - CHUNK);
-          ByteBuffer buffer = ByteBuffer.wrap(bytes, 0, (int) (to - from));
-          while (buffer.hasRemaining() && channel.read(buffer, from + buffer.position()) > 0) {}
-          List<String> found = new ArrayList<>();
-          scan(bytes, buffer.position(), value -> !value.equals(unless), found::add);
-          if (!found.isEmpty()) {
-            return Optional.of(found.getLast());
-          }
-        }
+  public static Optional<Path> firstWith(Path directory, String value) {
+    for (Path file : files(directory)) {
+      List<Mark> found = new ArrayList<>();
+      try {
+        scan(file, 0, EARLY, true, found::add);
       } catch (IOException unreadable) {
-        return Optional.empty();
+        continue;
+      }
+      if (found.stream().anyMatch(mark -> mark.value.equals(value))) {
+        return Optional.of(file);
       }
     }
     return Optional.empty();
   }
 
-  /**
-   * Returns whether a value occurs near the beginning of a file below a directory, where the first
-   * messages of a log are.
-   */
-  public static boolean holdsEarly(Path directory, String value) {
-    Set<String> found = new TreeSet<>();
-    for (Path file : files(directory)) {
-      search(file, CHUNK, value::equals, found::add);
-      if (!found.isEmpty()) {
-        return true;
-      }
+  /** Returns whether a file still has a message at its place. */
+  static boolean isThere(Mark mark) throws IOException {
+    List<Mark> found = new ArrayList<>();
+    if (Files.exists(mark.file)) {
+      scan(mark.file, mark.offset, mark.offset + 1, true, found::add);
     }
-    return false;
+    return found.contains(mark);
   }
 
   private static List<Path> files(Path directory) {
@@ -136,58 +127,47 @@ public final class StoreSearch {
     return files;
   }
 
-  private static void search(
-      Path file, long atMost, Predicate<String> values, Consumer<String> found) {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      byte[] bytes = new byte[CHUNK + LONGEST];
-      long position = 0;
-      int kept = 0;
-      while (position < atMost) {
-        int read = channel.read(ByteBuffer.wrap(bytes, kept, CHUNK), position);
-        if (read <= 0) {
+  /**
+   * Reports the messages that begin between two bytes of a file, in order.
+   *
+   * @param untilBlank whether to stop at the blank part of a preallocated file
+   */
+  static void scan(Path file, long from, long to, boolean untilBlank, Consumer<Mark> found)
+      throws IOException {
+    try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+      byte[] bytes = new byte[(int) Math.min(CHUNK, to - from) + LONGEST];
+      for (long position = from; position < Math.min(to, in.length()); position += CHUNK) {
+        int length = (int) Math.min(bytes.length, in.length() - position);
+        in.seek(position);
+        in.readFully(bytes, 0, length);
+        if (!Arrays.equals(bytes, 0, length, BLANK, 0, length)) {
+          String text = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+          long limit = Math.min(CHUNK, to - position);
+          int at = text.indexOf(MessageBody.MAGIC);
+          for (; at >= 0 && at < limit; at = text.indexOf(MessageBody.MAGIC, at + 1)) {
+            Mark mark = new Mark(file, position + at, valueAt(text, at));
+            if (!mark.value.isEmpty()) {
+              found.accept(mark);
+            }
+          }
+        } else if (untilBlank) {
           return;
         }
-        position += read;
-        int end = kept + read;
-        scan(bytes, end, values, found);
-        kept = Math.min(end, LONGEST);
-        System.arraycopy(bytes, end - kept, bytes, 0, kept);
-      }
-    } catch (IOException unreadable) {
-      // A message that only this file has counts as lost.
-    }
-  }
-
-  private static void scan(
-      byte[] bytes, int end, Predicate<String> values, Consumer<String> found) {
-    for (int at = 0; at + MAGIC.length < end; at++) {
-      if (bytes[at] == 0 && at + BLANK.length <= end) {
-        // Most of a preallocated log is blank.
-        int written = Arrays.mismatch(bytes, at, at + BLANK.length, BLANK, 0, BLANK.length);
-        at += (written < 0 ? BLANK.length : written) - 1;
-        continue;
-      }
-      if (bytes[at] != MAGIC[0] || !matches(bytes, at, end, MAGIC, MAGIC.length)) {
-        continue;
-      }
-      int from = at + MAGIC.length;
-      int colon = from;
-      while (colon < end && colon - from < LONGEST && bytes[colon] != ':') {
-        colon++;
-      }
-
-      String value = new String(bytes, from, colon - from, StandardCharsets.UTF_8);
-      if (values.test(value)) {
-        byte[] head = MessageBody.prefix(value).getBytes(StandardCharsets.UTF_8);
-        // The colon after the checksum proves nothing more.
-        if (matches(bytes, at, end, head, head.length - 1)) {
-          found.accept(value);
-        }
       }
     }
   }
 
-  private static boolean matches(byte[] bytes, int at, int end, byte[] wanted, int length) {
-    return at + length <= end && Arrays.equals(bytes, at, at + length, wanted, 0, length);
+  /** Returns the value at the beginning of a body or key; empty unless its checksum is right. */
+  private static String valueAt(String bytes, int at) {
+    int from = at + MessageBody.MAGIC.length();
+    int colon = bytes.indexOf(':', from, Math.min(bytes.length(), at + LONGEST));
+    byte[] text =
+        bytes.substring(from, Math.max(from, colon)).getBytes(StandardCharsets.ISO_8859_1);
+    String value = new String(text, StandardCharsets.UTF_8);
+    String head = MessageBody.prefix(value);
+    // The colon after the checksum proves nothing more.
+    String checksum =
+        head.substring(MessageBody.MAGIC.length() + value.length(), head.length() - 1);
+    return bytes.startsWith(checksum, colon) ? value : "";
   }
 }

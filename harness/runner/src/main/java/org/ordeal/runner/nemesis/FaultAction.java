@@ -179,6 +179,11 @@ public final class FaultAction {
         .toList();
   }
 
+  /** Returns the id of its order. */
+  String id() {
+    return "f" + number;
+  }
+
   public boolean inForce() {
     Injection present = injection;
     return present != null && !present.healed();

@@ -3,13 +3,13 @@ package org.ordeal.runner.nemesis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -313,7 +313,7 @@ public final class Nemesis {
       List<String> hitByOthers = hitByOthers(action);
       Order order =
           new Order(
-              "f" + action.number,
+              action.id(),
               entry.target(),
               binding.bind(entry, hitByOthers),
               entry.attributes(),
@@ -326,8 +326,7 @@ public final class Nemesis {
       action.injected(injection);
       action.roles = binding.roles(entry, injection.nodes(), leaders);
       events.entry(Event.IN_FORCE, action.number, injection.startNanos());
-      Map<String, String> intact = IntactMessages.before(environment, injection);
-      journal.write(new FaultChanged(described(action), Stage.IN_FORCE, intact, Map.of(), null));
+      record(action, Stage.IN_FORCE, null);
     } catch (FaultException | RuntimeException failed) {
       action.refused(failed);
       record(action, Stage.REFUSED, action.trouble);
@@ -369,6 +368,11 @@ public final class Nemesis {
     }
     record(action, failure.isEmpty() ? Stage.HEALED : Stage.NOT_HEALED, failure.orElse(null));
     return !action.inForce();
+  }
+
+  /** Returns a watch of the logs that these faults may harm; it is not started yet. */
+  public LogWatch logs(RunningCluster cluster) {
+    return new LogWatch(cluster, journal, clock, actions, catalogue);
   }
 
   /** Records the brokers' flush interval with each fault, since it bounds what one excuses. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -26,6 +27,7 @@ public final class NemesisJournal implements Closeable {
   private final List<Operation> operations = new ArrayList<>();
   private final HistoryWriter writer;
   private final LongSupplier nanos;
+  private long turns;
 
   /**
    * @param file where the lines go
@@ -39,6 +41,18 @@ public final class NemesisJournal implements Closeable {
   /** Writes one event; its time is now. */
   public synchronized void write(ClusterEvent event) {
     keep(event.at(operations.size(), now()));
+    turns +=
+        switch (event) {
+          case ClusterEvent.RoleChanged change -> change.role() == BrokerRole.LEADER ? 1 : 0;
+          case ClusterEvent.FaultChanged change -> change.stage().over() ? 1 : 0;
+          case ClusterEvent.LogRead read -> read.afterLoss() ? 1 : 0;
+          default -> 0;
+        };
+  }
+
+  /** Returns how many events were written after which the logs of all brokers must be read. */
+  synchronized long turns() {
+    return turns;
   }
 
   private long now() {

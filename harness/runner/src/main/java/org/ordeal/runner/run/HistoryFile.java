@@ -11,7 +11,6 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistoryWriter;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.nemesis.IntactMessages;
 import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
@@ -35,12 +34,11 @@ public record HistoryFile(
   Saturation write(RunDirectory run) throws IOException {
     Map<Integer, Long> intended = new HashMap<>();
     Histogram before = new Histogram(2);
-    IntactMessages intact = new IntactMessages(events);
     try (HistoryWriter writer = HistoryWriter.create(run.file("history.jsonl"));
         LatencyLog latency = new LatencyLog(run.latency(), startMillis)) {
       HistoryMerge merge = HistoryMerge.open(clients, events.iterator());
       while (merge.hasNext()) {
-        Operation operation = intact.take(merge.next());
+        Operation operation = merge.next();
         writer.write(operation);
         if (operation.byNemesis()) {
           continue;

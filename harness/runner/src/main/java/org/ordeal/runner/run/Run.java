@@ -30,6 +30,7 @@ import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.ClientLaunch;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.StoreSearch;
+import org.ordeal.runner.nemesis.LogWatch;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.runner.nemesis.Overtime;
@@ -37,6 +38,7 @@ import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.runner.nemesis.RunEvents;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.Series;
+import org.ordeal.verdict.promise.Promises;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.control.Layout;
@@ -269,7 +271,8 @@ public final class Run {
             () ->
                 cluster.nodes().stream()
                     .filter(node -> node.member().kind() == NodeKind.BROKER)
-                    .filter(node -> !StoreSearch.holdsEarly(node.store(), Request.Probe.VALUE))
+                    .filter(
+                        node -> StoreSearch.firstWith(node.store(), Request.Probe.VALUE).isEmpty())
                     .map(ClusterNode::name)
                     .toList(),
             List::isEmpty);
@@ -321,7 +324,11 @@ public final class Run {
         new DrainStage(
             plan, context, progress, findings, clock.startMillis(), run, cluster, fleet, layout);
     Series series = plan.series();
-    try (RoleWatch watch = RoleWatch.ofRun(cluster, journal, events)) {
+    try (LogWatch logs = nemesis.logs(cluster);
+        RoleWatch watch = RoleWatch.ofRun(cluster, journal, events)) {
+      if (Promises.mayLose(plan.configuration(), plan.schedule(), plan.spec().nodes())) {
+        logs.start();
+      }
       progress.phase("load");
       long start = cluster.nanos() + LEAD_NANOS;
       Fleet.LoadOrder order =

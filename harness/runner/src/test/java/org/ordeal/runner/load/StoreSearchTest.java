@@ -58,27 +58,6 @@ class StoreSearchTest {
         .containsExactly("c0-1", "c0-2");
   }
 
-  @Test
-  void shouldFindTheLastMessageInFrontOfAByte() throws Exception {
-    Path log = Files.createDirectories(directory.resolve("log"));
-    byte[] first = new byte[3 << 20];
-    put(first, 0, "c0-1");
-    put(first, 100, "c0-2");
-    Files.write(log.resolve("0"), first);
-    byte[] second = new byte[3 << 20];
-    put(second, (1 << 20) - 9, "c0-3"); // across the border of two reads
-    put(second, (1 << 20) + 100, "probe");
-    put(second, (2 << 20), "c0-4");
-    Files.write(log.resolve("3"), second);
-    Files.write(directory.resolve("2"), second);
-
-    assertThat(StoreSearch.lastBefore(log.resolve("3"), 2 << 20, "probe")).contains("c0-3");
-    assertThat(StoreSearch.lastBefore(log.resolve("3"), 3 << 20, "probe")).contains("c0-4");
-    assertThat(StoreSearch.lastBefore(log.resolve("3"), 1 << 20, "probe")).contains("c0-2");
-    assertThat(StoreSearch.lastBefore(log.resolve("0"), 100, "probe")).contains("c0-1");
-    assertThat(StoreSearch.lastBefore(log.resolve("0"), 10, "probe")).isEmpty();
-  }
-
   static void put(byte[] file, int at, String value) {
     CRC32C crc = new CRC32C();
     crc.update(value.getBytes(StandardCharsets.UTF_8));

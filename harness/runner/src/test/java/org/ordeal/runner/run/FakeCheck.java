@@ -75,7 +75,12 @@ final class FakeCheck implements HistoryCheck {
         new Explanation(
             AnomalyKind.LOST,
             Math.max(1, missing.size()),
-            List.of(new Explanation.Candidate(LossCause.UNSYNCED, fault, 0, 0, 1)));
+            List.of(
+                new Explanation.Candidate(
+                    LossCause.UNSYNCED,
+                    fault,
+                    0,
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
     Ending lost = new Ending(Obligations.State.BROKEN, "lost", AnomalyKind.LOST, why);
     return new CheckResult(
             name(),

@@ -30,6 +30,7 @@ import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Ruling;
 
 /**
  * The one sum of a run. Reads the history, opens an obligation for every acknowledgement, and ends
@@ -66,6 +67,7 @@ public final class Accounts {
 
   private final Service service;
   private final Excuses excuses;
+  private final Map<Explanation, Ruling.State> rulings = new HashMap<>();
   private final List<FaultRecord> faults;
   private final Map<Count, Long> sums = new HashMap<>();
   private final List<Lapse> lapses = new ArrayList<>();
@@ -160,13 +162,22 @@ public final class Accounts {
             ending -> {
               AnomalyKind anomaly = ending.anomaly();
               Explanation why = ending.explanation();
-              boolean waived =
-                  anomaly != null
-                      && (permitted.computeIfAbsent(
-                              List.of(check.check(), anomaly),
-                              _ -> excuses.of(check, Set.of(anomaly), faults).isPresent())
-                          || (why != null && excuses.waives(why, faults)));
-              return waived ? new Ending(State.WAIVED, ending.reason(), anomaly, why) : ending;
+              if (anomaly == null) {
+                return ending;
+              }
+              Ruling.State ruling =
+                  permitted.computeIfAbsent(
+                          List.of(check.check(), anomaly),
+                          _ -> excuses.of(check, Set.of(anomaly), faults).isPresent())
+                      ? Ruling.State.WAIVED
+                      : why == null
+                          ? Ruling.State.BROKEN
+                          : rulings.computeIfAbsent(why, _ -> excuses.ruling(why, faults).state());
+              return switch (ruling) {
+                case WAIVED -> new Ending(State.WAIVED, ending.reason(), anomaly, why);
+                case UNDECIDED -> Ending.of(State.UNTESTED, "missing, and perhaps as permitted");
+                case BROKEN -> ending;
+              };
             });
   }
 

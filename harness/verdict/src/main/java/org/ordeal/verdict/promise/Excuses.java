@@ -8,13 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Occurrences;
 import org.ordeal.model.configuration.Configuration;
@@ -25,6 +24,7 @@ import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.model.configuration.Unpromised.When;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.verdict.promise.Ruling.State;
 
 /**
  * The findings that break no promise of a run. An excuse covers occurrences of one anomaly, never a
@@ -35,13 +35,15 @@ import org.ordeal.model.run.RunInfo;
  * @param everything whether all checks count, whatever the system promises
  * @param controllers whether masters are elected by controllers that run in the name servers
  * @param groups names of broker groups by node; a node that is missing may be of any
+ * @param run gives the promise under what happened; null where {@code promise} is that already
  */
 public record Excuses(
     SystemTraits system,
     Promise promise,
     boolean everything,
     boolean controllers,
-    Map<String, String> groups) {
+    Map<String, String> groups,
+    @Nullable RunInfo run) {
 
   /** Losses that {@code --require none} waives, whatever caused them. */
   private static final Set<AnomalyKind> MISSING =
@@ -57,7 +59,7 @@ public record Excuses(
 
   /** Makes the excuses of a cluster whose groups are not known. */
   public Excuses(SystemTraits system, Promise promise, boolean everything, boolean controllers) {
-    this(system, promise, everything, controllers, Map.of());
+    this(system, promise, everything, controllers, Map.of(), null);
   }
 
   /** Returns the excuses of a run. */
@@ -74,17 +76,18 @@ public record Excuses(
     boolean controllers =
         run.topology() == Topology.CONTROLLER
             && !Configuration.standaloneControllers(run.spec().cluster().properties());
-    return new Excuses(run.traits(), promise, everything, controllers);
+    RunInfo own = run.audit() == null ? run : null;
+    return new Excuses(run.traits(), promise, everything, controllers, Map.of(), own);
   }
 
   /** Returns the excuses that another system would have in the same run. */
   public Excuses as(SystemTraits other) {
-    return new Excuses(other, promise, everything, controllers, groups);
+    return new Excuses(other, promise, everything, controllers, groups, run);
   }
 
   /** Returns these excuses for a cluster with the given groups, by node. */
   public Excuses in(Map<String, String> byNode) {
-    return new Excuses(system, promise, everything, controllers, byNode);
+    return new Excuses(system, promise, everything, controllers, byNode, run);
   }
 
   /**
@@ -95,16 +98,19 @@ public record Excuses(
    */
   public Optional<String> of(CheckResult result, Set<AnomalyKind> found, List<FaultRecord> faults) {
     Set<String> reasons = new LinkedHashSet<>();
+    Set<String> facts = new LinkedHashSet<>();
     for (AnomalyKind anomaly : found) {
       Optional<String> reason = unpromised(result, anomaly, faults);
-      if (reason.isEmpty() && permitted(result, anomaly, faults)) {
-        reason = Optional.of(promise.sentence());
+      if (reason.isEmpty() && atMost(State.WAIVED, result, anomaly, faults)) {
+        reason = Optional.of(promise(faults).sentence());
+        facts.addAll(facts(State.WAIVED, result, Set.of(anomaly), faults));
       }
       if (reason.isEmpty()) {
         return Optional.empty();
       }
       reasons.add(reason.get());
     }
+    reasons.addAll(facts);
     return Optional.of(String.join(" ", reasons));
   }
 
@@ -194,61 +200,72 @@ public record Excuses(
                             .isPresent());
   }
 
-  /** Returns whether a fault may cost messages; false if the run has no record of the fault. */
-  private boolean mayLoseTo(Explanation.Candidate fault, List<FaultRecord> faults) {
-    return promise.mayLoseTo(fault.number()) && fault.among(faults).isPresent();
+  /** Returns the promise under the faults as they happened, as the requirement has changed it. */
+  public Promise promise(List<FaultRecord> faults) {
+    if (run == null) {
+      return promise;
+    }
+    Requirement required =
+        everything
+            ? Requirement.KEEPS
+            : promise.waived() ? Requirement.NONE : Requirement.DOCUMENTED;
+    return Promises.required(required, Promises.under(run, faults).promise());
   }
 
-  /**
-   * Finds a fault of unknown traits on which it depends whether a check's findings break a promise.
-   * Such a fault may have taken the messages itself, or kept them from a replica.
-   */
-  public Optional<FaultRecord> undeclared(
+  /** Decides whether the occurrences that an explanation counts are waived. */
+  public Ruling ruling(Explanation explanation, List<FaultRecord> faults) {
+    if (everything) {
+      return new Ruling(State.BROKEN, "");
+    }
+    if (run == null) {
+      // The groups of an audit may differ: rely on the leader alone, of any number of replicas.
+      return new Waivers(faults, (number, _) -> promise.mayLoseTo(number), Integer.MAX_VALUE, 1)
+          .rule(explanation);
+    }
+    Promises table = Promises.under(run, faults);
+    Guarantee row = table.guarantee;
+    return new Waivers(faults, table::mayLose, row.replicas(), row.reliedOn()).rule(explanation);
+  }
+
+  /** Returns why it is not known whether a check's findings break a promise; else empty. */
+  public Optional<String> undecided(
       CheckResult result, Set<AnomalyKind> found, List<FaultRecord> faults) {
-    List<FaultRecord> unknown =
-        faults.stream().filter(fault -> fault.traits().has(Trait.UNKNOWN)).toList();
-    List<AnomalyKind> open =
+    Set<AnomalyKind> open =
         found.stream()
-            .filter(anomaly -> !waived(anomaly) && unpromised(result, anomaly, faults).isEmpty())
-            .toList();
-    Predicate<Explanation.Candidate> possible =
-        fault ->
-            mayLoseTo(fault, faults) || fault.among(faults).filter(unknown::contains).isPresent();
-    return !everything
-            && !open.isEmpty()
-            && open.stream().allMatch(anomaly -> explained(result, anomaly, possible))
-        ? unknown.stream().findFirst()
+            .filter(anomaly -> of(result, Set.of(anomaly), faults).isEmpty())
+            .collect(Collectors.toSet());
+    return open.stream().allMatch(anomaly -> atMost(State.UNDECIDED, result, anomaly, faults))
+        ? facts(State.UNDECIDED, result, open, faults).stream().findFirst()
         : Optional.empty();
   }
 
-  /** Returns whether the configuration may lose what explains every occurrence of an anomaly. */
-  private boolean permitted(CheckResult result, AnomalyKind anomaly, List<FaultRecord> faults) {
-    return !promise.keeps()
-        && (waived(anomaly) || explained(result, anomaly, fault -> mayLoseTo(fault, faults)));
+  /** Returns the first few facts on which the rulings of one kind about some anomalies rest. */
+  public List<String> facts(
+      State state, CheckResult result, Set<AnomalyKind> anomalies, List<FaultRecord> faults) {
+    return result.explanations().stream()
+        .filter(explanation -> anomalies.contains(explanation.anomaly()))
+        .map(explanation -> ruling(explanation, faults))
+        .filter(ruling -> ruling.state() == state && !ruling.fact().isEmpty())
+        .map(Ruling::fact)
+        .distinct()
+        .limit(3)
+        .toList();
   }
 
-  /** Returns whether the occurrences that an explanation counts are permitted. */
-  public boolean waives(Explanation explanation, List<FaultRecord> faults) {
-    return !promise.keeps() && explanation.holdsWith(fault -> mayLoseTo(fault, faults));
-  }
-
-  private boolean waived(AnomalyKind anomaly) {
-    return promise.waived() && MISSING.contains(anomaly);
-  }
-
-  private boolean explained(
-      CheckResult result, AnomalyKind anomaly, Predicate<Explanation.Candidate> accepted) {
-    if (anomaly.causes().isEmpty()) {
-      return false;
+  /** Returns whether no occurrence of an anomaly has a stricter ruling. */
+  private boolean atMost(
+      State state, CheckResult result, AnomalyKind anomaly, List<FaultRecord> faults) {
+    if (promise.waived() && MISSING.contains(anomaly)) {
+      return true;
     }
-    long all = result.counts().getOrDefault(anomaly.id(), Long.MAX_VALUE);
-    long explained =
+    long ruled =
         result.explanations().stream()
             .filter(explanation -> explanation.anomaly() == anomaly)
-            .filter(explanation -> explanation.holdsWith(accepted))
+            .filter(explanation -> ruling(explanation, faults).state().compareTo(state) <= 0)
             .mapToLong(Explanation::count)
             .sum();
     long waived = promise.waived() ? result.counts().getOrDefault(anomaly.inLog(), 0L) : 0;
-    return explained + waived >= all;
+    return !anomaly.causes().isEmpty()
+        && ruled + waived >= result.counts().getOrDefault(anomaly.id(), Long.MAX_VALUE);
   }
 }

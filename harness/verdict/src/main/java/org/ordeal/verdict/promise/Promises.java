@@ -1,79 +1,114 @@
 package org.ordeal.verdict.promise;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
 
-/** The table of promises: topology x flush mode x fault. */
+/**
+ * The promise of a configuration under faults, by its row in the table: see {@link Guarantee}. A
+ * verdict rests on the promise under what happened; that under a plan is a forecast.
+ */
 public final class Promises {
 
   /**
-   * Power losses and disk errors of several nodes this close together count as one: within this
-   * time, a restart and the background flush (500 ms in RocketMQ, 10 ms in DLedger) may not have
-   * restored the data of the first loss. Milliseconds.
+   * Faults that take data from several replicas count as one if less time lies between them: a
+   * restart and the background flush may not have restored the first loss. Milliseconds.
    */
   static final long TOGETHER_MILLIS = 15_000;
 
-  /** Impacts that lose data: replicas hit at about the same time cannot repair each other. */
-  private static final Set<FaultImpact> FORGETTING =
-      Set.of(FaultImpact.POWER_ONE, FaultImpact.DISK_ERROR, FaultImpact.DISK_LOST);
+  private final Configuration configuration;
+  private final List<Schedule.Entry> faults;
+  private final List<List<String>> groups;
+  final Guarantee guarantee;
 
-  private Promises() {}
+  private Promises(
+      Configuration configuration, List<Schedule.Entry> faults, List<List<String>> groups) {
+    this.configuration = configuration;
+    this.faults = faults;
+    this.groups = groups;
+    this.guarantee =
+        Guarantee.of(
+            configuration, Math.max(1, groups.stream().mapToInt(List::size).max().orElse(1)));
+  }
+
+  /** Takes the faults of a run by their real times and nodes. */
+  static Promises under(RunInfo run, List<FaultRecord> faults) {
+    RunSpec.Cluster cluster = run.spec().cluster();
+    Map<String, String> settings = new HashMap<>(cluster.properties());
+    settings.putAll(run.setup().brokerSettings());
+    int size = Objects.requireNonNullElse(cluster.nodes(), cluster.topology().defaultNodes());
+    return new Promises(
+        new Configuration(cluster.topology(), cluster.flush(), settings),
+        faults.stream().map(Promises::happened).toList(),
+        IntStream.range(0, cluster.groups() * size)
+            .mapToObj(NodeKind.BROKER::node)
+            .gather(Gatherers.windowFixed(size))
+            .toList());
+  }
+
+  private static Schedule.Entry happened(FaultRecord fault) {
+    long start = Math.max(0, fault.startNanos());
+    long end = Math.max(start, Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE));
+    return new Schedule.Entry(
+            start / 1_000_000,
+            (end - start) / 1_000_000,
+            fault.fault(),
+            fault.target(),
+            fault.nodes(),
+            Map.of())
+        .declaring(fault.took() ? fault.traits() : FaultTraits.UNKNOWN);
+  }
 
   /**
-   * Returns the promise of a configuration under the faults of a schedule: that of its worst fault.
+   * Returns the promise under the faults of a schedule. Targets that it leaves open are taken to be
+   * different replicas.
    *
    * @param groups the broker groups, each the names of its replicas
    */
   public static Promise documented(
       Configuration configuration, Schedule schedule, List<List<String>> groups) {
-    List<FaultImpact> impacts = impacts(configuration, schedule, groups);
-    Set<FaultImpact> faults = EnumSet.noneOf(FaultImpact.class);
-    faults.addAll(impacts);
-    faults.remove(FaultImpact.NONE);
-    Set<FaultImpact> costly = EnumSet.noneOf(FaultImpact.class);
-    faults.stream().filter(s -> !of(configuration, s).keeps()).forEach(costly::add);
-    Set<String> under = new LinkedHashSet<>();
-    (costly.isEmpty() ? faults : costly)
-        .stream().sorted().map(FaultImpact::words).forEach(under::add);
-    if (costly.isEmpty()) {
-      // The promise covers faults that change no stored data, too: they are named one by one.
-      under.remove(FaultImpact.FAIL_OVER.words());
-      schedule.faults().stream()
-          .filter(entry -> missesBrokers(entry) || impactOf(entry) == FaultImpact.FAIL_OVER)
-          .map(entry -> entry.fault() + (missesBrokers(entry) ? " of " + entry.target() : ""))
-          .sorted()
-          .forEach(under::add);
-    }
-    Promise promise = promise(configuration, costly.isEmpty(), circumstances(List.copyOf(under)));
-    Set<Integer> losesTo =
-        IntStream.range(0, impacts.size())
-            .filter(number -> costly.contains(impacts.get(number)))
-            .boxed()
-            .collect(Collectors.toSet());
-    return new Promise(promise.keeps(), false, losesTo, promise.sentence());
+    return new Promises(configuration, schedule.faults(), groups).promise();
   }
 
-  private static String and(List<String> words) {
-    return words.size() == 1
-        ? words.getFirst()
-        : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
+  /** Returns whether a fault of a schedule may cost messages, whichever replicas it will hit. */
+  public static boolean mayLose(Configuration configuration, Schedule schedule, int replicas) {
+    Guarantee row = Guarantee.of(configuration, replicas);
+    return schedule.faults().stream().anyMatch(fault -> !row.keeps(impactOf(fault), replicas));
+  }
+
+  /** Returns one cell of the table, for a group of the usual size. */
+  public static Promise of(Configuration configuration, FaultImpact fault) {
+    Guarantee row = Guarantee.of(configuration, configuration.topology().defaultNodes());
+    int hit =
+        switch (fault) {
+          case KILL_ALL -> row.inProcess();
+          case DISK_ERROR_MANY, POWER_MANY, DISK_LOST_MANY -> row.replicas();
+          default -> 1;
+        };
+    List<String> words = fault == FaultImpact.NONE ? List.of() : List.of(fault.words());
+    return promise(configuration, row.keeps(fault, hit), circumstances(words));
   }
 
   /** Returns the promise that {@code --require} asks for. */
@@ -101,24 +136,118 @@ public final class Promises {
     };
   }
 
-  /** Returns one cell of the table. */
-  public static Promise of(Configuration configuration, FaultImpact fault) {
-    FaultImpact effective = effective(configuration, fault);
-    boolean keeps =
-        switch (configuration.topology()) {
-          case SINGLE -> single(configuration, effective);
-          case DLEDGER -> dledger(configuration, effective);
-          case ASYNC_MASTER -> asyncMaster(configuration, effective);
-          case SYNC_MASTER ->
-              configuration.waitsForSlave()
-                  ? syncMaster(configuration, effective)
-                  : asyncMaster(configuration, effective);
-          case CONTROLLER -> controller(configuration, effective);
+  /** Returns the promise under all faults: that under the worst. */
+  Promise promise() {
+    Set<Integer> losesTo = new TreeSet<>();
+    Set<FaultImpact> costly = EnumSet.noneOf(FaultImpact.class);
+    Set<FaultImpact> survived = EnumSet.noneOf(FaultImpact.class);
+    Set<String> others = new TreeSet<>();
+    for (int number = 0; number < faults.size(); number++) {
+      Schedule.Entry fault = faults.get(number);
+      FaultImpact impact = impact(fault);
+      if (!guarantee.keeps(impact, forgetting(fault))) {
+        losesTo.add(number);
+        costly.add(impact);
+      } else if (impact.compareTo(FaultImpact.FAIL_OVER) > 0) {
+        survived.add(impact);
+      } else {
+        others.add(fault.fault() + (missesBrokers(fault) ? " of " + fault.target() : ""));
+      }
+    }
+    Stream<String> under =
+        costly.isEmpty()
+            ? Stream.concat(survived.stream().map(FaultImpact::words), others.stream())
+            : costly.stream().map(FaultImpact::words);
+    Promise promise = promise(configuration, costly.isEmpty(), circumstances(under.toList()));
+    return new Promise(promise.keeps(), false, losesTo, promise.sentence());
+  }
+
+  /** Returns whether the fault at a position may cost messages by a cause. */
+  boolean mayLose(int number, LossCause cause) {
+    Schedule.Entry fault = faults.get(number);
+    return cause == LossCause.UNREPLICATED
+        ? guarantee.election() == Guarantee.Election.ANY
+        : !guarantee.outlasts(impact(fault), forgetting(fault));
+  }
+
+  /** Returns the effect of a fault on the worst-hit group. */
+  private FaultImpact impact(Schedule.Entry fault) {
+    if (missesBrokers(fault)) {
+      return configuration.topology() == Topology.CONTROLLER
+              && hitsControllers(configuration, fault)
+          ? FaultImpact.FAIL_OVER
+          : FaultImpact.NONE;
+    }
+    boolean inTurn = fault.traits().has(Trait.IN_TURN);
+    boolean many = (!inTurn && most(List.of(fault), false) > 1) || forgetting(fault) > 1;
+    return many ? ofMany(impactOf(fault)) : impactOf(fault);
+  }
+
+  /** Returns how many replicas of one group lose data by a fault and by those together with it. */
+  private int forgetting(Schedule.Entry fault) {
+    if (!forgets(fault) || (fault.traits().has(Trait.IN_TURN) && !fault.traits().destroys())) {
+      return 1;
+    }
+    // What another has synced is safe from its power loss, but not from the loss of its disk.
+    boolean lost = impactOf(fault) == FaultImpact.DISK_LOST;
+    return most(
+        faults.stream()
+            .filter(other -> forgets(other) && together(fault, other))
+            .filter(other -> !lost || impactOf(other) == FaultImpact.DISK_LOST)
+            .toList(),
+        true);
+  }
+
+  private boolean forgets(Schedule.Entry fault) {
+    return !missesBrokers(fault)
+        && switch (impactOf(fault)) {
+          case POWER_ONE, DISK_ERROR, DISK_LOST -> true;
+          case KILL_ONE -> guarantee.inProcess() > 0;
+          default -> false;
         };
-    return promise(
-        configuration,
-        keeps,
-        circumstances(fault == FaultImpact.NONE ? List.of() : List.of(fault.words())));
+  }
+
+  /**
+   * Returns how many replicas of one group the faults hit, at most.
+   *
+   * @param forgetting whether to count only those that lose data by it
+   */
+  private int most(List<Schedule.Entry> some, boolean forgetting) {
+    int most = 0;
+    for (List<String> group : groups) {
+      Set<String> named = new HashSet<>();
+      int open = 0;
+      for (Schedule.Entry fault : some) {
+        boolean killed = forgetting && impactOf(fault) == FaultImpact.KILL_ONE;
+        int exposed = killed ? guarantee.inProcess() : group.size();
+        group.stream().limit(exposed).filter(fault.nodes()::contains).forEach(named::add);
+        open += fault.nodes().isEmpty() ? Math.min(exposed, hits(fault.target(), group.size())) : 0;
+      }
+      most = Math.max(most, Math.min(group.size(), named.size() + open));
+    }
+    return most;
+  }
+
+  private static int hits(FaultTarget target, int size) {
+    return switch (target) {
+      case ALL -> size;
+      case MAJORITY -> size / 2 + 1;
+      case OTHERS -> Math.max(1, size - 1);
+      case MINORITY -> Math.max(1, (size - 1) / 2);
+      default -> 1;
+    };
+  }
+
+  /** Returns whether two faults are so near each other that they count as one. */
+  public static boolean together(Schedule.Entry one, Schedule.Entry other) {
+    return one.atMillis() <= other.atMillis() + other.durationMillis() + TOGETHER_MILLIS
+        && other.atMillis() <= one.atMillis() + one.durationMillis() + TOGETHER_MILLIS;
+  }
+
+  static String and(List<String> words) {
+    return words.size() == 1
+        ? words.getFirst()
+        : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
   }
 
   private static String circumstances(List<String> impacts) {
@@ -154,118 +283,6 @@ public final class Promises {
                   : " and allAckInSyncStateSet=false";
       case SINGLE, DLEDGER, ASYNC_MASTER -> "";
     };
-  }
-
-  private static boolean single(Configuration configuration, FaultImpact fault) {
-    return switch (fault) {
-      case NONE, FAIL_OVER, KILL_ONE, KILL_ALL -> true;
-      case DISK_ERROR, DISK_ERROR_MANY, POWER_ONE, POWER_MANY -> configuration.sync();
-      case DISK_CORRUPT, DISK_LOST, DISK_LOST_MANY -> false;
-    };
-  }
-
-  private static boolean dledger(Configuration configuration, FaultImpact fault) {
-    return switch (fault) {
-      case NONE, FAIL_OVER, KILL_ONE, KILL_ALL -> true;
-      case DISK_ERROR, DISK_ERROR_MANY, POWER_ONE, POWER_MANY, DISK_LOST -> configuration.sync();
-      // A replica that rolls back what it acknowledged may vote for one that never had it.
-      case DISK_CORRUPT, DISK_LOST_MANY -> false;
-    };
-  }
-
-  private static boolean asyncMaster(Configuration configuration, FaultImpact fault) {
-    return switch (fault) {
-      case NONE, FAIL_OVER, KILL_ONE, KILL_ALL -> true; // the master comes back with its page cache
-      case DISK_ERROR, DISK_ERROR_MANY, POWER_ONE, POWER_MANY -> configuration.sync();
-      case DISK_CORRUPT, DISK_LOST, DISK_LOST_MANY -> false;
-    };
-  }
-
-  private static boolean syncMaster(Configuration configuration, FaultImpact fault) {
-    return switch (fault) {
-      case NONE, FAIL_OVER, KILL_ONE, KILL_ALL, DISK_LOST -> true;
-      case DISK_ERROR, POWER_ONE -> true; // the other has it in memory, where it is not hit too
-      case DISK_ERROR_MANY, POWER_MANY -> configuration.sync();
-      case DISK_CORRUPT, DISK_LOST_MANY -> false;
-    };
-  }
-
-  /**
-   * A controller group promises what sync-master does for the replicas that are in sync. Where
-   * these may shrink to the master alone, what only a disk has is as safe as that disk.
-   */
-  private static boolean controller(Configuration configuration, FaultImpact fault) {
-    if (!configuration.electsComplete()) {
-      return fault == FaultImpact.NONE;
-    }
-    return configuration.number("minInSyncReplicas", 1) > 1
-        ? syncMaster(configuration, fault)
-        : asyncMaster(configuration, fault);
-  }
-
-  /** Treats a kill as a power loss if messages wait in the memory of the process. */
-  private static FaultImpact effective(Configuration configuration, FaultImpact fault) {
-    if (!configuration.forgetsWhenKilled()) {
-      return fault;
-    }
-    return switch (fault) {
-      case KILL_ONE -> FaultImpact.POWER_ONE;
-      case KILL_ALL -> configuration.slavesPool() ? FaultImpact.POWER_MANY : FaultImpact.POWER_ONE;
-      default -> fault;
-    };
-  }
-
-  /** Returns the effect of each fault of a schedule on the worst-hit group, in order. */
-  private static List<FaultImpact> impacts(
-      Configuration configuration, Schedule schedule, List<List<String>> groups) {
-    boolean elected = configuration.topology() == Topology.CONTROLLER;
-    List<FaultImpact> impacts = new ArrayList<>();
-    for (int i = 0; i < schedule.faults().size(); i++) {
-      Schedule.Entry entry = schedule.faults().get(i);
-      if (!missesBrokers(entry)) {
-        impacts.add(impact(configuration, i, schedule, groups));
-      } else {
-        impacts.add(
-            elected && hitsControllers(configuration, entry)
-                ? FaultImpact.FAIL_OVER
-                : FaultImpact.NONE);
-      }
-    }
-    return impacts;
-  }
-
-  private static FaultImpact impact(
-      Configuration configuration, int number, Schedule schedule, List<List<String>> groups) {
-    Schedule.Entry entry = schedule.faults().get(number);
-    FaultImpact alone = impactOf(entry);
-    // Replicas that lose data in quick succession cannot repair each other either.
-    boolean inTurn = entry.traits().has(Trait.IN_TURN) && !entry.traits().destroys();
-    int most = inTurn ? 1 : hits(entry, groups);
-    if (forgets(configuration, alone)) {
-      for (int i = 0; i < schedule.faults().size(); i++) {
-        Schedule.Entry other = schedule.faults().get(i);
-        // What another has synced is safe from its power loss, but not from that of its disk.
-        boolean adds =
-            alone == FaultImpact.DISK_LOST
-                ? impactOf(other) == FaultImpact.DISK_LOST
-                : forgets(configuration, impactOf(other));
-        if (i != number && !missesBrokers(other) && adds && together(entry, other)) {
-          int forgetting = forgetting(configuration, entry, other, groups);
-          if (forgetting > 1
-              && alone == FaultImpact.KILL_ONE
-              && configuration.topology() == Topology.SYNC_MASTER) {
-            return FaultImpact.POWER_MANY; // KILL_ALL would rely on the slave's page cache.
-          }
-          most = Math.max(most, forgetting);
-        }
-      }
-    }
-    return most > 1 ? ofMany(alone) : alone;
-  }
-
-  /** Returns whether this impact makes any replica lose data. */
-  private static boolean forgets(Configuration configuration, FaultImpact fault) {
-    return FORGETTING.contains(effective(configuration, fault));
   }
 
   /** Returns the impact of a fault that hits several replicas at about the same time. */
@@ -323,73 +340,5 @@ public final class Promises {
   /** Returns whether any of the nodes is a standalone controller. */
   static boolean anyController(Collection<String> nodes) {
     return nodes.stream().anyMatch(NodeKind.CONTROLLER::names);
-  }
-
-  /** Returns whether two faults are so near each other that they count as one. */
-  public static boolean together(Schedule.Entry one, Schedule.Entry other) {
-    return Math.abs(one.atMillis() - other.atMillis())
-        <= TOGETHER_MILLIS + Math.max(one.durationMillis(), other.durationMillis());
-  }
-
-  /** Returns how many replicas of one group can lose data through two faults. */
-  private static int forgetting(
-      Configuration configuration, Schedule.Entry a, Schedule.Entry b, List<List<String>> groups) {
-    Optional<List<String>> byA = nodesLosingData(configuration, a, groups);
-    Optional<List<String>> byB = nodesLosingData(configuration, b, groups);
-    if (byA.filter(List::isEmpty).isPresent() || byB.filter(List::isEmpty).isPresent()) {
-      return 1;
-    }
-    if (byA.isEmpty() || byB.isEmpty()) {
-      return 2; // the targets are not known in advance: they may be two different replicas
-    }
-    Set<String> nodes = new HashSet<>(byA.get());
-    nodes.addAll(byB.get());
-    return groups.stream().mapToInt(g -> inBoth(g, nodes)).max().orElse(nodes.size());
-  }
-
-  /**
-   * Returns the nodes that lose data through a fault, if they are known in advance. In {@code
-   * sync-master} the first node of a group is always its master, and only the master loses data
-   * when it is killed.
-   */
-  private static Optional<List<String>> nodesLosingData(
-      Configuration configuration, Schedule.Entry entry, List<List<String>> groups) {
-    boolean named = !entry.nodes().isEmpty();
-    if (configuration.topology() == Topology.SYNC_MASTER) {
-      List<String> masters = groups.stream().map(List::getFirst).toList();
-      if (impactOf(entry) == FaultImpact.KILL_ONE) {
-        return Optional.of(
-            masters.stream()
-                .filter(
-                    master ->
-                        named
-                            ? entry.nodes().contains(master)
-                            : entry.target() != FaultTarget.FOLLOWER)
-                .toList());
-      }
-      if (!named && entry.target() == FaultTarget.LEADER) {
-        return Optional.of(masters);
-      }
-    }
-    return named ? Optional.of(entry.nodes()) : Optional.empty();
-  }
-
-  /** Returns how many replicas of one group an entry hits at once, at most. */
-  private static int hits(Schedule.Entry entry, List<List<String>> groups) {
-    if (!entry.nodes().isEmpty()) {
-      return groups.stream().mapToInt(g -> inBoth(g, entry.nodes())).max().orElse(1);
-    }
-    int size = groups.stream().mapToInt(List::size).max().orElse(1);
-    return switch (entry.target()) {
-      case ALL -> size;
-      case MAJORITY -> size / 2 + 1;
-      case OTHERS -> Math.max(1, size - 1);
-      case MINORITY -> Math.max(1, (size - 1) / 2);
-      default -> 1;
-    };
-  }
-
-  private static int inBoth(List<String> group, Collection<String> nodes) {
-    return (int) group.stream().filter(nodes::contains).count();
   }
 }

@@ -191,7 +191,10 @@ class CausesTest {
             1,
             List.of(
                 new Explanation.Candidate(
-                    LossCause.UNSYNCED, faults.getFirst().fault(), 0, 20 * SECOND, 41 * SECOND)));
+                    LossCause.UNSYNCED,
+                    faults.getFirst().fault(),
+                    0,
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
     CheckResult check = check(Map.of(kind.id(), count), List.of(explanation), kind);
     return failures(history, faults, check).stream().map(Failure::sentence).toList();
   }
@@ -221,7 +224,12 @@ class CausesTest {
     return new Explanation(
         kind,
         count,
-        List.of(new Explanation.Candidate(LossCause.UNSYNCED, "power-loss", 0, 0, 41 * SECOND)));
+        List.of(
+            new Explanation.Candidate(
+                LossCause.UNSYNCED,
+                "power-loss",
+                0,
+                new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
   }
 
   private static CheckResult check(
@@ -275,8 +283,16 @@ class CausesTest {
             AnomalyKind.LOST,
             2,
             List.of(
-                new Explanation.Candidate(LossCause.UNREPLICATED, "pause", 0, 0, 61 * SECOND),
-                new Explanation.Candidate(LossCause.UNSYNCED, "power-loss", 1, 0, 61 * SECOND)));
+                new Explanation.Candidate(
+                    LossCause.UNREPLICATED,
+                    "pause",
+                    0,
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false)),
+                new Explanation.Candidate(
+                    LossCause.UNSYNCED,
+                    "power-loss",
+                    1,
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
     CheckResult check = check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST);
     Histories history = new Histories().sent(28, 0).sent(30.5, 1);
     assertThat(failures(history, List.of(pause, cut), check))
@@ -329,8 +345,16 @@ class CausesTest {
             AnomalyKind.LOST,
             2,
             List.of(
-                new Explanation.Candidate(LossCause.UNREPLICATED, "partition", 0, 0, 40 * SECOND),
-                new Explanation.Candidate(LossCause.UNREPLICATED, "partition", 1, 0, 50 * SECOND)));
+                new Explanation.Candidate(
+                    LossCause.UNREPLICATED,
+                    "partition",
+                    0,
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false)),
+                new Explanation.Candidate(
+                    LossCause.UNREPLICATED,
+                    "partition",
+                    1,
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
     Histories history = new Histories().sent(28, 0).sent(30.5, 1);
     assertThat(
             failures(

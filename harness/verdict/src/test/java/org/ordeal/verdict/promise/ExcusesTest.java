@@ -188,7 +188,7 @@ class ExcusesTest {
             times.list());
     Set<AnomalyKind> found = EnumSet.noneOf(AnomalyKind.class);
     anomalies.forEach(anomaly -> found.add(anomaly.kind()));
-    return new Excuses(traits(system), KEEPS, everything, controllers, groups)
+    return new Excuses(traits(system), KEEPS, everything, controllers, groups, null)
         .of(result, found, List.of(fault))
         .isPresent();
   }

@@ -3,9 +3,14 @@ package org.ordeal.verdict.promise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -382,28 +387,6 @@ class PromisesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"leader, true", "follower, false"})
-  void shouldKnowThatAStaticMasterIsTheSameNodeEachTime(String second, boolean keeps) {
-    assertThat(
-            documented(
-                    new Configuration(
-                        Topology.SYNC_MASTER, Flush.ASYNC, Map.of("inSyncReplicas", "2")),
-                    new Schedule.Entry(
-                            1, 1_000, "power-loss", FaultTarget.LEADER, List.of(), Map.of())
-                        .declaring(OlderFaults.traits("power-loss", Map.of())),
-                    new Schedule.Entry(
-                            5_000,
-                            1_000,
-                            "power-loss",
-                            FaultTarget.named(second).orElseThrow(),
-                            List.of(),
-                            Map.of())
-                        .declaring(OlderFaults.traits("power-loss", Map.of())))
-                .keeps())
-        .isEqualTo(keeps);
-  }
-
-  @ParameterizedTest
   @CsvSource({
     "ASYNC, flushIntervalCommitLog, 500, 0",
     "ASYNC, flushIntervalCommitLog, 0, 0",
@@ -447,6 +430,41 @@ class PromisesTest {
                         .declaring(OlderFaults.traits(ofSlave, Map.of())))
                 .keeps())
         .isEqualTo(keeps);
+  }
+
+  @Test
+  void shouldStandInTheDocumentationAsItIsInTheCode() throws IOException {
+    StringBuilder table = new StringBuilder();
+    for (Topology topology : Topology.values()) {
+      if (topology != Topology.SINGLE) {
+        table.append(row(topology, Map.of()));
+      }
+      if (!topology.hardened().isEmpty()) {
+        table.append(row(topology, topology.hardened()));
+      }
+    }
+    assertThat(Files.readString(Path.of("../../docs/configuration.md")).contains(table))
+        .as("docs/configuration.md must hold these rows:%n%s", table)
+        .isTrue();
+  }
+
+  private static String row(Topology topology, Map<String, String> settings) {
+    Guarantee row = Guarantee.of(new Configuration(topology, Flush.ASYNC, settings), 3);
+    return "| `%s` | %s | %d | %s | %s |\n"
+        .formatted(
+            topology,
+            new TreeMap<>(settings)
+                .entrySet().stream().map(one -> "`" + one + "`").collect(Collectors.joining(", ")),
+            row.inMemory(),
+            switch (row.election()) {
+              case NOBODY -> "nobody";
+              case MAJORITY -> "by a majority";
+              case IN_SYNC -> "one in sync";
+              case ANY -> "any";
+            },
+            !row.keeps(FaultImpact.FAIL_OVER, 1)
+                ? "any fail-over, also with SYNC_FLUSH"
+                : "power loss of " + (row.keeps(FaultImpact.POWER_ONE, 1) ? "two" : "one"));
   }
 
   private static Schedule.Entry link(Map<String, Object> attributes) {

@@ -1,0 +1,131 @@
+package org.ordeal.checks.explanation;
+
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.ordeal.history.BrokerRole;
+import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.messages.MessageSet;
+
+/**
+ * The facts of one broker group, by position in the history: who led, who acknowledged, and what
+ * the logs held. Not thread-safe.
+ */
+final class Replicas {
+
+  /** The last role that each member reported, and the last one other than {@code down}. */
+  private final Map<String, BrokerRole> roles = new TreeMap<>();
+
+  private final Map<String, RoleChanged> answers = new HashMap<>();
+
+  /** Each beginning of a leadership; empty where somebody may have led unseen. */
+  final NavigableMap<Long, Optional<String>> leads = new TreeMap<>();
+
+  private final Map<String, NavigableMap<Long, LogRead>> readings = new HashMap<>();
+  private final Map<String, BitSet> acknowledgements = new HashMap<>();
+
+  Set<String> members() {
+    return roles.keySet();
+  }
+
+  void take(RoleChanged change, long position) {
+    String node = change.node();
+    RoleChanged before = change.role() == BrokerRole.DOWN ? null : answers.put(node, change);
+    roles.remove(node);
+    boolean continues =
+        before != null && before.role() == BrokerRole.LEADER && before.term().equals(change.term());
+    // A leader that was frozen claims to lead until it hears of its successor.
+    if (change.role() == BrokerRole.LEADER
+        && !(continues && roles.containsValue(BrokerRole.LEADER))) {
+      if (!continues && leaderAt(position).equals(Optional.of(node))) {
+        leads.putIfAbsent(position - 1, Optional.empty());
+      }
+      leads.put(position, Optional.of(node));
+    }
+    roles.put(node, change.role());
+  }
+
+  void take(LogRead reading, long position) {
+    readings.computeIfAbsent(reading.node(), node -> new TreeMap<>()).put(position, reading);
+  }
+
+  void acknowledged(String node, long position) {
+    acknowledgements.computeIfAbsent(node, any -> new BitSet()).set(Math.toIntExact(position));
+  }
+
+  /** Forgets who leads. */
+  void forget(long position) {
+    roles.replaceAll((node, role) -> BrokerRole.DOWN);
+    leads.put(position, Optional.empty());
+  }
+
+  /** Returns whether a node was the only leader when roles were last reported. */
+  boolean leads(String node) {
+    return roles.get(node) == BrokerRole.LEADER
+        && Collections.frequency(roles.values(), BrokerRole.LEADER) == 1;
+  }
+
+  boolean leaderless() {
+    return !roles.containsValue(BrokerRole.LEADER);
+  }
+
+  /** Finds the node that had last begun to lead before a position. */
+  Optional<String> leaderAt(long position) {
+    return Optional.ofNullable(leads.lowerEntry(position)).flatMap(Map.Entry::getValue);
+  }
+
+  /** Returns whether the leadership that began at a position may lack what another node stored. */
+  boolean tookOver(long lead, Disappearance gone) {
+    Optional<String> storer =
+        acknowledgements.entrySet().stream()
+            .filter(node -> gone.storedAt() >= 0 && node.getValue().get((int) gone.storedAt()))
+            .map(Map.Entry::getKey)
+            .findAny()
+            .or(() -> leaderAt(gone.sentAt()));
+    if (storer.isPresent() && storer.equals(leads.get(lead))) {
+      return false;
+    }
+    // A leader may go on acknowledging after it was deposed, until it is elected again.
+    return lead > gone.storedAt()
+        || (storer.equals(leaderAt(lead))
+            && !leads.subMap(lead, false, gone.storedAt(), true).containsValue(storer));
+  }
+
+  /** Finds the position of the first reading of a node's log since a position. */
+  Optional<Long> reading(String node, long since) {
+    return Optional.ofNullable(of(node).ceilingKey(since));
+  }
+
+  /** Finds the position of the last reading between two positions of what a fault had left. */
+  Optional<Long> readingAfterLoss(String node, long from, long to) {
+    return of(node).subMap(from, true, to, true).descendingMap().entrySet().stream()
+        .filter(reading -> reading.getValue().afterLoss())
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  /** Returns whether a node's log had a message at a reading; empty if that reading failed. */
+  Optional<Boolean> held(String node, long reading, MessageSet.Id message) {
+    for (Map.Entry<Long, LogRead> earlier :
+        of(node).headMap(reading, true).descendingMap().entrySet()) {
+      LogRead read = earlier.getValue();
+      if (read.error() != null && earlier.getKey() == reading) {
+        return Optional.empty();
+      }
+      if (read.removed().contains(message) || read.added().contains(message)) {
+        return Optional.of(!read.removed().contains(message));
+      }
+    }
+    return Optional.of(false);
+  }
+
+  private NavigableMap<Long, LogRead> of(String node) {
+    return readings.getOrDefault(node, Collections.emptyNavigableMap());
+  }
+}

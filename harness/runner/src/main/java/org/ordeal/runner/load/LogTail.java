@@ -1,0 +1,172 @@
+package org.ordeal.runner.load;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.messages.MessageSet;
+import org.ordeal.runner.load.StoreSearch.Mark;
+import org.ordeal.workloads.control.Request;
+
+/**
+ * Follows the commit log of one broker in its files, whatever their format. The log is the files
+ * that are named like the one with the first probe, in order of their names. Each reading goes on
+ * where the last one ended. Thread-safe.
+ */
+public final class LogTail {
+
+  /** The messages that one reading found, up to the last of them. */
+  private record Stretch(MessageSet messages, Mark last) {}
+
+  private final String node;
+  private final Path store;
+  private final List<Stretch> stretches = new ArrayList<>();
+
+  /** Messages behind a hole. Their bytes stay until they are overwritten, but not in the log. */
+  private final MessageSet stale = new MessageSet();
+
+  private MessageSet added = new MessageSet();
+  private @Nullable Path first;
+
+  /** False until a message of the load was found: the store may keep those in another way. */
+  private boolean readable;
+
+  public LogTail(String node, Path store) {
+    this.node = node;
+    this.store = store;
+  }
+
+  /**
+   * Reads what a running broker has appended. What it has cut off stays counted as held.
+   *
+   * @param thorough whether to look for rewritten parts in all of the log, not only at its end
+   * @param up tells that no fault has taken the broker down meanwhile, to change its files
+   */
+  public synchronized void follow(boolean thorough, BooleanSupplier up) throws IOException {
+    int intact = intact(thorough);
+    if (up.getAsBoolean()) {
+      stretches.subList(intact, stretches.size()).clear();
+      append(rest(), true);
+    }
+  }
+
+  /** Returns the changes since the last such event. */
+  public synchronized LogRead report() {
+    return report(false, new MessageSet());
+  }
+
+  /**
+   * Reads the log that a fault has left, before a broker opens it.
+   *
+   * @param damage by path within the store: the first byte that the fault dropped or changed
+   */
+  public synchronized LogRead afterLoss(Map<String, Long> damage) throws IOException {
+    int intact = intact(true);
+    Mark hole =
+        damage.entrySet().stream()
+            .map(file -> new Mark(store.resolve(file.getKey()), file.getValue(), ""))
+            .filter(mark -> inLog(mark.file()))
+            .min(Mark.IN_ORDER)
+            .orElse(null);
+    while (hole != null
+        && intact > 0
+        && Mark.IN_ORDER.compare(stretches.get(intact - 1).last, hole) >= 0) {
+      intact--;
+    }
+    boolean harmed = hole != null || intact < stretches.size();
+    MessageSet removed = new MessageSet();
+    // One stretch more, since the damage may begin within the record of its last message.
+    List<Stretch> again = stretches.subList(Math.max(0, intact - 1), stretches.size());
+    again.forEach(stretch -> removed.addAll(stretch.messages));
+    again.clear();
+    List<Mark> found = rest();
+    List<Mark> before =
+        found.stream()
+            .filter(mark -> hole == null || Mark.IN_ORDER.compare(mark, hole) < 0)
+            .toList();
+    removed.addAll(messages(found));
+    removed.removeAll(append(before, harmed));
+    stale.addAll(removed);
+    return report(true, removed);
+  }
+
+  private LogRead report(boolean afterLoss, MessageSet removed) {
+    String error = readable ? null : "No message of the load was found in its files.";
+    LogRead read = new LogRead(node, afterLoss, added, removed, error);
+    added = new MessageSet();
+    return read;
+  }
+
+  /** Returns how many stretches still end with the message that they ended with. */
+  private int intact(boolean thorough) throws IOException {
+    int intact = stretches.size();
+    for (int i = intact - 1; i >= 0 && (thorough || intact == i + 1); i--) {
+      intact = StoreSearch.isThere(stretches.get(i).last) ? intact : i;
+    }
+    return intact;
+  }
+
+  /** Returns the messages behind the last stretch. */
+  private List<Mark> rest() throws IOException {
+    if (first == null) {
+      first = StoreSearch.firstWith(store, Request.Probe.VALUE).orElse(null);
+    }
+    Path folder = first == null ? null : first.resolveSibling("");
+    List<Mark> marks = new ArrayList<>();
+    if (folder == null || !Files.exists(folder)) {
+      return marks;
+    }
+    Mark last = stretches.isEmpty() ? new Mark(folder, 0, "") : stretches.getLast().last;
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.filter(this::inLog).sorted().toList()) {
+        if (file.compareTo(last.file()) >= 0) {
+          long from = file.equals(last.file()) ? last.offset() + 1 : 0;
+          StoreSearch.scan(file, from, Long.MAX_VALUE, true, marks::add);
+        }
+      }
+    }
+    readable |= marks.stream().anyMatch(mark -> !mark.value().equals(Request.Probe.VALUE));
+    return marks;
+  }
+
+  private boolean inLog(Path file) {
+    return first != null && shape(first).equals(shape(file));
+  }
+
+  private static Path shape(Path file) {
+    return file.resolveSibling(String.valueOf(file.getFileName()).replaceAll("\\d+", "0"));
+  }
+
+  /**
+   * Counts messages as held, and returns those. Stale ones count once a new one follows them.
+   *
+   * @param open whether the last record may be incomplete; it too counts once another follows
+   */
+  private MessageSet append(List<Mark> marks, boolean open) {
+    int end = marks.size();
+    while (end > 0 && stale.contains(marks.get(end - 1).id())) {
+      end--;
+    }
+    MessageSet.Id last = open && end > 0 ? marks.get(end - 1).id() : null;
+    while (end > 0 && marks.get(end - 1).id().equals(last)) {
+      end--;
+    }
+    MessageSet messages = messages(marks.subList(0, end));
+    if (end > 0) {
+      stretches.add(new Stretch(messages, marks.get(end - 1)));
+      added.addAll(messages);
+      stale.removeAll(messages);
+    }
+    return messages;
+  }
+
+  private static MessageSet messages(List<Mark> marks) {
+    return MessageSet.of(marks.stream().map(Mark::value).toList());
+  }
+}

@@ -1,0 +1,167 @@
+package org.ordeal.runner.nemesis;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.Injection;
+import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.NodeKind;
+import org.ordeal.history.messages.MessageSet;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.load.LogTail;
+import org.ordeal.runner.plan.FaultCatalogue;
+
+/**
+ * Measures the facts that waivers rest on: which messages each broker has in its files.
+ *
+ * <p>No fact may depend on a broker's own recovery. So the logs are followed all the time, and what
+ * a follower had is known before it takes over. The files that a fault has harmed are read before
+ * the broker is started on them. The history gets a {@link LogRead} then, at each new leader, and
+ * at the end of each fault.
+ */
+public final class LogWatch implements AutoCloseable {
+
+  /** Far shorter than an election, in which a follower gets no messages. */
+  private static final Duration INTERVAL = Duration.ofMillis(200);
+
+  private final RunningCluster cluster;
+  private final NemesisJournal journal;
+  private final RunClock clock;
+  private final List<FaultAction> actions;
+  private final FaultCatalogue catalogue;
+  private final Map<String, LogTail> logs = new TreeMap<>();
+  private volatile boolean closed;
+  private volatile boolean ended = true;
+
+  LogWatch(
+      RunningCluster cluster,
+      NemesisJournal journal,
+      RunClock clock,
+      List<FaultAction> actions,
+      FaultCatalogue catalogue) {
+    this.cluster = cluster;
+    this.journal = journal;
+    this.clock = clock;
+    this.actions = actions;
+    this.catalogue = catalogue;
+  }
+
+  /** Watches until {@link #close}. Call it once, before the first fault. */
+  public void start() {
+    for (ClusterNode node : cluster.nodes()) {
+      if (node.member().kind() == NodeKind.BROKER) {
+        logs.put(node.name(), new LogTail(node.name(), node.store()));
+      }
+    }
+    cluster.holds().beforeStart(this::beforeStart);
+    ended = false;
+    clock.start("logs", this::watch);
+  }
+
+  private void watch() throws InterruptedException {
+    try {
+      long reported = 0;
+      for (boolean last = false; !last; ) {
+        last = clock.await(() -> closed, clock.nanos() + INTERVAL.toNanos());
+        long turns = journal.turns();
+        boolean due =
+            (last || turns > reported) && actions.stream().anyMatch(one -> one.stage != null);
+        reported = turns;
+        logs.forEach((node, log) -> follow(node, log, due));
+      }
+    } finally {
+      ended = true;
+      clock.signal();
+    }
+  }
+
+  private void follow(String node, LogTail log, boolean report) {
+    try {
+      if (!cluster.holds().isDown(node)) {
+        requireReadable(node, "");
+        log.follow(report, () -> !cluster.holds().isDown(node));
+        write(log, node, report);
+      }
+    } catch (IOException | UncheckedIOException unreadable) {
+      if (report) {
+        journal.write(unread(node, false, unreadable));
+      }
+    }
+  }
+
+  /** Events must be written in the order in which they were made: each builds on the last. */
+  private void write(LogTail log, String node, boolean report) {
+    synchronized (log) {
+      if (report && !cluster.holds().isDown(node)) {
+        journal.write(log.report());
+      }
+    }
+  }
+
+  private void beforeStart(String node, String order, Map<String, Long> dropped) {
+    LogTail log = logs.get(node);
+    FaultAction fault =
+        actions.stream().filter(one -> one.id().equals(order)).findAny().orElse(null);
+    if (closed || log == null || fault == null || !fault.entry.traits().destroys()) {
+      return;
+    }
+    Injection injection = fault.injection;
+    Map<String, Long> damaged = injection == null ? null : injection.damaged().get(node);
+    Map<String, Long> damage = new HashMap<>(dropped);
+    try {
+      requireReadable(node, order);
+      if (damaged != null) {
+        damaged.forEach((file, offset) -> damage.merge(file, offset, Math::min));
+      } else if (fault.entry.traits().has(Trait.DAMAGES_FILES)) {
+        throw new IOException("The fault does not tell which bytes it has damaged.");
+      }
+      synchronized (log) {
+        journal.write(log.afterLoss(damage));
+      }
+    } catch (IOException | UncheckedIOException unreadable) {
+      journal.write(unread(node, true, unreadable));
+    }
+  }
+
+  /** Refuses a disk on which a read might hang, or count as evidence of the fault. */
+  private void requireReadable(String node, String except) throws IOException {
+    for (FaultAction fault : actions) {
+      FaultTraits traits = fault.entry.traits();
+      if (fault.stage != null
+          && !fault.finished
+          && !fault.id().equals(except)
+          && (fault.nodes().isEmpty() || fault.nodes().contains(node))
+          && !traits.has(Trait.SLOWS_SYNCS, Trait.FILLS_DISK, Trait.DROPS_UNSYNCED)
+          && !traits.has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES)
+          && catalogue.named(fault.entry.fault()).needs().contains(FaultRequirement.DISK)) {
+        throw new IOException("Its disk is under the fault %s.".formatted(fault.entry.fault()));
+      }
+    }
+  }
+
+  private static LogRead unread(String node, boolean afterLoss, Exception why) {
+    return new LogRead(
+        node, afterLoss, new MessageSet(), new MessageSet(), String.valueOf(why.getMessage()));
+  }
+
+  /** Returns once the last reading is in the history. */
+  @Override
+  public void close() {
+    closed = true;
+    clock.signal();
+    try {
+      clock.await(() -> ended);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

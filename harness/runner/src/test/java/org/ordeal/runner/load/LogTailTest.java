@@ -1,0 +1,156 @@
+package org.ordeal.runner.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.messages.MessageSet;
+import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.control.Request;
+
+/** Tests readings of a log whose record {@code i} begins at byte {@code 1000 * (i + 1)}. */
+class LogTailTest {
+
+  private static final String FILE = "commitlog/000";
+
+  @TempDir private Path store;
+  private LogTail tail;
+
+  @BeforeEach
+  void begin() throws IOException {
+    Files.createDirectories(store.resolve("commitlog"));
+    put(FILE, 0, Request.Probe.VALUE);
+    tail = new LogTail("n0", store);
+  }
+
+  @Test
+  void shouldCountAMessageOnceAnotherFollowsIt() throws IOException {
+    append(0, 100); // longer than one read
+    assertThat(follow().added()).isEqualTo(held(0, 99));
+
+    put("commitlog/001", 0, "0.100");
+    put("commitlog/001", 70_000, "0.101");
+    put("commitlog/001.copy", 0, "0.500");
+    assertThat(follow().added()).isEqualTo(messages(99, 101));
+  }
+
+  @Test
+  void shouldRemoveWhatAPowerLossDropped() throws IOException {
+    append(0, 20);
+    follow();
+    truncate(11_000);
+
+    assertThat(tail.afterLoss(Map.of(FILE, 11_000L)).removed()).isEqualTo(messages(9, 19));
+  }
+
+  @Test
+  void shouldRemoveWhatStandsBehindAHoleUntilTheLogHasPassedIt() throws IOException {
+    append(0, 20);
+    follow();
+
+    assertThat(tail.afterLoss(Map.of(FILE, 10_500L)).removed()).isEqualTo(messages(9, 20));
+    assertThat(follow().added()).isEqualTo(new MessageSet());
+    append(20, 22); // the same messages came again from the leader, and more
+    assertThat(follow().added()).isEqualTo(messages(9, 21));
+  }
+
+  @Test
+  void shouldRemoveNothingWhereOtherFilesWereDamaged() throws IOException {
+    append(0, 20);
+
+    LogRead read = tail.afterLoss(Map.of("config/topics.json", 0L));
+
+    assertThat(read.added()).isEqualTo(held(0, 20));
+    assertThat(read.removed()).isEqualTo(new MessageSet());
+  }
+
+  @Test
+  void shouldRemoveEverythingOfALostDisk() throws IOException {
+    append(0, 20);
+    follow();
+    Files.delete(store.resolve(FILE));
+    Files.delete(store.resolve("commitlog"));
+
+    assertThat(tail.afterLoss(Map.of()).removed()).isEqualTo(held(0, 19));
+  }
+
+  @Test
+  void shouldNotChargeALaterFaultWithWhatTheBrokerThrewAway() throws IOException {
+    append(0, 20);
+    follow();
+    truncate(6_000);
+
+    assertThat(follow().removed()).isEqualTo(new MessageSet());
+    assertThat(tail.afterLoss(Map.of()).removed()).isEqualTo(new MessageSet());
+  }
+
+  @Test
+  void shouldNotTakeTheWorkOfAFaultForThatOfTheBroker() throws IOException {
+    append(0, 20);
+    follow();
+    truncate(6_000);
+    tail.follow(false, () -> false);
+
+    assertThat(tail.afterLoss(Map.of()).removed()).isEqualTo(messages(4, 19));
+  }
+
+  @Test
+  void shouldFindWhatWasWrittenOverAnEarlierPart() throws IOException {
+    append(0, 10);
+    follow();
+    append(10, 20);
+    follow();
+    put(FILE, 9_000, "1.0");
+
+    assertThat(follow().added().contains(MessageSet.Id.of("1.0"))).isTrue();
+  }
+
+  @Test
+  void shouldTellNothingOfAStoreThatKeepsTheLoadElsewhere() throws IOException {
+    assertThat(follow().error()).contains("No message of the load");
+    assertThat(tail.afterLoss(Map.of()).error()).isNotNull();
+  }
+
+  private LogRead follow() throws IOException {
+    tail.follow(true, () -> true);
+    return tail.report();
+  }
+
+  private static MessageSet messages(int from, int to) {
+    return MessageSet.of(IntStream.range(from, to).mapToObj(i -> "0." + i).toList());
+  }
+
+  private static MessageSet held(int from, int to) {
+    MessageSet set = messages(from, to);
+    set.addAll(MessageSet.of(List.of(Request.Probe.VALUE)));
+    return set;
+  }
+
+  private void append(int from, int to) throws IOException {
+    for (int i = from; i < to; i++) {
+      put(FILE, 1_000L * (i + 1), "0." + i);
+    }
+  }
+
+  private void put(String file, long at, String value) throws IOException {
+    try (RandomAccessFile out = new RandomAccessFile(store.resolve(file).toFile(), "rw")) {
+      out.seek(at);
+      out.write(MessageBody.of(value, 900));
+    }
+  }
+
+  private void truncate(long size) throws IOException {
+    try (RandomAccessFile out = new RandomAccessFile(store.resolve(FILE).toFile(), "rw")) {
+      out.setLength(size);
+    }
+  }
+}

@@ -1,0 +1,348 @@
+package org.ordeal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ordeal.history.Verdict.FAIL;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.BrokerRole;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.ClusterEvent.Stage;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistoryWriter;
+import org.ordeal.history.messages.MessageSet;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.store.RunDirectory;
+
+/**
+ * Tests which losses the measured facts waive. Each run begins with n0 as the leader and the
+ * messages 0 to 99, ten a second. Its plan had promised nothing, which must not matter.
+ */
+class WaiversTest {
+
+  private static final String QUEUE = "ordeal0-g0-0";
+  private static final String WAITS = "\"inSyncReplicas\":\"2\"";
+  private static final String HARDENED =
+      "\"allAckInSyncStateSet\":\"true\",\"minInSyncReplicas\":\"2\"";
+
+  @TempDir private Path directory;
+  private final List<Operation> history = new ArrayList<>();
+  private final List<FaultRecord> faults = new ArrayList<>();
+  private final List<String> queue = new ArrayList<>();
+  private String leader = "n0";
+  private int nodes;
+  private int sent;
+  private long nanos;
+
+  @ParameterizedTest
+  @CsvSource({
+    "async, 90, 90, PASS, 'After power-loss, the log of n0 lacked what is missing'",
+    "async, 90, 40, FAIL, The fault excuses only 10 of them",
+    "async, 90, 0, FAIL, 'After power-loss, the log of n0 had what is missing'",
+    "async, -1, 90, UNKNOWN, does not tell what the brokers' logs held",
+    "sync, 90, 90, FAIL, 10 messages"
+  })
+  void shouldWaiveWhatTheDiskDroppedAndNoMore(
+      String flush, int kept, int served, Verdict verdict, String why) throws IOException {
+    begin("single", flush, 1, "");
+    takeDown("power-loss", Map.of("n0", kept));
+
+    assertThat(judge(served, verdict).reason()).contains(why);
+  }
+
+  @Test
+  void shouldNotWaiveWhatABrokerLeftUnsyncedForLong() throws IOException {
+    begin("single", "async", 1, "");
+    send(400);
+    takeDown("power-loss", Map.of("n0", 50));
+
+    judge(50, FAIL);
+  }
+
+  @Test
+  void shouldNotWaiveWhatWasSentAfterTheCut() throws IOException {
+    begin("single", "async", 1, "");
+    ClusterEvent.Fault cut = inject("power-loss", List.of("n0"));
+    read("n0", true, 100);
+    send(5);
+    heal(cut);
+
+    judge(100, FAIL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill, '', 98, 98, PASS",
+    "latency, '', 98, 98, PASS",
+    "kill, '', 98, 48, FAIL",
+    "latency, '', 98, 48, FAIL",
+    "kill, '', -1, 98, UNKNOWN",
+    "kill, hardened, 98, 98, FAIL"
+  })
+  void shouldWaiveWhatTheNewMasterLackedAndNoMore(
+      String fault, String settings, int had, int served, Verdict verdict) throws IOException {
+    begin("controller", "sync", 3, settings.isEmpty() ? "" : HARDENED);
+    ClusterEvent.Fault failOver = inject(fault, List.of("n0"));
+    elect("n1");
+    read("n1", false, had);
+    read("n2", false, 10); // it lags, and was not elected
+    heal(failOver);
+
+    judge(served, verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n0, PASS", "n1, FAIL"})
+  void shouldWaiveWhatTheDeposedMasterAloneWentOnAcknowledging(String node, Verdict verdict)
+      throws IOException {
+    begin("controller", "sync", 3, "");
+    ClusterEvent.Fault partition = inject("partition", List.of("n0"));
+    role("n1", BrokerRole.LEADER);
+    read("n1", false, 100);
+    leader = node;
+    send(5);
+    role("n0", BrokerRole.FOLLOWER);
+    leader = "n1";
+    heal(partition);
+
+    judge(100, verdict);
+  }
+
+  @Test
+  void shouldNotTakeTheClaimOfAThawedMasterForAFailOver() throws IOException {
+    begin("controller", "sync", 3, "");
+    ClusterEvent.Fault pause = inject("pause", List.of("n0"));
+    elect("n1");
+    read("n1", false, 100);
+    send(5);
+    role("n0", BrokerRole.LEADER);
+    read("n0", false, 100);
+    role("n0", BrokerRole.FOLLOWER);
+    heal(pause);
+
+    judge(100, FAIL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "90, 90, 100, PASS",
+    "90, 100, 100, FAIL",
+    "100, 90, 90, FAIL",
+    "90, -1, 100, UNKNOWN"
+  })
+  void shouldRelyOnTheLeaderAndAMajorityOfARaftGroup(int n0, int n1, int n2, Verdict verdict)
+      throws IOException {
+    begin("dledger", "async", 3, "");
+    takeDown("power-loss", Map.of("n0", n0, "n1", n1, "n2", n2));
+
+    judge(90, verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, PASS", "3, FAIL"})
+  void shouldPromiseByTheRealSizeOfTheGroup(int size, Verdict verdict) throws IOException {
+    begin("dledger", "sync", size, "");
+    takeDown("disk-loss", Map.of("n0", 0));
+
+    judge(0, verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0, FAIL", "20, 20, PASS", "20, 0, FAIL", "-1, 0, UNKNOWN"})
+  void shouldWaiveWhatWasInDamagedBytesOfAnyAge(int intact, int served, Verdict verdict)
+      throws IOException {
+    begin("single", "sync", 1, "");
+    nanos += Duration.ofMinutes(2).toNanos();
+    send(10);
+    takeDown("bit-flip", Map.of("n0", intact == 100 ? 110 : intact));
+
+    judge(served, verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, PASS", "200, FAIL"})
+  void shouldPromiseByTheTimesAtWhichFaultsHappened(int sendsBetween, Verdict verdict)
+      throws IOException {
+    begin("sync-master", "async", 2, WAITS);
+    takeDown("power-loss", Map.of("n1", 90));
+    send(sendsBetween);
+    takeDown("power-loss", Map.of("n0", 90));
+    read("n1", false, 90);
+
+    judge(90, verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, FAIL", "true, UNKNOWN"})
+  void shouldNotExcuseAMasterByAFaultOfItsSlave(boolean blind, Verdict verdict) throws IOException {
+    begin("async-master", "async", 2, "");
+    takeDown("power-loss", Map.of("n0", 100));
+    send(500);
+    takeDown("power-loss", Map.of("n1", 550));
+    if (blind) {
+      add(new ClusterEvent.RolesUnknown("No answer."));
+    }
+
+    judge(550, verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, PASS", "false, FAIL"})
+  void shouldWaiveWhatAKilledProcessHadNotWrittenOnlyWithAMemoryPool(boolean pool, Verdict verdict)
+      throws IOException {
+    begin("single", "async", 1, "\"transientStorePoolEnable\":\"" + pool + "\"");
+    heal(inject("kill", List.of("n0")));
+    read("n0", false, 98);
+
+    judge(98, verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"90, PASS, an assumption", "50, FAIL, No fault explains it"})
+  void shouldAssumeAShortWindowWhereNobodyCanReadTheLogs(int served, Verdict verdict, String why)
+      throws IOException {
+    add(new ClusterEvent.LogsUnread(Duration.ofSeconds(2)));
+    begin("single", "async", 1, "");
+    takeDown("power-loss", Map.of("n0", -1));
+
+    assertThat(judge(served, verdict).reason()).contains(why);
+  }
+
+  private void begin(String topology, String flush, int size, String properties)
+      throws IOException {
+    Files.writeString(
+        directory.resolve("run.json"),
+        """
+        {"command":["ordeal"],"ordealVersion":"1","javaVersion":"25","workload":"durability",
+         "system":"rocketmq:5.5.0","systemDigest":"ab","topology":"%s","flush":"%s","machine":{},
+         "runtime":"process","promise":"It may lose.","startedAt":"2026-12-26T10:00:01.000Z",
+         "options":{"checks":["durability"],"nodes":%d,"promiseKeeps":false,"properties":{%s}}}
+        """
+            .formatted(topology, flush, size, properties));
+    nodes = size;
+    for (int i = 0; i < size; i++) {
+      role("n" + i, i == 0 ? BrokerRole.LEADER : BrokerRole.FOLLOWER);
+    }
+    send(100);
+  }
+
+  private void send(int messages) {
+    for (int i = 0; i < messages; i++) {
+      nanos += 100_000_000;
+      String value = "0." + sent++;
+      call("send", value, List.of((long) queue.size(), value), leader);
+      queue.add(value);
+    }
+  }
+
+  /** Injects and heals a fault that leaves so many messages on each node; -1 is not measured. */
+  private void takeDown(String name, Map<String, Integer> kept) {
+    ClusterEvent.Fault fault = inject(name, kept.keySet().stream().sorted().toList());
+    fault.nodes().forEach(node -> read(node, true, kept.getOrDefault(node, -1)));
+    heal(fault);
+  }
+
+  private ClusterEvent.Fault inject(String name, List<String> hit) {
+    var traits = OlderFaults.traits(name, Map.of());
+    var fault =
+        new ClusterEvent.Fault(name, faults.size(), traits, FaultTarget.ONE, hit, Map.of(), null);
+    add(new FaultChanged(fault, Stage.BEGINNING, null));
+    add(new FaultChanged(fault, Stage.IN_FORCE, null));
+    long end = nanos + 1_000_000_000;
+    faults.add(
+        new FaultRecord(name, traits, FaultTarget.ONE, hit, Map.of(), nanos, end, true, List.of()));
+    return fault;
+  }
+
+  private void heal(ClusterEvent.Fault fault) {
+    nanos += 1_000_000_000;
+    add(new FaultChanged(fault, Stage.HEALING, null));
+    add(new FaultChanged(fault, Stage.HEALED, null));
+    add(new ClusterEvent.RecoveryEnded(true, List.of(), null));
+  }
+
+  private void read(String node, boolean afterLoss, int held) {
+    if (held >= 0) {
+      add(
+          new LogRead(
+              node, afterLoss, messages(0, held), messages(held, afterLoss ? sent : 0), null));
+    }
+  }
+
+  private static MessageSet messages(int from, int to) {
+    return MessageSet.of(IntStream.range(from, to).mapToObj(i -> "0." + i).toList());
+  }
+
+  private void elect(String node) {
+    role(leader, BrokerRole.DOWN);
+    role(node, BrokerRole.LEADER);
+    leader = node;
+  }
+
+  private void role(String node, BrokerRole role) {
+    add(new ClusterEvent.RoleChanged(node, "g0", role, OptionalLong.empty()));
+  }
+
+  private void add(ClusterEvent event) {
+    history.add(event.at(history.size(), ++nanos));
+  }
+
+  private void call(String f, @Nullable Object asked, Object answer, String node) {
+    String asks = f.equals("send") ? null : node;
+    history.add(
+        new Operation(
+            history.size(), ++nanos, 0, OperationType.INVOKE, f, asked, QUEUE, asks, null));
+    history.add(
+        new Operation(history.size(), ++nanos, 0, OperationType.OK, f, answer, QUEUE, node, null));
+  }
+
+  /** Lets the group go on with its first messages only, drains it, and asserts the verdict. */
+  private Results judge(int served, Verdict expected) throws IOException {
+    queue.subList(served, queue.size()).clear();
+    send(30);
+    List<Long> ends = List.of(0L, (long) queue.size());
+    for (int node = 0; node < nodes; node++) {
+      var all = IntStream.range(0, queue.size()).mapToObj(i -> List.of((long) i, queue.get(i)));
+      call("drain", 0L, all.toList(), "n" + node);
+      call("drain-end", ends, ends, "n" + node);
+    }
+    RunDirectory run = new RunDirectory(directory);
+    try (HistoryWriter writer = HistoryWriter.create(run.history())) {
+      for (Operation operation : history) {
+        writer.write(operation);
+      }
+    }
+    run.write(RunEvidence.of(faults, List.of()));
+    Results results = Judge.of(run).judge(CheckBudget.standard());
+    assertThat(results.checks().values().iterator().next().verdict())
+        .as(results.reason())
+        .isEqualTo(expected);
+    // A fault that took all that was exposed to it proves nothing.
+    boolean vacuous = expected == Verdict.PASS && results.reason().contains("Only 0 ack");
+    assertThat(results.verdict())
+        .as(results.reason())
+        .isEqualTo(vacuous ? Verdict.UNKNOWN : expected);
+    return results;
+  }
+}

@@ -1,0 +1,24 @@
+summary: A follower that loses its leader throws away its last 50 entries before the election.
+promise: A fail-over costs what the new leader never had, and no more.
+anomalies: [lost, truncated]
+from: ["a hole in earlier verdicts of Ordeal"]
+code:
+  edits:
+    - file: ReplicaStore.java
+      find: var applied = checkpoints.openNewest(config.directory(), log, listeners);
+      replace: |
+        org.ordeal.mutants.TailCut.ifDue(config.directory(), log);
+        var applied = checkpoints.openNewest(config.directory(), log, listeners);
+    - file: Replicas.java
+      find: return new JRaftReplica(config, new FileSystemDisk());
+      replace: |
+        return org.ordeal.mutants.TailCut.atFailOver(
+            config.directory(), () -> new JRaftReplica(config, new FileSystemDisk()));
+  proof: org.ordeal.replication.IntactLogIT#shouldKeepAllOverAFailOver
+scenario:
+  workload: durability
+  flush: async
+  rate: 100
+  seconds: 12
+  faults:
+    - {fault: "power-loss:leader", at: 4000, lasts: 5000}
