@@ -162,6 +162,21 @@ class ProofsTest {
     assertThat(sends(_ -> true).drained().judge().verdict()).isEqualTo(Verdict.PASS);
   }
 
+  @Test
+  void shouldNotLetAFailingDiskExcuseAnEarlierExit() throws IOException {
+    history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 3_000 * MILLI));
+    fault(FaultTraits.of(Trait.FAILS_SYNCS), 5_000, 6_000);
+    assertThat(sends(_ -> true).drained().judge().broken()).containsExactly("not-serving");
+  }
+
+  @Test
+  void shouldNotLetAFullDiskExcuseAnExitAfterTheRecovery() throws IOException {
+    fault(FaultTraits.of(Trait.FILLS_DISK), 5_000, 6_000);
+    history.add(new ClusterEvent.RecoveryEnded(true, List.of(), null).at(0, 7_000 * MILLI));
+    history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
+    assertThat(sends(_ -> true).drained().judge().broken()).containsExactly("not-serving");
+  }
+
   private static List<Verdict> verdicts(Results results) {
     return results.proven().stream().map(FaultProof::verdict).toList();
   }

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -44,6 +45,37 @@ public final class Service {
 
   /** Time for which a cluster without a fault must refuse every send to fail. */
   private static final long REFUSING_NANOS = 10_000_000_000L;
+
+  /** Requests that a sound broker always answers with success. */
+  private static final Set<String> OWED =
+      Set.of(
+          LogOperations.SEND,
+          LogOperations.APPEND,
+          LogOperations.POLL,
+          LogOperations.READ,
+          LogOperations.MAX_OFFSET,
+          LogOperations.COMMIT,
+          LogOperations.COMMITTED,
+          DeliveryOperations.POP,
+          DeliveryOperations.ACKNOWLEDGE);
+
+  /** Requests of one kind to one queue since its last success, with no fault in force. */
+  private record Unserved(Operation first, Operation last, long count) {
+
+    Unserved and(Unserved later) {
+      return new Unserved(first, later.last, count + later.count);
+    }
+
+    /** Returns whether they are more than the end of the load cuts off. */
+    boolean lasts() {
+      return count >= 3 && last.time() - first.time() >= 2 * Proofs.SECOND;
+    }
+
+    String sentence() {
+      return "With no fault in force, %s served none of its last %d operations '%s' (%s)."
+          .formatted(first.key(), count, first.f(), first.error());
+    }
+  }
 
   /** Operations that clients began, and how they ended. */
   static final class Attempts {
@@ -88,6 +120,7 @@ public final class Service {
   private final Map<String, Attempts> operations = new TreeMap<>();
   private final Map<String, Attempts> sendsByQueue = new TreeMap<>();
   private final Map<String, QueueConsumption> queues = new TreeMap<>();
+  private final Map<String, Unserved> unserved = new TreeMap<>();
   private final List<Calm> calms = new ArrayList<>(List.of(new Calm()));
   private @Nullable Calm calm = calms.getFirst();
 
@@ -99,6 +132,7 @@ public final class Service {
 
   private final List<Anomaly> broken = new ArrayList<>();
   private final Set<String> stayedDown = new HashSet<>();
+  private long recoveredNanos = Long.MIN_VALUE;
   private boolean restarting;
   private boolean received;
   private @Nullable String truncated;
@@ -145,6 +179,11 @@ public final class Service {
         sent(calm, operation);
       }
     }
+    if (ok) {
+      unserved.remove(f + " " + key);
+    } else if (calm != null && operation.type() != OperationType.INVOKE && OWED.contains(f)) {
+      unserved.merge(f + " " + key, new Unserved(operation, operation, 1), Unserved::and);
+    }
     if (ok && operation.time() > lastHealNanos) {
       after.merge(
           LogOperations.writes(f) || f.equals("cas") ? LogOperations.SEND : f, 1L, Long::sum);
@@ -184,24 +223,32 @@ public final class Service {
       }
       case ClusterEvent.RecoveryEnded recovery -> {
         stayedDown.addAll(recovery.unrecovered());
+        recoveredNanos = recovery.recovered() ? operation.time() : recoveredNanos;
         if (recovery.recovered() && calm == null) {
           calm = new Calm();
           calms.add(calm);
         }
       }
       case ClusterEvent.BrokersRestarted restart -> restarting = !restart.complete();
-      case ClusterEvent.NodeStarted start when !restarting && !mayEnd(start.node()) ->
+      case ClusterEvent.NodeStarted start
+          when !restarting && !mayEnd(start.node(), operation.time()) ->
           broken.add(
               anomaly(AnomalyKind.NOT_SERVING, start.node() + " had ended by itself.", operation));
       default -> {}
     }
   }
 
-  /** Returns whether a node is a client, or did right to stop: its disk was failing or damaged. */
-  private boolean mayEnd(String node) {
+  /**
+   * Returns whether a node that had ended by a time is a client, or did right to stop: its disk had
+   * been damaged, or was failing since the last recovery.
+   */
+  private boolean mayEnd(String node, long nanos) {
     return NodeKind.CLIENT.names(node)
         || faults.stream()
-            .filter(fault -> fault.nodes().contains(node))
+            .filter(fault -> fault.nodes().contains(node) && fault.startNanos() <= nanos)
+            .filter(
+                fault ->
+                    Losses.end(fault) >= recoveredNanos || fault.traits().takes(LossCause.DAMAGED))
             .map(FaultRecord::traits)
             .anyMatch(
                 traits ->
@@ -357,6 +404,13 @@ public final class Service {
         "Not one of %d operations '%s' succeeded: what they were to show was not tested.",
         reasons);
     neverSucceeded(sendsByQueue, "The queue %2$s took no message in %1$d attempts.", reasons);
+    if (reasons.isEmpty()) {
+      // Sums hide a queue, or a kind of request, that a fault has put out of service for good.
+      unserved.values().stream()
+          .filter(Unserved::lasts)
+          .limit(1)
+          .forEach(requests -> reasons.add(requests.sentence()));
+    }
     return reasons.stream().map(reason -> new Doubt(Doubt.Kind.NOT_SERVING, reason)).toList();
   }
 

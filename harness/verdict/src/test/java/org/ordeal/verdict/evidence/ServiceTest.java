@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
@@ -120,6 +122,28 @@ class ServiceTest {
     assertThat(doubts(refused.sent(40, 0), false))
         .noneMatch(why -> why.contains("q1"))
         .contains("With no fault in force, only 2 of 22 sends were acknowledged.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"send", "poll", "committed", "pop"})
+  void shouldDoubtAQueueThatStopsServingOneKindOfRequest(String f) throws Exception {
+    Histories history = sent(10).add(3, f, 0L, OperationType.OK, List.of(10L, "m10"));
+    for (int second : List.of(4, 5)) {
+      history
+          .add(second, f, 0L, OperationType.FAIL, 0L)
+          .on("q1")
+          .sent(second + 0.1, second)
+          .on("q0");
+    }
+    history.add(5.5, f, 0L, OperationType.FAIL, 0L);
+    assertThat(doubts(history, false)).as("for less than 2 s").isEmpty();
+
+    assertThat(doubts(history.add(6.5, f, 0L, OperationType.FAIL, 0L), false))
+        .singleElement()
+        .asString()
+        .contains("q0 served none of its last 4 operations '%s'".formatted(f));
+    assertThat(doubts(history.add(7, f, 0L, OperationType.OK, List.of(11L, "m11")), false))
+        .isEmpty();
   }
 
   /** A history in which something was read. */
