@@ -48,8 +48,8 @@ final class GroupOffsets {
   private static final class Committed {
     final Set<Long> tried = new HashSet<>();
 
-    /** Offsets of commits without an acknowledgement: they may take effect at any later time. */
-    final Set<Long> unanswered = new HashSet<>();
+    /** Commits without an acknowledgement, by offset: each may take effect later, once. */
+    final Map<Long, Integer> unanswered = new HashMap<>();
 
     /** The acknowledged commits that nothing has undone, with rising offsets. */
     final List<Commit> standing = new ArrayList<>();
@@ -161,7 +161,7 @@ final class GroupOffsets {
 
   void tried(String key, long offset) {
     size += queue(key).tried.add(offset) ? 1 : 0;
-    queue(key).unanswered.add(offset);
+    queue(key).unanswered.merge(offset, 1, Integer::sum);
   }
 
   void acknowledged(String key, long offset, int invokedAt, int position, Operation answer) {
@@ -204,7 +204,8 @@ final class GroupOffsets {
     }
     if (undone.isEmpty()) {
       committed.presentAt = position;
-    } else if (committed.unanswered.contains(offset)) {
+    } else if (committed.unanswered.getOrDefault(offset, 0) > 0) {
+      committed.unanswered.merge(offset, -1, Integer::sum);
       undone.forEach(commit -> end(commit, Ending.of(State.EXPIRED, "an older commit came late")));
     } else {
       // A broker that no fault has touched since it took a commit still has it in memory.

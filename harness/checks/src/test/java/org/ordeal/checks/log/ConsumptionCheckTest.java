@@ -51,6 +51,17 @@ class ConsumptionCheckTest {
   }
 
   @Test
+  void shouldLetEachCommitWithoutAnAnswerTakeEffectOnce() {
+    LogHistory history = new LogHistory().poll(0, "1.0", "1.1", "1.2");
+    history.invoke(7, "commit", 1L, "n0").invoke(8, "commit", 1L, "n0");
+    asked(commit(history, 2), 1L);
+    assertThat(check(asked(commit(history, 2), 1L)).verdict()).isEqualTo(Verdict.PASS);
+
+    assertThat(check(asked(commit(history, 3), 1L)).counts())
+        .containsOnlyKeys("group-offset-regression");
+  }
+
+  @Test
   void shouldFindASkip() {
     LogHistory history =
         new LogHistory()
