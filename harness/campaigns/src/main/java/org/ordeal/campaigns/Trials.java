@@ -1,5 +1,6 @@
 package org.ordeal.campaigns;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,10 +144,24 @@ public final class Trials {
     stopIfAsked();
     RunOutcome run = prepare(plan, Progress.onlyVerdicts(say)).execute(invocation);
     List<Results> rounds = Judge.of(run.directory()).rounds(CheckBudget.standard());
-    return (rounds.isEmpty() ? List.of(run.results()) : rounds)
-        .stream()
-            .map(round -> new RunOutcome(run.directory(), round, ExitCode.of(round.verdict())))
-            .toList();
+    return counted(run.results(), rounds).stream()
+        .map(round -> new RunOutcome(run.directory(), round, ExitCode.of(round.verdict())))
+        .toList();
+  }
+
+  /**
+   * Returns the results that count for the rounds of a run. If it is in doubt and no round is, as
+   * when the last drain broke off, the doubt is of every round.
+   */
+  List<Results> counted(Results run, List<Results> rounds) {
+    if (rounds.isEmpty()) {
+      return List.of(run);
+    }
+    boolean hidden =
+        run.verdict() != Verdict.PASS
+            && !interrupted()
+            && rounds.stream().allMatch(round -> round.verdict() == Verdict.PASS);
+    return hidden ? Collections.nCopies(rounds.size(), run) : rounds;
   }
 
   /**

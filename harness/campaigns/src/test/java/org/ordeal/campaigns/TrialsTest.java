@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.run.Interruption;
@@ -37,6 +42,33 @@ class TrialsTest {
     assertThatThrownBy(() -> trials.run(Trials.plan(spec), Invocation.of(spec, store)))
         .isInstanceOf(InterruptedException.class);
     assertThat(store).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldCountNoRoundAsPassedWhereOnlyTheirRunIsInDoubt() {
+    Results pass = results(Verdict.PASS);
+    Results unknown = results(Verdict.UNKNOWN);
+
+    assertThat(trials.counted(unknown, List.of(pass, pass))).containsExactly(unknown, unknown);
+    assertThat(trials.counted(unknown, List.of(pass, unknown))).containsExactly(pass, unknown);
+    assertThat(trials.counted(pass, List.of(pass, pass))).containsExactly(pass, pass);
+    interruption.stop();
+    assertThat(trials.counted(unknown, List.of(pass))).containsExactly(pass);
+  }
+
+  private static Results results(Verdict verdict) {
+    return new Results(
+        verdict,
+        verdict.exitCode(),
+        "",
+        MessageCounts.of(Map.of()),
+        List.of(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   @Test
