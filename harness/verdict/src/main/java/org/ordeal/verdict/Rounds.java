@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -193,7 +194,20 @@ public record Rounds(
         .forEach(proof -> proven.add(proof.with(proven.size(), proof.verdict(), proof.sentence())));
     whole.proven().stream().skip(proven.size()).forEach(proven::add);
     Results worst = whole;
-    for (Results round : rounds) {
+    Set<Results.Failure> failures = new LinkedHashSet<>(whole.failures());
+    Set<Doubt> doubts = new LinkedHashSet<>(whole.doubts());
+    for (int i = 0; i < rounds.size(); i++) {
+      Results round = rounds.get(i);
+      // A gate accepts a known failure, so one failure must not hide another.
+      boolean told =
+          whole.broken().containsAll(round.broken())
+              && !whole.proven().isEmpty()
+              && evidence.rounds().get(i).of(whole.proven()).stream()
+                  .anyMatch(proof -> proof.verdict() == Verdict.FAIL);
+      failures.addAll(told ? List.of() : round.failures());
+      round.doubts().stream()
+          .filter(doubt -> !doubt.sentence().equals(whole.reason()))
+          .forEach(doubts::add);
       worst = BY_HARM.compare(round.verdict(), worst.verdict()) > 0 ? round : worst;
     }
     Map<String, CheckResult> checks = new HashMap<>(whole.checks());
@@ -211,8 +225,8 @@ public record Rounds(
         whole.unavailability(),
         checks,
         whole.faults(),
-        worst.failures(),
-        Stream.concat(whole.doubts().stream(), worst.doubts().stream()).distinct().toList(),
+        List.copyOf(failures),
+        Stream.concat(doubts.stream(), worst.doubts().stream()).distinct().toList(),
         whole.notes());
   }
 

@@ -3,6 +3,7 @@ package org.ordeal.campaigns.gate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +32,27 @@ record ExplorationDemand(Scope scope, long images) {
   static Map<Path, ExplorationResults> below(List<Path> paths) {
     Map<Path, ExplorationResults> found = new TreeMap<>();
     for (Path path : paths) {
-      try (Stream<Path> all = Files.walk(path.toRealPath(), 4)) {
-        all.filter(directory -> Files.isRegularFile(directory.resolve(ExplorationResults.FILE)))
-            .forEach(directory -> found.put(directory, ExplorationResults.read(directory)));
+      try {
+        find(path.toRealPath(), found);
       } catch (IOException | UncheckedIOException e) {
         throw new UsageException("Cannot read the explorations of %s: %s.".formatted(path, e), e);
       }
     }
     return found;
+  }
+
+  /** Searches however deep, but not in the stores of brokers. */
+  private static void find(Path directory, Map<Path, ExplorationResults> found) throws IOException {
+    if (Files.isRegularFile(directory.resolve(ExplorationResults.FILE))) {
+      found.put(directory, ExplorationResults.read(directory));
+    } else if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
+        && !Files.exists(directory.resolve("run.json"))) {
+      try (Stream<Path> below = Files.list(directory)) {
+        for (Path next : below.toList()) {
+          find(next, found);
+        }
+      }
+    }
   }
 
   /** Returns a finding for each exploration of these builds that did not pass, demanded or not. */

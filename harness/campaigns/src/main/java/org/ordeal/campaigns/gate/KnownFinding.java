@@ -120,7 +120,9 @@ record KnownFinding(
     }
     if (failure.anomalies().containsKey(AnomalyKind.LOST)) {
       long attributed = own.stream().mapToLong(proof -> lost(proof.exposed())).sum();
-      return attributed >= Math.max(1, lost(run.results().obligations()));
+      // A round of a series may show a loss that the whole history does not.
+      long all = run.results().proven().stream().mapToLong(proof -> lost(proof.exposed())).sum();
+      return attributed >= Math.max(1, Math.max(all, lost(run.results().obligations())));
     }
     return own.stream().flatMap(p -> p.nodes().stream()).anyMatch(hit -> !hit.group().isEmpty())
         && run.results().proven().stream()

@@ -85,6 +85,7 @@ final class FakeRun {
   private boolean atStake = true;
   private String taker = "";
   private long taken;
+  private Map<String, Long> lostInRounds = Map.of();
   private final List<Note> notes = new ArrayList<>();
   private long rate = 1_000;
   private double outageMillis = 900;
@@ -164,6 +165,12 @@ final class FakeRun {
   FakeRun takenBy(String fault, long messages) {
     taker = fault;
     taken = messages;
+    return this;
+  }
+
+  /** Adds a loss that only the round of a fault shows, and not the whole history. */
+  FakeRun lostInARound(String fault, long messages) {
+    lostInRounds = Map.of(fault, messages);
     return this;
   }
 
@@ -318,7 +325,8 @@ final class FakeRun {
     for (String fault : faults) {
       var traits = OlderFaults.traits(fault, Map.of());
       List<String> names = hits.stream().map(Hit::node).toList();
-      long took = records.size() == faults.indexOf(taker) ? taken : 0;
+      long took =
+          records.size() == faults.indexOf(taker) ? taken : lostInRounds.getOrDefault(fault, 0L);
       Verdict own = took > 0 ? verdict : atStake ? Verdict.PASS : Verdict.UNKNOWN;
       proofs.add(
           new FaultProof(fault, records.size(), traits, hits, size, replaced, lost(took), own, ""));

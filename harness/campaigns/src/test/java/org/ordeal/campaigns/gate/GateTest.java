@@ -122,7 +122,9 @@ class GateTest {
     var subject = new ExplorationResults.Subject(spec, digest, "");
     var effort = new ExplorationResults.Effort(images, 1, 1, List.of(), Obligations.NONE);
     Documents.write(
-        Files.createTempDirectory(store, "explored").resolve(ExplorationResults.FILE),
+        Files.createTempDirectory(
+                Files.createDirectories(store.resolve("ci/jobs/7/store")), "explored")
+            .resolve(ExplorationResults.FILE),
         new ExplorationResults(verdict, "", subject, effort, List.of(), List.of()));
   }
 

@@ -88,6 +88,7 @@ class KnownFindingsTest {
         arguments(run("kill").failed(AnomalyKind.UNREADABLE, 1), "only messages of the last"),
         arguments(powerLoss(3, 100).takenBy("power-loss", 2), fault),
         arguments(powerLoss(3, 100).faults("kill", "power-loss").takenBy("kill", 3), fault),
+        arguments(powerLoss(3, 100).faults("power-loss", "kill").lostInARound("kill", 9), fault),
         arguments(run("kill", "bit-flip").failed(AnomalyKind.DIVERGENCE, 2), fault),
         arguments(run("kill").failed(AnomalyKind.DUPLICATE, 1), fault),
         arguments(

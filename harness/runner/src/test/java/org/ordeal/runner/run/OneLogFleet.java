@@ -38,6 +38,7 @@ final class OneLogFleet implements Fleet {
   long mutedUntilNanos;
 
   boolean comesBack = true;
+  Reply.Outcome drainEnds = Reply.Outcome.COMPLETE;
   Runnable beforeDrain = () -> {};
 
   private final RunningCluster cluster;
@@ -126,6 +127,9 @@ final class OneLogFleet implements Fleet {
       throws InterruptedException {
     cluster.sleep(Duration.ofSeconds(1));
     beforeDrain.run();
+    if (drainEnds != Reply.Outcome.COMPLETE) {
+      return new Reply.Drained(List.of(new Reply.NodeDrain("n0", drainEnds, 0, "no answer")));
+    }
     return read(LogOperations.DRAIN, LogOperations.DRAIN_END, 0);
   }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.faults.FaultRequirement;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Note;
@@ -38,6 +39,7 @@ import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.plan.Series;
 import org.ordeal.verdict.Judge;
+import org.ordeal.workloads.control.Reply;
 
 /** Series on a single broker with ASYNC_FLUSH: it may lose to a power loss, and not to a kill. */
 class RoundLoopTest {
@@ -106,6 +108,34 @@ class RoundLoopTest {
     assertThat(said).allMatch(line -> line.contains(" pass: "));
     assertThat(run.results().verdict()).isEqualTo(FAIL);
     assertThat(verdicts(run)).contains(FAIL).doesNotContain(PASS);
+  }
+
+  @Test
+  void shouldListTheFailureOfARoundThatTheLastReadNoLongerShows() {
+    harm.put(0, log -> log.truncate(3));
+    harm.put(
+        1,
+        log -> {
+          int offset = log.log.size() - 2;
+          String hidden = log.log.set(offset, null);
+          log.beforeDrain = () -> log.log.set(offset, hidden);
+        });
+    RunOutcome run = run("kill", "kill");
+
+    assertThat(verdicts(run)).containsExactly(FAIL, FAIL);
+    assertThat(run.results().broken()).contains("lost", "unreadable");
+    assertThat(run.results().failures())
+        .filteredOn(failure -> failure.anomalies().containsKey(AnomalyKind.LOST))
+        .hasSize(1);
+  }
+
+  @Test
+  void shouldKeepTheVerdictsOfTheReviewsButNotPassIfTheLastDrainBreaksOff() {
+    harm.put(1, log -> log.drainEnds = Reply.Outcome.ABORTED);
+    RunOutcome run = run("kill", "kill");
+
+    assertThat(verdicts(run)).containsExactly(PASS, PASS);
+    assertThat(run.results().verdict()).isEqualTo(UNKNOWN);
   }
 
   @Test
