@@ -14,7 +14,7 @@ for name in "${names[@]}"; do
   case $name in
     waived-power-loss) options=(durability --topology single --flush async --faults power-loss:all --rate 60) ;;
     waived-fail-over) options=(durability --topology controller --faults partition:leader-site --rate 30) ;;
-    replica-reads) options=("$name" --topology sync-master --faults kill:leader --rate 30) ;;
+    replica-reads) options=("$name" --faults kill:majority --rate 30) ;;
     register | cas-register) options=("$name" --faults kill:leader --rate 80) ;;
     batch) options=("$name" --faults kill:leader --rate 5) ;;
     *) options=("$name" --faults kill:leader --rate 30) ;;

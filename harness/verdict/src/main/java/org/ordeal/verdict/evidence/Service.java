@@ -382,7 +382,7 @@ public final class Service {
                 .formatted(sends.succeeded, sends.begun));
       }
     }
-    if (attempts(LogOperations.READ).begun > 0
+    if (attempts(LogOperations.READ).begun + attempts(LogOperations.MAX_OFFSET).begun > 0
         && after.getOrDefault(LogOperations.READ, 0L) < floor / 4) {
       reasons.add("Hardly any read succeeded after the faults.");
     }

@@ -105,14 +105,7 @@ class SabotageTest {
   }
 
   @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {
-        // No run of the workload orderly is stored yet.
-        "GRANT_A_HELD_LOCK",
-        "NEVER_CONSUME",
-        "CONSUME_OUT_OF_ORDER"
-      })
+  @EnumSource
   void shouldNotPassADamagedRun(Sabotage sabotage, @TempDir Path directory) throws IOException {
     Random random = new Random(Long.getLong("ordeal.seed", 1) * 31 + sabotage.name().hashCode());
     List<Run> order = new ArrayList<>(runs);
