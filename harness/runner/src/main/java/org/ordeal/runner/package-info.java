@@ -1,6 +1,6 @@
 /**
  * Execution of one run: {@code plan} draws the schedule, {@code load} drives the clients, {@code
- * nemesis} injects the faults, {@code pool} reuses clusters, and {@code run} joins them.
+ * nemesis} injects the faults, and {@code run} joins them.
  */
 @NullMarked
 package org.ordeal.runner;

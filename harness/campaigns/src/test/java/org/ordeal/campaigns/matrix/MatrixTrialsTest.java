@@ -76,6 +76,31 @@ class MatrixTrialsTest {
   }
 
   @Test
+  void shouldOfferAClusterTheRunsOfItsRowAndTheNextOneWhatIsLeft() throws Exception {
+    MatrixPlan plan = plan("of five", 1, 2, 3, 4, 5);
+    List<Integer> offered = new ArrayList<>();
+    Matrix.Trial twoEach =
+        new Matrix.Trial() {
+          @Override
+          public MatrixEntry run(MatrixCell cell, long seed) {
+            return entry(plan, cell, seed);
+          }
+
+          @Override
+          public List<MatrixEntry> runSome(List<MatrixRun> runs) {
+            offered.add(runs.size());
+            return runs.stream().limit(2).map(one -> run(one.cell(), one.seed())).toList();
+          }
+        };
+    MatrixDirectory matrix = new MatrixDirectory(directory);
+    new Matrix(matrix, twoEach, line -> {}).run(plan, 1);
+
+    assertThat(offered).containsExactly(5, 3, 1);
+    assertThat(matrix.entries(plan)).hasSize(5);
+    assertThat(matrix.runs()).hasSize(1);
+  }
+
+  @Test
   void shouldKeepTheVerdictOfARunThatWasThroughWhenItWasAskedToStop() {
     for (Verdict verdict : Verdict.values()) {
       MatrixPlan plan = plan("of " + verdict, 1, 2);

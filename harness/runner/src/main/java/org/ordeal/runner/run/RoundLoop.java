@@ -58,6 +58,7 @@ record RoundLoop(
           AnomalyKind.OFFSET_GAP,
           AnomalyKind.DIVERGENCE,
           AnomalyKind.UNEXPECTED,
+          AnomalyKind.SKIPPED_BY_TAG,
           AnomalyKind.DUPLICATE);
 
   /** Runs rounds until all are done, or the cluster is unfit for another. */
