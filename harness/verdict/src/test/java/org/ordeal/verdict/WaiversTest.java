@@ -41,7 +41,6 @@ import org.ordeal.model.store.RunDirectory;
  */
 class WaiversTest {
 
-  private static final String QUEUE = "ordeal0-g0-0";
   private static final String WAITS = "\"inSyncReplicas\":\"2\"";
   private static final String HARDENED =
       "\"allAckInSyncStateSet\":\"true\",\"minInSyncReplicas\":\"2\"";
@@ -50,6 +49,7 @@ class WaiversTest {
   private final List<Operation> history = new ArrayList<>();
   private final List<FaultRecord> faults = new ArrayList<>();
   private final List<String> queue = new ArrayList<>();
+  private String key = "ordeal0-g0-0";
   private String leader = "n0";
   private int nodes;
   private int sent;
@@ -229,6 +229,32 @@ class WaiversTest {
     assertThat(judge(served, verdict).reason()).contains(why);
   }
 
+  /** The key of a half message is its topic, which does not tell the group. */
+  @ParameterizedTest
+  @CsvSource({"n3, n4, FAIL", "n0, n1, PASS"})
+  void shouldWaiveByTheLogsOfTheGroupThatHadTheMessage(String hit, String next, Verdict verdict)
+      throws IOException {
+    key = "ordeal0";
+    role("n3", BrokerRole.LEADER);
+    role("n4", BrokerRole.FOLLOWER);
+    begin("controller", "sync", 3, "");
+    read("n0", false, 100);
+    ClusterEvent.Fault kill = inject("kill", List.of(hit));
+    role(hit, BrokerRole.DOWN);
+    role(next, BrokerRole.LEADER);
+    leader = hit.equals("n0") ? next : leader;
+    read("n1", false, 98);
+    read("n4", false, 0);
+    heal(kill);
+    key = "ordeal0-g1-0";
+    for (String node : List.of("n3", "n4")) {
+      call("drain-end", List.of(0L, 0L), List.of(0L, 0L), node);
+    }
+    key = "ordeal0";
+
+    judge(98, verdict);
+  }
+
   private void begin(String topology, String flush, int size, String properties)
       throws IOException {
     Files.writeString(
@@ -301,7 +327,8 @@ class WaiversTest {
   }
 
   private void role(String node, BrokerRole role) {
-    add(new ClusterEvent.RoleChanged(node, "g0", role, OptionalLong.empty()));
+    String group = node.compareTo("n3") < 0 ? "g0" : "g1";
+    add(new ClusterEvent.RoleChanged(node, group, role, OptionalLong.empty()));
   }
 
   private void add(ClusterEvent event) {
@@ -311,10 +338,9 @@ class WaiversTest {
   private void call(String f, @Nullable Object asked, Object answer, String node) {
     String asks = f.equals("send") ? null : node;
     history.add(
-        new Operation(
-            history.size(), ++nanos, 0, OperationType.INVOKE, f, asked, QUEUE, asks, null));
+        new Operation(history.size(), ++nanos, 0, OperationType.INVOKE, f, asked, key, asks, null));
     history.add(
-        new Operation(history.size(), ++nanos, 0, OperationType.OK, f, answer, QUEUE, node, null));
+        new Operation(history.size(), ++nanos, 0, OperationType.OK, f, answer, key, node, null));
   }
 
   /** Lets the group go on with its first messages only, drains it, and asserts the verdict. */

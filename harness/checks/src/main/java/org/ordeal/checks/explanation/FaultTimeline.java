@@ -167,7 +167,7 @@ public final class FaultTimeline {
           bit,
           anomaly.causes().contains(cause(bit))
               && window(bit).covers(cause(bit), gone)
-              && mayHit(window(bit), key));
+              && mayHit(window(bit), groupsOf(key)));
     }
     Suspects suspects = new Suspects(faults, key, List.of(gone));
     suspects.disruptive =
@@ -198,9 +198,16 @@ public final class FaultTimeline {
         .orElse(groups.isEmpty() ? List.of(new Replicas()) : List.copyOf(groups.values()));
   }
 
+  /** Narrows them to those that stored something: another group's log lacks it anyway. */
+  private List<Replicas> groupsOf(@Nullable String key, Disappearance gone) {
+    List<Replicas> possible = groupsOf(key);
+    List<Replicas> storing =
+        possible.stream().filter(group -> possible.size() == 1 || group.stored(gone)).toList();
+    return storing.isEmpty() ? possible : storing;
+  }
+
   /** Returns false only where the history tells that a fault hit nothing but other groups. */
-  private boolean mayHit(FaultWindow window, @Nullable String key) {
-    List<Replicas> own = groupsOf(key);
+  private boolean mayHit(FaultWindow window, List<Replicas> own) {
     return window.nodes.isEmpty()
         || window.nodes.stream().map(byNode::get).anyMatch(of -> of == null || own.contains(of));
   }
@@ -223,7 +230,7 @@ public final class FaultTimeline {
       long at = window.beganAt - 1;
       Disappearance last = new Disappearance(at, at, at, Long.MAX_VALUE);
       Suspects suspects = new Suspects(new BitSet(), key, List.of(last));
-      suspects.faults.set(bit, window.takes(cause(bit)) && mayHit(window, key));
+      suspects.faults.set(bit, window.takes(cause(bit)) && mayHit(window, groupsOf(key)));
       if (candidates(AnomalyKind.NOT_LINEARIZABLE, suspects).isEmpty()) {
         continue;
       }
@@ -248,7 +255,6 @@ public final class FaultTimeline {
    * complete once the whole history has been taken.
    */
   public List<Candidate> candidates(AnomalyKind anomaly, Suspects suspects) {
-    List<Replicas> own = groupsOf(suspects.key);
     List<Candidate> all = new ArrayList<>();
     List<Candidate> slowing = new ArrayList<>();
     for (int bit : suspects.faults.stream().toArray()) {
@@ -261,7 +267,8 @@ public final class FaultTimeline {
               .filter(gone -> !named || gone.message() != null)
               .map(
                   gone ->
-                      own.stream()
+                      groupsOf(suspects.key, gone).stream()
+                          .filter(group -> mayHit(window, List.of(group)))
                           .map(group -> new LossFacts(window, cause, group, gone, assumed != null))
                           .flatMap(facts -> facts.copies(anomaly, windows))
                           .max(Copies.BY_LOSS))

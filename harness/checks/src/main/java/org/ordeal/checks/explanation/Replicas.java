@@ -125,6 +125,20 @@ final class Replicas {
     return Optional.of(false);
   }
 
+  /** Returns whether it is a message that a member acknowledged, or had in its log at any time. */
+  boolean stored(Disappearance gone) {
+    String message = gone.message();
+    if (message == null) {
+      return false;
+    }
+    MessageSet.Id id = MessageSet.Id.of(message);
+    return acknowledgements.values().stream()
+            .anyMatch(ofNode -> gone.storedAt() >= 0 && ofNode.get((int) gone.storedAt()))
+        || readings.values().stream()
+            .flatMap(ofNode -> ofNode.values().stream())
+            .anyMatch(read -> read.added().contains(id));
+  }
+
   private NavigableMap<Long, LogRead> of(String node) {
     return readings.getOrDefault(node, Collections.emptyNavigableMap());
   }
