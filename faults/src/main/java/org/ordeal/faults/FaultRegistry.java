@@ -19,7 +19,6 @@ public final class FaultRegistry {
     return List.copyOf(faults);
   }
 
-  /** The fault of that name. */
   public static Optional<Fault> named(String name) {
     return all().stream().filter(fault -> fault.name().equals(name)).findFirst();
   }

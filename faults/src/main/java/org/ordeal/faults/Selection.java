@@ -271,12 +271,10 @@ public final class Selection {
     }
   }
 
-  /** The members of an environment. */
   public static List<PlannedNode> members(FaultEnvironment environment) {
     return environment.targets().stream().map(TargetNode::member).toList();
   }
 
-  /** The members of one kind. */
   public static List<PlannedNode> of(List<PlannedNode> members, NodeKind kind) {
     return members.stream().filter(member -> member.kind() == kind).toList();
   }

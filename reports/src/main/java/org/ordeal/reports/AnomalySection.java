@@ -18,7 +18,7 @@ import org.ordeal.reports.html.Html;
 import org.ordeal.reports.html.ScrollingTables;
 
 /** Each anomaly with the operations that show it. */
-final class AnomalySection {
+record AnomalySection(Results results) {
   /** Details that are more than a line: they have a picture or a list of their own. */
   private static final Set<String> SHOWN_OTHERWISE = Set.of("bars", "picture", "configurations");
 
@@ -26,12 +26,6 @@ final class AnomalySection {
   private static final int MOST_OPERATIONS = 60;
   private static final int MOST_TEXT = 600;
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  private final Results results;
-
-  AnomalySection(Results results) {
-    this.results = results;
-  }
 
   void write(Html html) throws IOException {
     html.section("anomalies", "Anomalies");

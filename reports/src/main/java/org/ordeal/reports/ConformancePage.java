@@ -37,20 +37,17 @@ public final class ConformancePage {
 
   private static void body(Html html, ConformanceReport report) throws IOException {
     Verdict verdict = report.verdict();
-    html.open("header", "class", "verdict " + Figures.tone(verdict)).open("div", "class", "inner");
-    html.element("p", "Conformance \u00b7 " + report.system(), "class", "eyebrow");
-    html.open("h1");
-    Badges.icon(html, verdict);
-    html.text(
-            switch (verdict) {
-              case PASS -> "Answers like Apache RocketMQ";
-              case FAIL -> "Answers differ";
-              case UNKNOWN ->
-                  report.with(Outcome.UNSTEADY).isEmpty()
-                      ? "Not everything could be compared"
-                      : "Answers differ now and then";
-            })
-        .close("h1");
+    String headline =
+        switch (verdict) {
+          case PASS -> "Answers like Apache RocketMQ";
+          case FAIL -> "Answers differ";
+          case UNKNOWN ->
+              report.with(Outcome.UNSTEADY).isEmpty()
+                  ? "Not everything could be compared"
+                  : "Answers differ now and then";
+        };
+    Badges.header(
+        html, Figures.tone(verdict), "Conformance \u00b7 " + report.system(), verdict, headline);
     html.element("p", report.headline() + " " + report.versions(), "class", "reason");
     html.open("dl", "class", "facts");
     html.fact("Started", report.startedAt());

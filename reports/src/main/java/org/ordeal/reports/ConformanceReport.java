@@ -1,6 +1,7 @@
 package org.ordeal.reports;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ordeal.history.Verdict;
@@ -22,25 +23,19 @@ public record ConformanceReport(String system, String startedAt, double seconds,
   /** Result of a case. */
   public enum Outcome {
     /** Every answer is like that of a version of Apache RocketMQ. */
-    SAME("same"),
+    SAME,
     /** It differs by choice, and exactly as recorded. */
-    CHOSEN("chosen"),
+    CHOSEN,
     /** It has differed, but in fewer tries than not. */
-    UNSTEADY("unsteady"),
+    UNSTEADY,
     /** It differs. */
-    DIFFERENT("different"),
+    DIFFERENT,
     /** No answers of Apache RocketMQ are recorded for it. */
-    UNRECORDED("unrecorded");
-
-    private final String word;
-
-    Outcome(String word) {
-      this.word = word;
-    }
+    UNRECORDED;
 
     /** Returns the outcome in a word. */
     public String word() {
-      return word;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -124,7 +119,6 @@ public record ConformanceReport(String system, String startedAt, double seconds,
     }
   }
 
-  /** Returns the cases with that outcome. */
   public List<Case> with(Outcome outcome) {
     return cases.stream().filter(each -> each.comparison().outcome() == outcome).toList();
   }

@@ -10,18 +10,12 @@ import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.html.Html;
 
 /** Each fault with the evidence that it took. */
-final class FaultSection {
+record FaultSection(List<FaultRecord> faults) {
   /** Up to so many are shown with their evidence at once; of more, those without any. */
   private static final int MOST_OPEN = 8;
 
   private static final int MOST_FAULTS = 200;
   private static final int MOST_EVIDENCE = 50;
-
-  private final List<FaultRecord> faults;
-
-  FaultSection(List<FaultRecord> faults) {
-    this.faults = faults;
-  }
 
   void write(Html html) throws IOException {
     html.section("faults", "Faults and their evidence");

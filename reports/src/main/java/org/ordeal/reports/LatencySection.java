@@ -11,8 +11,12 @@ import org.ordeal.reports.html.Plot;
 import org.ordeal.reports.html.ScrollingTables;
 import org.ordeal.reports.timeline.LatencySummary;
 
-/** The percentile histogram of each operation, one curve per phase, and the same in figures. */
-final class LatencySection {
+/**
+ * The percentile histogram of each operation, one curve per phase, and the same in figures.
+ *
+ * @param order names of operations, the most frequent first
+ */
+record LatencySection(LatencySummary latencies, List<String> order) {
   /** 99.999 %, as the number of nines. */
   private static final double NINES = 5;
 
@@ -21,18 +25,6 @@ final class LatencySection {
     99.9, 99.95, 99.98, 99.99, 99.995, 99.999
   };
   private static final double[] TABLE = {50, 90, 99, 99.9, 99.99};
-
-  private final LatencySummary latencies;
-
-  private final List<String> order;
-
-  /**
-   * @param order names of operations, the most frequent first
-   */
-  LatencySection(LatencySummary latencies, List<String> order) {
-    this.latencies = latencies;
-    this.order = order;
-  }
 
   void write(Html html) throws IOException {
     if (latencies.kinds().isEmpty()) {

@@ -28,19 +28,19 @@ public final class MatrixPage {
     int open = count(matrix, MatrixReport.Outcome.INCONCLUSIVE);
     int weak = count(matrix, MatrixReport.Outcome.NOT_SHOWN);
     Verdict verdict = matrix.verdict();
-    html.open("header", "class", "verdict " + Figures.tone(verdict));
-    html.open("div", "class", "inner");
-    html.element("p", "Durability matrix \u00b7 " + matrix.system(), "class", "eyebrow");
-    html.open("h1");
-    Badges.icon(html, verdict);
-    html.text(
-            switch (verdict) {
-              case PASS -> "Every promise held";
-              case FAIL -> "Promises were broken";
-              case UNKNOWN ->
-                  open + weak > 0 ? "No promise broken, but not all is shown" : "Nothing was run";
-            })
-        .close("h1");
+    String headline =
+        switch (verdict) {
+          case PASS -> "Every promise held";
+          case FAIL -> "Promises were broken";
+          case UNKNOWN ->
+              open + weak > 0 ? "No promise broken, but not all is shown" : "Nothing was run";
+        };
+    Badges.header(
+        html,
+        Figures.tone(verdict),
+        "Durability matrix \u00b7 " + matrix.system(),
+        verdict,
+        headline);
     html.element(
         "p",
         sentence(broken, "cell breaks its promise", "cells break their promise")

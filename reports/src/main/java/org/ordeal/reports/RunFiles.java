@@ -10,12 +10,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ordeal.history.Results;
-import org.ordeal.history.Schedule;
 
 /**
  * The documents of one run directory.
  *
- * @param directory the run directory
  * @param info {@code run.json}
  * @param results {@code results.json}
  */
@@ -42,15 +40,6 @@ record RunFiles(Path directory, RunHeading info, Results results) {
   static Optional<RunFiles> tryRead(Path directory) {
     try {
       return Optional.of(read(directory));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
-  }
-
-  /** Returns the executed schedule; empty where it is not known. */
-  Optional<Schedule> executed() {
-    try {
-      return Optional.of(read(directory.resolve("executed.json"), Schedule.class));
     } catch (IOException e) {
       return Optional.empty();
     }

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.history.AnomalyKind;
@@ -107,16 +106,13 @@ final class RunPage {
     RunHeading info = run.info();
     Results results = run.results();
     boolean permittedLoss = results.verdict() == Verdict.PASS && missing(results.messages()) > 0;
-    html.open(
-        "header", "class", "verdict " + (permittedLoss ? "loss" : Figures.tone(results.verdict())));
-    html.open("div", "class", "inner");
-    html.open("p", "class", "eyebrow")
-        .text(info.workload() + " \u00b7 " + info.system() + " \u00b7 " + info.topology())
-        .text(" \u00b7 " + info.flush() + " flush")
-        .close("p");
-    html.open("h1");
-    Badges.icon(html, results.verdict());
-    html.text(headline(results.verdict(), results.messages())).close("h1");
+    Badges.header(
+        html,
+        permittedLoss ? "loss" : Figures.tone(results.verdict()),
+        String.join(
+            " \u00b7 ", info.workload(), info.system(), info.topology(), info.flush() + " flush"),
+        results.verdict(),
+        headline(results.verdict(), results.messages()));
     if (results.failures().isEmpty()) {
       // The promise stands right below.
       reason(html, results.reason().replace(". " + info.promise(), "."));
@@ -227,8 +223,7 @@ final class RunPage {
     for (FaultProof proof : results.proven()) {
       html.open("p", "class", "card");
       Badges.icon(html, proof.verdict());
-      html.text(" " + proof.verdict().name().toLowerCase(Locale.ROOT) + ": " + proof.sentence())
-          .close("p");
+      html.text(" " + proof.verdict().label() + ": " + proof.sentence()).close("p");
     }
     html.close("section");
   }

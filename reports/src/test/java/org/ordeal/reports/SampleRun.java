@@ -21,6 +21,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -160,6 +161,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
         verdict.exitCode(),
         or(reason),
         new MessageCounts(36_000, 35_241, 12, 402, 345, 0, fail ? 3 : 0, 0, 0, 4, 61, 0, 0),
+        Obligations.NONE,
+        List.of(),
         fail ? List.of(or("n0")) : List.of(),
         unavailability(),
         checks,

@@ -43,11 +43,9 @@ public final class BatchWorkload extends DescribedWorkload {
     }
 
     @Override
-    public ClientProgram.Draw next() {
-      int lane = random.nextInt(queues.size());
+    ClientProgram.Step step(Layout.Queue queue) {
       int messages = random.nextInt(most) + 1;
-      Layout.Queue queue = queues.get(lane);
-      return new ClientProgram.Draw(lane, process -> send(process, queue, messages));
+      return process -> send(process, queue, messages);
     }
 
     private void send(RecordedProcess first, Layout.Queue queue, int messages) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.control.Layout;
 
 /** Messages with a delay level, and followers that look when they come. */
 public final class DelayWorkload extends DescribedWorkload {
@@ -33,12 +34,14 @@ public final class DelayWorkload extends DescribedWorkload {
 
   @Override
   public ClientProgram program(ClientEnvironment environment) {
-    return new DelayedProgram(
-        environment,
-        random -> {
-          int level = random.nextInt(LEVEL_MILLIS.length) + 1;
-          return (operations, process, queue) ->
-              operations.sendDelayed(process, queue, level, LEVEL_MILLIS[level - 1]);
-        });
+    return (load, draws) ->
+        new SendTraffic(environment, load, draws) {
+          @Override
+          ClientProgram.Step step(Layout.Queue queue) {
+            int level = random.nextInt(LEVEL_MILLIS.length) + 1;
+            return process ->
+                operations.sendDelayed(process, queue, level, LEVEL_MILLIS[level - 1]);
+          }
+        };
   }
 }

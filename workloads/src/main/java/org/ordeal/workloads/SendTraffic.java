@@ -27,8 +27,12 @@ class SendTraffic extends QueueTraffic {
   @Override
   public ClientProgram.Draw next() {
     int lane = random.nextInt(queues.size());
-    Layout.Queue queue = queues.get(lane);
-    return new ClientProgram.Draw(lane, process -> operations.send(process, queue));
+    return new ClientProgram.Draw(lane, step(queues.get(lane)));
+  }
+
+  /** Draws what is sent to a queue. */
+  ClientProgram.Step step(Layout.Queue queue) {
+    return process -> operations.send(process, queue);
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.ordeal.workloads;
 import java.util.List;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.control.Layout;
 
 /** Messages with a delay to the millisecond, and followers that look when they come. */
 public final class TimersWorkload extends DescribedWorkload {
@@ -31,11 +32,13 @@ public final class TimersWorkload extends DescribedWorkload {
 
   @Override
   public ClientProgram program(ClientEnvironment environment) {
-    return new DelayedProgram(
-        environment,
-        random -> {
-          long delayMillis = random.nextInt(SHORTEST_MILLIS, LONGEST_MILLIS + 1);
-          return (operations, process, queue) -> operations.sendTimed(process, queue, delayMillis);
-        });
+    return (load, draws) ->
+        new SendTraffic(environment, load, draws) {
+          @Override
+          ClientProgram.Step step(Layout.Queue queue) {
+            long delayMillis = random.nextInt(SHORTEST_MILLIS, LONGEST_MILLIS + 1);
+            return process -> operations.sendTimed(process, queue, delayMillis);
+          }
+        };
   }
 }

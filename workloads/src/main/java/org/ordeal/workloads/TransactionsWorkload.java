@@ -6,6 +6,7 @@ import java.util.random.RandomGenerator;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.features.TransactionSender;
 
@@ -63,13 +64,11 @@ public final class TransactionsWorkload extends DescribedWorkload {
     }
 
     @Override
-    public ClientProgram.Draw next() {
-      int lane = random.nextInt(queues.size());
+    ClientProgram.Step step(Layout.Queue queue) {
       // Three of four decide at once.
       int kind = random.nextInt(8);
       TransactionSender.Fate fate = kind < 4 ? FATES[0] : kind < 6 ? FATES[1] : FATES[kind - 4];
-      String topic = queues.get(lane).topic();
-      return new ClientProgram.Draw(lane, process -> sender.transact(process, topic, fate));
+      return process -> sender.transact(process, queue.topic(), fate);
     }
 
     @Override

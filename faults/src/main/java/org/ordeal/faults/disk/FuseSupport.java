@@ -17,7 +17,6 @@ public record FuseSupport(Mechanism mechanism, List<String> missing) {
     MOUNT,
     /** The set-uid helper {@code fusermount3}. */
     FUSERMOUNT,
-    /** None. */
     NONE
   }
 

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * Evidence of one {@link DiskToxic}, finished or active. All times are {@link System#nanoTime()},
  * which on Linux is one clock (CLOCK_MONOTONIC) for all processes of a machine.
  *
- * @param disk the disk
  * @param toxic the fault
  * @param addedNanos when it came into force
  * @param removedNanos when it was removed, or null while it is in force
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param waiting operations that it holds back now
  * @param interrupted operations that it held back and whose caller was killed or gave up
  * @param delayNanos sum of the delays
- * @param longestDelayNanos the longest delay
  * @param bytes bytes of the operations that it hit
  * @param pagesDropped dirty pages that failed syncs have reported once and dropped
  * @param mappedWithoutSpace bytes of memory maps that a full disk refused after the store to the

@@ -1,6 +1,5 @@
 package org.ordeal.faults.network;
 
-import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.history.FaultTraits;
@@ -15,12 +14,7 @@ public final class BandwidthFault extends NodeLinksFault {
     super(
         "bandwidth",
         "limits the bandwidth of each connection of nodes, in each direction",
-        FaultTraits.of(Trait.SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
+        FaultTraits.of(Trait.SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."),
         Attribute.number(RATE, "kilobytes a second, each way, each connection", 64, 1, 1_000_000));
   }
 

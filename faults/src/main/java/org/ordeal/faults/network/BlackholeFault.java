@@ -1,8 +1,6 @@
 package org.ordeal.faults.network;
 
-import java.util.List;
 import java.util.Map;
-import org.ordeal.faults.Attribute;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 
@@ -18,11 +16,6 @@ public final class BlackholeFault extends NodeLinksFault {
         "drops all traffic of nodes, while their connections stay open",
         FaultTraits.of(Trait.CUTS_NETWORK, Trait.SILENCES)
             .worded("The connections of {nodes} were cut {during}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of();
   }
 
   @Override

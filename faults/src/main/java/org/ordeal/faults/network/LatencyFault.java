@@ -1,6 +1,5 @@
 package org.ordeal.faults.network;
 
-import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.history.FaultTraits;
@@ -16,12 +15,7 @@ public final class LatencyFault extends NodeLinksFault {
     super(
         "latency",
         "delays all traffic of nodes, in each direction",
-        FaultTraits.of(Trait.SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
+        FaultTraits.of(Trait.SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."),
         Attribute.number(LATENCY, "delay each way", 200, 1, 60_000),
         Attribute.number(JITTER, "how much the delay varies, up and down", 50, 0, 30_000));
   }

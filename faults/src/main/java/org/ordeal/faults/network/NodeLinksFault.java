@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.ordeal.faults.Attribute;
 import org.ordeal.faults.DescribedFault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -17,8 +18,8 @@ import org.ordeal.history.FaultTraits;
 /** A fault on everything that some nodes say and hear, whoever they talk to. */
 abstract class NodeLinksFault extends DescribedFault {
 
-  NodeLinksFault(String name, String description, FaultTraits traits) {
-    super(name, description, traits);
+  NodeLinksFault(String name, String description, FaultTraits traits, Attribute... attributes) {
+    super(name, description, traits, attributes);
   }
 
   /** The effect for these attributes. */

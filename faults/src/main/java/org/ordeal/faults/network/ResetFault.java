@@ -1,6 +1,5 @@
 package org.ordeal.faults.network;
 
-import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.history.FaultTraits;
@@ -15,12 +14,7 @@ public final class ResetFault extends NodeLinksFault {
     super(
         "reset",
         "resets all connections of nodes, also new ones",
-        FaultTraits.of(Trait.CUTS_NETWORK).worded("The connections of {nodes} were cut {during}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
+        FaultTraits.of(Trait.CUTS_NETWORK).worded("The connections of {nodes} were cut {during}."),
         Attribute.number(AFTER, "how long a connection lives before it is reset", 0, 0, 60_000));
   }
 

@@ -37,7 +37,9 @@ public final class ClockFault extends ProcessFault {
         "clock",
         "sets the wall clock of nodes wrong, and corrects it when healed",
         FaultTraits.of(Trait.SHIFTS_CLOCK)
-            .worded("The clock of {nodes} was set apart from the others' {during}."));
+            .worded("The clock of {nodes} was set apart from the others' {during}."),
+        Attribute.number(OFFSET, "how far the clock is ahead", 60_000, -3650 * DAY, 3650 * DAY),
+        Attribute.number(DRIFT, "by how many millionths it goes faster", 0, -900_000, 9_000_000));
   }
 
   @Override
@@ -50,13 +52,6 @@ public final class ClockFault extends ProcessFault {
   @Override
   public Set<FaultRequirement> needs() {
     return EnumSet.of(FaultRequirement.CLOCK);
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
-        Attribute.number(OFFSET, "how far the clock is ahead", 60_000, -3650 * DAY, 3650 * DAY),
-        Attribute.number(DRIFT, "by how many millionths it goes faster", 0, -900_000, 9_000_000));
   }
 
   @Override

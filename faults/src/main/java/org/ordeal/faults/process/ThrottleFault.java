@@ -1,7 +1,6 @@
 package org.ordeal.faults.process;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
@@ -28,12 +27,7 @@ public final class ThrottleFault extends ProcessFault {
     super(
         "throttle",
         "limits nodes to a share of one processor",
-        FaultTraits.of(Trait.SLOWS_PROCESS).worded("{nodes} got little processor time {during}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
+        FaultTraits.of(Trait.SLOWS_PROCESS).worded("{nodes} got little processor time {during}."),
         Attribute.fraction(SHARE, "part of one processor that each node gets", 0.1, 0.01, 0.95));
   }
 

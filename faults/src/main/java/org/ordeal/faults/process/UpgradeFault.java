@@ -36,7 +36,8 @@ public final class UpgradeFault extends ProcessFault {
         NAME,
         "restarts nodes with another version, one after the other, and with their own when healed",
         FaultTraits.of(Trait.ENDS_PROCESS, Trait.IN_TURN)
-            .worded("{nodes} ran {to} instead of {its} own version {during}."));
+            .worded("{nodes} ran {to} instead of {its} own version {during}."),
+        new Attribute(TO, "system to change to, as --upgrade-to", "", null, null, List.of()));
   }
 
   /** Every broker, where no target is named. */
@@ -48,12 +49,6 @@ public final class UpgradeFault extends ProcessFault {
                 new TargetOption(
                     each.target(), each.description(), each.target() != FaultTarget.ALL))
         .toList();
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
-        new Attribute(TO, "system to change to, as --upgrade-to", "", null, null, List.of()));
   }
 
   @Override

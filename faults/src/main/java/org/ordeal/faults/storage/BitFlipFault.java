@@ -1,6 +1,5 @@
 package org.ordeal.faults.storage;
 
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Attribute;
@@ -16,12 +15,9 @@ public final class BitFlipFault extends DamageFault {
         "bit-flip",
         "kills nodes, flips bits in their files, and starts them when healed",
         FaultTraits.of(Trait.ENDS_PROCESS, Trait.DAMAGES_FILES)
-            .worded("Files of {nodes} were damaged ({fault}) {at}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(Attribute.number("bits", "how many bits of each file", 1, 1, 4096), PATH);
+            .worded("Files of {nodes} were damaged ({fault}) {at}."),
+        Attribute.number("bits", "how many bits of each file", 1, 1, 4096),
+        PATH);
   }
 
   @Override

@@ -40,8 +40,8 @@ abstract class DamageFault extends DiskFault {
   /** Number of damaged places that the evidence names. */
   private static final int NAMED = 8;
 
-  DamageFault(String name, String description, FaultTraits traits) {
-    super(name, description, traits);
+  DamageFault(String name, String description, FaultTraits traits, Attribute... attributes) {
+    super(name, description, traits, attributes);
   }
 
   /** Prepares the damage on one disk; null where there is nothing to prepare. */

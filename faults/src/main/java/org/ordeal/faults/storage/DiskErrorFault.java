@@ -1,6 +1,5 @@
 package org.ordeal.faults.storage;
 
-import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
@@ -22,12 +21,7 @@ public final class DiskErrorFault extends ToxicFault {
     super(
         "disk-error",
         "makes operations of disks fail with EIO",
-        FaultTraits.of(Trait.DEPOSES_LEADER));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
+        FaultTraits.of(Trait.DEPOSES_LEADER),
         Attribute.word("operation", "which operation fails", "fsync", "write", "read"),
         Attribute.word(
             PERSISTENT,

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.PatternSyntaxException;
+import org.ordeal.faults.Attribute;
 import org.ordeal.faults.DescribedFault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -19,8 +20,8 @@ import org.ordeal.history.NodeKind;
 /** Common part of all faults of storage: they hit brokers, by selector. */
 abstract class DiskFault extends DescribedFault {
 
-  DiskFault(String name, String description, FaultTraits traits) {
-    super(name, description, traits);
+  DiskFault(String name, String description, FaultTraits traits, Attribute... attributes) {
+    super(name, description, traits, attributes);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package org.ordeal.faults.storage;
 
-import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
@@ -14,13 +13,9 @@ public final class DiskFullFault extends ToxicFault {
     super(
         "disk-full",
         "fills disks, so that nothing more can be allocated",
-        FaultTraits.of(Trait.FILLS_DISK).worded("The disk of {nodes} was full {during}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
-        Attribute.number("free_bytes", "what may still be allocated", 0, 0, 1L << 40), PATH);
+        FaultTraits.of(Trait.FILLS_DISK).worded("The disk of {nodes} was full {during}."),
+        Attribute.number("free_bytes", "what may still be allocated", 0, 0, 1L << 40),
+        PATH);
   }
 
   @Override

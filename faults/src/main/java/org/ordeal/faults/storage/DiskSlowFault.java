@@ -1,6 +1,5 @@
 package org.ordeal.faults.storage;
 
-import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
@@ -15,12 +14,7 @@ public final class DiskSlowFault extends ToxicFault {
         "disk-slow",
         "limits the bandwidth of disks",
         FaultTraits.of(Trait.SLOWS_DISK)
-            .worded("The disk of {nodes} was disturbed ({fault}) {during}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
+            .worded("The disk of {nodes} was disturbed ({fault}) {during}."),
         Attribute.number("rate_kbps", "bandwidth in KB/s", 1_000, 1, 10_000_000),
         operation(
             "which operation shares the bandwidth: reads and writes, or one", "write", "read"),

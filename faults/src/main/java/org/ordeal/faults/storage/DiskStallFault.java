@@ -1,7 +1,6 @@
 package org.ordeal.faults.storage;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
@@ -15,12 +14,7 @@ public final class DiskStallFault extends ToxicFault {
     super(
         "disk-stall",
         "delays operations of disks, or blocks them until healed",
-        FaultTraits.of(Trait.STALLS_SYNCS).worded("The disk of {nodes} did not answer {during}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
+        FaultTraits.of(Trait.STALLS_SYNCS).worded("The disk of {nodes} did not answer {during}."),
         Attribute.number(
             "latency_ms", "how long each operation waits; 0: until healed", 0, 0, 600_000),
         operation(

@@ -1,7 +1,6 @@
 package org.ordeal.faults.storage;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
@@ -20,13 +19,9 @@ public final class SlowFsyncFault extends ToxicFault {
         "slow-fsync",
         "delays every sync of disks before it takes effect",
         FaultTraits.of(Trait.SLOWS_SYNCS)
-            .worded("The disk of {nodes} was disturbed ({fault}) {during}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
-        Attribute.number("latency_ms", "how long each sync waits", 500, 1, 600_000), PATH);
+            .worded("The disk of {nodes} was disturbed ({fault}) {during}."),
+        Attribute.number("latency_ms", "how long each sync waits", 500, 1, 600_000),
+        PATH);
   }
 
   /** A power loss that follows at once would else find that nothing was held back. */

@@ -1,9 +1,7 @@
 package org.ordeal.faults.storage;
 
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.Corruption;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -18,12 +16,8 @@ public final class StaleRestoreFault extends DamageFault {
         "stale-restore",
         "saves files of nodes; when healed, kills the nodes, restores the files and starts the nodes",
         FaultTraits.of(Trait.ENDS_PROCESS, Trait.ROLLS_BACK_FILES)
-            .worded("The files of {nodes} were rolled back to an older state {at}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(PATH);
+            .worded("The files of {nodes} were rolled back to an older state {at}."),
+        PATH);
   }
 
   @Override

@@ -31,8 +31,8 @@ abstract class ToxicFault extends DiskFault {
 
   private static final String ALL = "all";
 
-  ToxicFault(String name, String description, FaultTraits traits) {
-    super(name, description, traits);
+  ToxicFault(String name, String description, FaultTraits traits, Attribute... attributes) {
+    super(name, description, traits, attributes);
   }
 
   /** {@link #OPERATION}, by default all. */

@@ -1,6 +1,5 @@
 package org.ordeal.faults.storage;
 
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Attribute;
@@ -16,12 +15,7 @@ public final class TruncateFault extends DamageFault {
         "truncate",
         "kills nodes, truncates the data in their files, and starts them when healed",
         FaultTraits.of(Trait.ENDS_PROCESS, Trait.DAMAGES_FILES)
-            .worded("Files of {nodes} were damaged ({fault}) {at}."));
-  }
-
-  @Override
-  public List<Attribute> attributes() {
-    return List.of(
+            .worded("Files of {nodes} were damaged ({fault}) {at}."),
         Attribute.number("bytes", "how many bytes of data each file loses", 4096, 1, 1L << 40),
         PATH);
   }

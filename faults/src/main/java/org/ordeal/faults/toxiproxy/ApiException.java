@@ -2,7 +2,6 @@ package org.ordeal.faults.toxiproxy;
 
 /** A request that cannot be carried out: the sentence and the HTTP status that the client gets. */
 final class ApiException extends Exception {
-  private static final long serialVersionUID = 1L;
 
   private final int status;
 

@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.toxiproxy.link.ByteCounters;
@@ -37,7 +36,6 @@ final class Proxy implements ToxicCollection.LinkChanger {
   private final String name;
   private final Transport transport;
   private final boolean loopbackOnly;
-  private final ReentrantLock lock = new ReentrantLock();
   private final ToxicCollection toxics = new ToxicCollection(this);
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private final ByteCounters upstreamBytes = new ByteCounters();
@@ -86,43 +84,28 @@ final class Proxy implements ToxicCollection.LinkChanger {
   }
 
   /** Listens, if it does not yet. */
-  void start() throws ApiException {
-    lock.lock();
-    try {
-      if (listener == null) {
-        bind();
-      }
-    } finally {
-      lock.unlock();
+  synchronized void start() throws ApiException {
+    if (listener == null) {
+      bind();
     }
   }
 
   /** Closes the listener and every connection; returns when they are closed. */
-  void stop() {
-    lock.lock();
-    try {
-      unbind();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void stop() {
+    unbind();
   }
 
   /** Changes addresses (which closes all connections) and whether it is enabled. */
-  void update(RequestBodies.ProxyInput input) throws ApiException {
-    lock.lock();
-    try {
-      if (differs(input)) {
-        unbind();
-        listen = input.listen();
-        upstream = input.upstream();
-      }
-      if (input.enabled() && listener == null) {
-        bind();
-      } else if (!input.enabled()) {
-        unbind();
-      }
-    } finally {
-      lock.unlock();
+  synchronized void update(RequestBodies.ProxyInput input) throws ApiException {
+    if (differs(input)) {
+      unbind();
+      listen = input.listen();
+      upstream = input.upstream();
+    }
+    if (input.enabled() && listener == null) {
+      bind();
+    } else if (!input.enabled()) {
+      unbind();
     }
   }
 

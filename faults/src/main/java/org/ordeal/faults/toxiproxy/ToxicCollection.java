@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.toxiproxy.link.Direction;
 import org.ordeal.faults.toxiproxy.link.Toxic;
 import org.ordeal.faults.toxiproxy.link.ToxicLink;
@@ -21,7 +20,6 @@ import org.ordeal.faults.toxiproxy.link.ToxicType;
  */
 final class ToxicCollection {
   private final LinkChanger links;
-  private final ReentrantLock lock = new ReentrantLock();
   private volatile Map<Direction, List<Toxic>> chains =
       Map.of(Direction.UPSTREAM, List.of(), Direction.DOWNSTREAM, List.of());
 
@@ -36,8 +34,7 @@ final class ToxicCollection {
 
   /** The toxics of one direction; an immutable list. */
   List<Toxic> chain(Direction direction) {
-    List<Toxic> chain = chains.get(direction);
-    return chain == null ? List.of() : chain;
+    return chains.getOrDefault(direction, List.of());
   }
 
   /** All toxics, upstream before downstream. */
@@ -57,67 +54,43 @@ final class ToxicCollection {
   }
 
   Toxic get(String name) throws ApiException {
-    Toxic toxic = find(name);
-    if (toxic == null) {
-      throw ApiException.toxicNotFound();
+    return find(name).orElseThrow(ApiException::toxicNotFound);
+  }
+
+  synchronized Toxic add(JsonNode body) throws ApiException {
+    String stream = RequestBodies.text(body, "stream", Direction.DOWNSTREAM.label());
+    Direction direction = Direction.parse(stream).orElseThrow(ApiException::invalidStream);
+    String label = RequestBodies.text(body, "type", "");
+    ToxicType type = ToxicType.parse(label).orElseThrow(ApiException::invalidToxicType);
+    String given = RequestBodies.text(body, "name", "");
+    String name = given.isEmpty() ? label + "_" + stream : given;
+    if (find(name).isPresent()) {
+      throw ApiException.toxicAlreadyExists();
     }
+    Toxic.Settings defaults = new Toxic.Settings(1, new long[type.attributes().size()]);
+    Toxic toxic =
+        new Toxic(name, type, stream, direction, RequestBodies.settings(body, type, defaults));
+    List<Toxic> longer = new ArrayList<>(chain(direction));
+    longer.add(toxic);
+    replace(direction, longer);
+    links.changeLinks(direction, link -> link.add(toxic));
     return toxic;
   }
 
-  Toxic add(JsonNode body) throws ApiException {
-    lock.lock();
-    try {
-      String stream = RequestBodies.text(body, "stream", Direction.DOWNSTREAM.label());
-      Direction direction = Direction.parse(stream).orElseThrow(ApiException::invalidStream);
-      String label = RequestBodies.text(body, "type", "");
-      ToxicType type = ToxicType.parse(label).orElseThrow(ApiException::invalidToxicType);
-      String given = RequestBodies.text(body, "name", "");
-      String name = given.isEmpty() ? label + "_" + stream : given;
-      if (find(name) != null) {
-        throw ApiException.toxicAlreadyExists();
-      }
-      Toxic.Settings defaults = new Toxic.Settings(1, new long[type.attributes().size()]);
-      Toxic toxic =
-          new Toxic(name, type, stream, direction, RequestBodies.settings(body, type, defaults));
-      List<Toxic> longer = new ArrayList<>(chain(direction));
-      longer.add(toxic);
-      replace(direction, longer);
-      links.changeLinks(direction, link -> link.add(toxic));
-      return toxic;
-    } finally {
-      lock.unlock();
-    }
+  synchronized Toxic update(String name, JsonNode body) throws ApiException {
+    Toxic toxic = get(name);
+    toxic.change(RequestBodies.settings(body, toxic.type(), toxic.settings()));
+    links.changeLinks(toxic.direction(), link -> link.update(toxic));
+    return toxic;
   }
 
-  Toxic update(String name, JsonNode body) throws ApiException {
-    lock.lock();
-    try {
-      Toxic toxic = get(name);
-      toxic.change(RequestBodies.settings(body, toxic.type(), toxic.settings()));
-      links.changeLinks(toxic.direction(), link -> link.update(toxic));
-      return toxic;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  void remove(String name) throws ApiException {
-    lock.lock();
-    try {
-      remove(get(name));
-    } finally {
-      lock.unlock();
-    }
+  synchronized void remove(String name) throws ApiException {
+    remove(get(name));
   }
 
   /** Removes all toxics. */
-  void reset() {
-    lock.lock();
-    try {
-      all().forEach(this::remove);
-    } finally {
-      lock.unlock();
-    }
+  synchronized void reset() {
+    all().forEach(this::remove);
   }
 
   private void remove(Toxic toxic) {
@@ -133,12 +106,7 @@ final class ToxicCollection {
     chains = changed;
   }
 
-  private @Nullable Toxic find(String name) {
-    for (Toxic toxic : all()) {
-      if (toxic.name().equals(name)) {
-        return toxic;
-      }
-    }
-    return null;
+  private Optional<Toxic> find(String name) {
+    return all().stream().filter(toxic -> toxic.name().equals(name)).findFirst();
   }
 }

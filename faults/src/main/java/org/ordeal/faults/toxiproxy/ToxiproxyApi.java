@@ -15,18 +15,12 @@ import org.ordeal.faults.toxiproxy.link.Toxic;
  *
  * <p>Requests may come in at once; each waits until what it asked for is done.
  */
-final class ToxiproxyApi {
+record ToxiproxyApi(ProxyCollection proxies) {
   /** The release of the Go server whose answers these are. */
   static final String VERSION = "2.12.0";
 
   private static final String JSON = "application/json";
   private static final String TEXT = "text/plain; charset=utf-8";
-
-  private final ProxyCollection proxies;
-
-  ToxiproxyApi(ProxyCollection proxies) {
-    this.proxies = proxies;
-  }
 
   /**
    * A request.

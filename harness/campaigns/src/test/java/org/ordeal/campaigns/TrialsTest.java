@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
@@ -62,6 +63,8 @@ class TrialsTest {
         verdict.exitCode(),
         "",
         MessageCounts.of(Map.of()),
+        Obligations.NONE,
+        List.of(),
         List.of(),
         List.of(),
         Map.of(),

@@ -12,11 +12,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.history.NodeKind;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.workloads.Workloads;
 import org.ordeal.workloads.client.ClientConfig;
 import org.ordeal.workloads.client.ClientNode;
@@ -49,9 +49,7 @@ public final class CacheTraining {
     } catch (IOException | RuntimeException failed) {
       System.err.println("The training for the ahead-of-time cache broke off: " + failed);
     } finally {
-      try (Stream<Path> files = Files.walk(directory)) {
-        files.toList().reversed().forEach(file -> file.toFile().delete());
-      }
+      FileTree.discard(directory);
     }
     System.exit(exit); // The Apache client leaves threads behind.
   }

@@ -10,7 +10,6 @@ import org.ordeal.history.BrokerRole;
  * Role of a broker, as it reported it.
  *
  * @param node the broker
- * @param group its group
  * @param role what it said
  * @param term its term or epoch, where it tells one
  * @param nanos when it answered, in nanoseconds since the start of the run

@@ -22,12 +22,6 @@ public final class Runtimes {
    * @throws UsageException where there is none
    */
   public static ClusterRuntime named(String name) {
-    return all().stream()
-        .filter(runtime -> runtime.name().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                UsageException.unknownName(
-                    "runtime", name, all().stream().map(ClusterRuntime::name).toList()));
+    return UsageException.named("runtime", name, all(), ClusterRuntime::name);
   }
 }

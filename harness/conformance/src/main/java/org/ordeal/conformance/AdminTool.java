@@ -2,7 +2,6 @@ package org.ordeal.conformance;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.model.store.FileTree;
 
 /**
@@ -60,7 +60,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
     Process process =
         new ProcessBuilder(
                 List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    Machine.java(),
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
                     "-Xmx128m",
@@ -75,7 +75,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
             .start();
     return new Session(
         process,
-        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8)),
+        process.inputReader(StandardCharsets.UTF_8),
         new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8),
         home);
   }
@@ -97,11 +97,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
       return;
     }
     ended.process().destroyForcibly().onExit().join();
-    try {
-      FileTree.delete(ended.home());
-    } catch (IOException e) {
-      // A log file in the directory for temporary files remains.
-    }
+    FileTree.discard(ended.home());
   }
 
   @Override

@@ -20,7 +20,7 @@ import org.ordeal.conformance.RequestTemplates.Template;
  * header; {@code binary}, for the binary header format. A field that is null is left out. A field
  * that is a map becomes a property string.
  */
-final class RequestWriter {
+record RequestWriter(PassNames names) {
 
   /** Version of the protocol that the requests name: 5.1.0. */
   private static final int CLIENT_VERSION = 477;
@@ -30,8 +30,6 @@ final class RequestWriter {
   private static final char END = 2;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final PassNames names;
-
   /**
    * A request that is ready to be sent.
    *
@@ -40,10 +38,6 @@ final class RequestWriter {
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Request(byte[] frame, boolean oneWay) {}
-
-  RequestWriter(PassNames names) {
-    this.names = names;
-  }
 
   /**
    * Returns a request.

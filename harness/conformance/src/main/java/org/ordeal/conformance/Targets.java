@@ -44,14 +44,10 @@ public final class Targets {
 
   private Targets() {}
 
-  public static Map<String, String> settings() {
-    return SETTINGS;
-  }
-
   /**
    * Starts a broker and a NameServer.
    *
-   * @param properties of the broker, beside {@link #settings()} and in place of them
+   * @param properties of the broker, beside the usual settings and in place of them
    * @param directory where their files go
    * @param progress takes a line for whoever waits
    * @throws ClusterException where they do not serve in time

@@ -10,7 +10,6 @@ import org.ordeal.conformance.RequestTemplates.BodyKind;
  * Everything that came back in one pass of a case. The raw answers are kept, so that a test can
  * change one byte and judge again.
  *
- * @param conformanceCase the case
  * @param names names of the pass
  * @param entries one per step, fewer where a problem ended the case
  * @param problem why the case could not be run, or empty
@@ -44,7 +43,6 @@ record Transcript(
   /**
    * Result of one step.
    *
-   * @param step the step
    * @param observation what came
    * @param kind kind of the answer's body
    * @param about text that compared entries contain; empty for all

@@ -1,7 +1,6 @@
 package org.ordeal.detection;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,11 +8,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.stream.Collectors;
+import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.systems.AotCache;
 
 /**
  * Ahead-of-time cache of the JDK and the broker's libraries, which all mutants share. The broker's
@@ -61,17 +58,17 @@ record LibraryCache(Path directory, List<Path> broker) {
   }
 
   private void make() throws IOException, InterruptedException {
-    writeTrainingJar();
+    AotCache.writeJar(trained().getFirst(), LibraryTraining.class.getName());
     Path made = directory.resolve("training.aot");
     Process training =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Machine.java(),
                 "-XX:+UseSerialGC",
                 "-Xmx256m",
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:AOTCacheOutput=" + made,
                 "-cp",
-                trained().stream().map(Path::toString).collect(Collectors.joining(":")),
+                Machine.classPath(trained()),
                 LibraryTraining.class.getName(),
                 broker.getFirst().toString())
             .redirectErrorStream(true)
@@ -85,15 +82,6 @@ record LibraryCache(Path directory, List<Path> broker) {
       training.descendants().forEach(ProcessHandle::destroyForcibly);
       training.destroyForcibly();
       Files.deleteIfExists(made);
-    }
-  }
-
-  private void writeTrainingJar() throws IOException {
-    String name = LibraryTraining.class.getName().replace('.', '/') + ".class";
-    try (InputStream code = LibraryTraining.class.getResourceAsStream("/" + name);
-        JarOutputStream jar = new JarOutputStream(Files.newOutputStream(trained().getFirst()))) {
-      jar.putNextEntry(new JarEntry(name));
-      Objects.requireNonNull(code).transferTo(jar);
     }
   }
 }

@@ -3,7 +3,6 @@ package org.ordeal.history;
 /** A history file says something that no history can say; the message tells where and what. */
 public final class HistoryFormatException extends RuntimeException {
 
-  private final String source;
   private final long line;
 
   /**
@@ -15,13 +14,8 @@ public final class HistoryFormatException extends RuntimeException {
    */
   public HistoryFormatException(String source, long line, String problem) {
     super(source + ", line " + line + ": " + problem);
-    this.source = source;
-    this.line = line;
-  }
 
-  /** Name of the file or stream. */
-  public String source() {
-    return source;
+    this.line = line;
   }
 
   /** Line number, from 1. */

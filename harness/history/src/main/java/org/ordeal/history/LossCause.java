@@ -6,22 +6,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public enum LossCause {
   /** A power loss or a failing disk dropped data that was not synced yet. */
   @JsonProperty("unsynced")
-  UNSYNCED("not synced yet"),
+  UNSYNCED,
   /** A fail-over left behind what only the old master had. */
   @JsonProperty("unreplicated")
-  UNREPLICATED("not replicated yet"),
+  UNREPLICATED,
   /** A fault damaged, rolled back or removed synced data. */
   @JsonProperty("damaged")
-  DAMAGED("damaged by the fault");
-
-  private final String words;
-
-  LossCause(String words) {
-    this.words = words;
-  }
-
-  /** Returns the cause as part of a sentence: "messages that were ...". */
-  public String words() {
-    return words;
-  }
+  DAMAGED;
 }

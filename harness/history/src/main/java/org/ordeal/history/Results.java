@@ -53,35 +53,6 @@ public record Results(
     proven = proven == null ? List.of() : List.copyOf(proven);
   }
 
-  /** Makes results without obligations, which prove nothing. */
-  public Results(
-      Verdict verdict,
-      int exitCode,
-      String reason,
-      MessageCounts messages,
-      List<String> unrecovered,
-      List<Unavailability> unavailability,
-      Map<String, CheckResult> checks,
-      List<FaultRecord> faults,
-      List<Failure> failures,
-      List<Doubt> doubts,
-      List<Note> notes) {
-    this(
-        verdict,
-        exitCode,
-        reason,
-        messages,
-        Obligations.NONE,
-        List.of(),
-        unrecovered,
-        unavailability,
-        checks,
-        faults,
-        failures,
-        doubts,
-        notes);
-  }
-
   /**
    * Returns the names of the anomalies that broke a promise, the worst first, and {@code
    * unrecovered} where a node or group never came back. Anomalies that a fault excuses are not

@@ -3,6 +3,8 @@ package org.ordeal.history;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,18 +149,15 @@ public record Schedule(long seed, long durationMillis, List<Entry> faults) {
   }
 
   /** Events of a run that can start a fault. */
+  @EnumNaming(KebabCaseStrategy.class)
   public enum Event {
     /** The load began. */
-    @JsonProperty("load-started")
     LOAD_STARTED,
     /** The entry of that number is in force. */
-    @JsonProperty("in-force")
     IN_FORCE,
     /** The entry of that number was healed, and its effect is over. */
-    @JsonProperty("healed")
     HEALED,
     /** A group elected a leader, for the time of that number since the load began. */
-    @JsonProperty("leader-elected")
     LEADER_ELECTED;
 
     /** Returns whether the event belongs to an entry of the schedule. */
@@ -168,28 +167,23 @@ public record Schedule(long seed, long durationMillis, List<Entry> faults) {
   }
 
   /** Roles of nodes. */
+  @EnumNaming(KebabCaseStrategy.class)
   public enum Role {
     /** A broker that leads its group. */
-    @JsonProperty("leader")
     LEADER,
     /** A broker that does not. */
-    @JsonProperty("follower")
     FOLLOWER,
     /** A NameServer. */
-    @JsonProperty("nameserver")
     NAMESERVER,
     /** The NameServer whose controller leads. */
-    @JsonProperty("controller-leader")
     CONTROLLER_LEADER,
     /** A client node. */
-    @JsonProperty("client")
     CLIENT
   }
 
   /**
    * A moment of a run, told by what happened before it.
    *
-   * @param event the event
    * @param number the position in the schedule of the entry that it happens to, from 0, or how many
    *     times a leader was elected, from 1
    * @param group the group that elects; null for any

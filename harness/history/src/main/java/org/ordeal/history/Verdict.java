@@ -1,6 +1,7 @@
 package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Locale;
 
 /** Verdict of a check or of a whole run. Ordered from best to worst. */
 public enum Verdict {
@@ -28,5 +29,10 @@ public enum Verdict {
   /** The worse of two verdicts: a failure outweighs an unknown, which outweighs a pass. */
   public Verdict and(Verdict other) {
     return compareTo(other) >= 0 ? this : other;
+  }
+
+  /** Returns the spelling for people and documents, such as {@code pass}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -19,6 +19,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 
@@ -240,6 +241,8 @@ class OrdealExtensionIT {
         verdict.exitCode(),
         "because",
         MessageCounts.of(Map.of()),
+        Obligations.NONE,
+        List.of(),
         List.of(),
         List.of(),
         Map.of(),

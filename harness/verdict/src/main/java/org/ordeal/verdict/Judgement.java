@@ -30,7 +30,6 @@ import org.ordeal.verdict.promise.Ruling;
  * excuse passes, and says so. Where the drain did not reach the end for a reason of the harness,
  * what was not read is not lost: a check that found nothing but missing messages is in doubt.
  *
- * @param verdict the verdict
  * @param reason why, in a sentence or a few
  * @param checks the checks, with the verdicts that they have in the light of the promise
  * @param failures the broken promises, one for each cause
@@ -123,7 +122,9 @@ public record Judgement(
                         .facts(Ruling.State.BROKEN, result, found, evidence.faults()));
               } else if (judged.verdict() == Verdict.UNKNOWN) {
                 doubts.add(
-                    new Doubt(Doubt.Kind.UNDECIDED_CHECK, name + ": " + sentence(judged.reason())));
+                    new Doubt(
+                        Doubt.Kind.UNDECIDED_CHECK,
+                        name + ": " + Causes.sentence(judged.reason())));
               }
               checks.put(name, judged.ending(null));
             });
@@ -139,7 +140,7 @@ public record Judgement(
     failures.addAll(causes.ofUnrecovered(evidence.unrecovered()));
     if (failures.isEmpty()) {
       // No cause was described, but it is still a failure.
-      failed.forEach(check -> failures.add(new Failure(sentence(check.reason()), Map.of())));
+      failed.forEach(check -> failures.add(new Failure(Causes.sentence(check.reason()), Map.of())));
     }
     List<Doubt> unlikeReality = DiskFacts.doubts(evidence.faults());
     doubts.addAll(unlikeReality);
@@ -219,11 +220,11 @@ public record Judgement(
 
   /** Marks the findings as permitted; an incomplete check may have missed further findings. */
   private static CheckResult permitted(CheckResult result, String excuse) {
-    String found = "%s This is permitted: %s".formatted(sentence(result.reason()), excuse);
+    String found = "%s This is permitted: %s".formatted(Causes.sentence(result.reason()), excuse);
     String doubt = result.doubt();
     return doubt == null
         ? result.with(Verdict.PASS, found)
-        : result.with(Verdict.UNKNOWN, "%s (%s)".formatted(sentence(doubt), found));
+        : result.with(Verdict.UNKNOWN, "%s (%s)".formatted(Causes.sentence(doubt), found));
   }
 
   private static Doubt withoutEvidence(FaultRecord fault) {
@@ -235,9 +236,5 @@ public record Judgement(
         Doubt.Kind.FAULT_WITHOUT_EVIDENCE,
         "There is no evidence that the planned fault %s:%s took%s."
             .formatted(fault.fault(), fault.target(), seen));
-  }
-
-  private static String sentence(String words) {
-    return words.endsWith(".") ? words : words + ".";
   }
 }

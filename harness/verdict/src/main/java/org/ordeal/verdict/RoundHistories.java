@@ -17,6 +17,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.DerivedStream;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.model.run.RunEvidence;
 
@@ -65,18 +66,17 @@ final class RoundHistories implements AutoCloseable {
     };
   }
 
-  private static final class Unreviewed implements OperationStream {
-    private final OperationStream all;
+  private static final class Unreviewed extends DerivedStream {
     private @Nullable Operation ahead;
 
     Unreviewed(OperationStream all) {
-      this.all = all;
+      super(all);
     }
 
     @Override
     public boolean hasNext() {
-      while (ahead == null && all.hasNext()) {
-        Operation next = all.next();
+      while (ahead == null && operations.hasNext()) {
+        Operation next = operations.next();
         ahead = LogOperations.reviews(next.f()) ? null : next;
       }
       return ahead != null;
@@ -87,16 +87,6 @@ final class RoundHistories implements AutoCloseable {
       Operation next = hasNext() ? ahead : null;
       ahead = null;
       return Optional.ofNullable(next).orElseThrow();
-    }
-
-    @Override
-    public Optional<String> truncated() {
-      return all.truncated();
-    }
-
-    @Override
-    public void close() throws IOException {
-      all.close();
     }
   }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunEvidence;
@@ -210,6 +211,8 @@ class JudgeTest {
             verdict.exitCode(),
             "because of something",
             before.messages(),
+            Obligations.NONE,
+            List.of(),
             List.of(),
             List.of(),
             Map.of(),

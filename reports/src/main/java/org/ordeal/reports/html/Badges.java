@@ -29,4 +29,13 @@ public final class Badges {
     html.markup("<svg class=\"icon\" viewBox=\"0 0 16 16\" aria-hidden=\"true\"><path d=\"");
     html.markup(path).markup("\"/></svg>");
   }
+
+  /** Opens the header of a page, in the colours of a tone, and writes its eyebrow and headline. */
+  public static void header(
+      Html html, String tone, String eyebrow, Verdict verdict, String headline) throws IOException {
+    html.open("header", "class", "verdict " + tone).open("div", "class", "inner");
+    html.element("p", eyebrow, "class", "eyebrow").open("h1");
+    icon(html, verdict);
+    html.text(headline).close("h1");
+  }
 }

@@ -11,21 +11,9 @@ import org.ordeal.history.Results;
 import org.ordeal.reports.html.Figures;
 
 /** Data of the timeline for the page's script. */
-final class TimelineData {
+record TimelineData(
+    TimelineRows rows, Results results, HistorySummary history, LatencySummary latencies) {
   private static final int MOST_KINDS = 3;
-
-  private final TimelineRows rows;
-  private final Results results;
-  private final HistorySummary history;
-  private final LatencySummary latencies;
-
-  TimelineData(
-      TimelineRows rows, Results results, HistorySummary history, LatencySummary latencies) {
-    this.rows = rows;
-    this.results = results;
-    this.history = history;
-    this.latencies = latencies;
-  }
 
   /** As the script reads it: times in seconds. */
   Map<String, Object> values() {

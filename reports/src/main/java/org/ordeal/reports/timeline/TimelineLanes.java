@@ -20,18 +20,8 @@ import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.html.Html;
 
 /** The rows of a timeline that show what lasted: faults, roles, outages. */
-public final class TimelineLanes {
+public record TimelineLanes(TimelineRows rows, Results results, HistorySummary history) {
   private static final int MOST_LANES = 16;
-
-  private final TimelineRows rows;
-  private final Results results;
-  private final HistorySummary history;
-
-  TimelineLanes(TimelineRows rows, Results results, HistorySummary history) {
-    this.rows = rows;
-    this.results = results;
-    this.history = history;
-  }
 
   public static String queueName(String key) {
     return key.equals("*") ? "whole cluster" : key;

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -67,32 +66,6 @@ public record ClientConfig(
         Math.multiplyExact(number + 1, PROCESSES_PER_NODE),
         originNanos,
         controlAddress);
-  }
-
-  /**
-   * Returns the configuration for the next run on the same brokers. Its process numbers, and so its
-   * values, are new: a message of the run before cannot be taken for one that is missing.
-   *
-   * @param nodes client nodes of the cluster
-   * @throws ArithmeticException if the process numbers are used up
-   */
-  public ClientConfig forNextRun(int nodes, long nextOriginNanos) {
-    int used = Math.multiplyExact(nodes, PROCESSES_PER_NODE);
-    return new ClientConfig(
-        name,
-        nameServers,
-        directory,
-        Math.addExact(firstProcess, used),
-        Math.addExact(endProcess, used),
-        nextOriginNanos,
-        controlAddress);
-  }
-
-  /** Writes the file that {@link #read} reads. */
-  public void write(Path file) throws IOException {
-    Files.writeString(
-        file,
-        JsonMapper.builder().build().writerWithDefaultPrettyPrinter().writeValueAsString(this));
   }
 
   /**

@@ -6,13 +6,12 @@ import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 import org.ordeal.workloads.control.ControlCodec;
+import org.ordeal.workloads.control.HostPort;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
 import org.slf4j.Logger;
@@ -42,13 +41,10 @@ final class ControlServer implements AutoCloseable {
    * @param handler answers a request; what it throws becomes {@link Reply.Failed}
    */
   static ControlServer listen(String address, Function<Request, Reply> handler) throws IOException {
-    int colon = address.lastIndexOf(':');
+
     ServerSocket socket = new ServerSocket();
     try {
-      socket.bind(
-          new InetSocketAddress(
-              InetAddress.getByName(address.substring(0, colon)),
-              Integer.parseInt(address.substring(colon + 1))));
+      socket.bind(HostPort.parse(address));
     } catch (IOException | RuntimeException e) {
       socket.close();
       throw new IOException(

@@ -123,7 +123,6 @@ public final class Outcomes {
    * Returns the outcome that an error code of a broker proves.
    *
    * @param code code of the response
-   * @param remark its remark
    */
   public static Outcome ofCode(int code, @Nullable String remark) {
     if (remark != null && remark.startsWith(NOT_STORED)) {

@@ -23,32 +23,18 @@ import org.ordeal.workloads.control.Request;
  * producer that meets a topic under automatic creation while faults are on can be left without a
  * route for half a minute.
  */
-final class TopicSetup {
+record TopicSetup(
+    BrokerWire wire,
+    List<String> nameServers,
+    ClientEnvironment.Masters masters,
+    Sender sender,
+    ClusterAccess access) {
 
   /** Topic that probes are sent to; no check looks at it. */
   static final String PROBE_TOPIC = "ordeal-probe";
 
   private static final long REQUEST_MILLIS = 3_000;
   private static final long PAUSE_MILLIS = 100;
-
-  private final BrokerWire wire;
-  private final List<String> nameServers;
-  private final ClientEnvironment.Masters masters;
-  private final Sender sender;
-  private final ClusterAccess access;
-
-  TopicSetup(
-      BrokerWire wire,
-      List<String> nameServers,
-      ClientEnvironment.Masters masters,
-      Sender sender,
-      ClusterAccess access) {
-    this.access = access;
-    this.wire = wire;
-    this.nameServers = nameServers;
-    this.masters = masters;
-    this.sender = sender;
-  }
 
   /**
    * Creates the topics of a layout, the probe topic and consumer groups.
@@ -227,7 +213,6 @@ final class TopicSetup {
 
   /** Topics could not be created; the message says why. */
   static final class SetupException extends Exception {
-    private static final long serialVersionUID = 1L;
 
     SetupException(String message) {
       super(message);

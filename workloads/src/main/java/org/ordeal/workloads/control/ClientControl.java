@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -78,11 +77,7 @@ public final class ClientControl implements AutoCloseable {
     if (!Files.exists(file)) {
       return null;
     }
-    String text = Files.readString(file).strip();
-    int colon = text.lastIndexOf(':');
-    return new InetSocketAddress(
-        InetAddress.getByName(text.substring(0, colon)),
-        Integer.parseInt(text.substring(colon + 1)));
+    return HostPort.parse(Files.readString(file).strip());
   }
 
   /** Name of the file, in a client node's directory, that holds {@code host:port}. */

@@ -14,27 +14,16 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  *
  * <p>A write that got no answer is {@code info}; a read that got none had no effect and is {@code
  * fail}. Waits are bounded by the time-out, in milliseconds. Thread-safe.
+ *
+ * @param timeoutMillis how long to wait for one answer
  */
-public final class GroupOffsetRegister {
+public record GroupOffsetRegister(ClientEnvironment environment, long timeoutMillis) {
 
   private static final String READ = "read";
   private static final String WRITE = "write";
 
   /** A node that is cut off must not hold up the load for as long as it does not answer. */
   private static final long OLD_ROUTE_MILLIS = 500;
-
-  private final ClientEnvironment environment;
-  private final long timeoutMillis;
-
-  /**
-   * Makes the operations of one load.
-   *
-   * @param timeoutMillis how long to wait for one answer
-   */
-  public GroupOffsetRegister(ClientEnvironment environment, long timeoutMillis) {
-    this.environment = environment;
-    this.timeoutMillis = timeoutMillis;
-  }
 
   /** Location of a register and the route by which it is addressed. */
   private record Target(@Nullable String address, long timeoutMillis) {}

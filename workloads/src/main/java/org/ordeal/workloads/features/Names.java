@@ -15,8 +15,10 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * Creates, deletes and lists topics and consumer groups at the leader of a broker group, and
  * records it in the words of {@link MetadataOperations}. Thread-safe; waits are bounded by the
  * time-out, in milliseconds.
+ *
+ * @param prefix how all its names begin; listings leave out the others
  */
-public final class Names {
+public record Names(ClientEnvironment environment, String prefix, long timeoutMillis) {
 
   /** Kinds of things that have a name. */
   public enum Kind {
@@ -34,21 +36,6 @@ public final class Names {
   private static final String TOPIC_ATTRIBUTES = "+message.type=NORMAL";
 
   private static final String NO_LEADER = "no NameServer knows a master";
-
-  private final ClientEnvironment environment;
-  private final String prefix;
-  private final long timeoutMillis;
-
-  /**
-   * Makes the operations of one load.
-   *
-   * @param prefix how all its names begin; listings leave out the others
-   */
-  public Names(ClientEnvironment environment, String prefix, long timeoutMillis) {
-    this.environment = environment;
-    this.prefix = prefix;
-    this.timeoutMillis = timeoutMillis;
-  }
 
   /**
    * {@code create} of a fresh name.

@@ -34,8 +34,10 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  *
  * <p>A request without an answer ends with {@code info}, also one that was refused: the broker may
  * have hidden messages before it failed. Thread-safe.
+ *
+ * @param hiddenMillis how long a popped message is hidden from the others
  */
-public final class PopConsumer {
+public record PopConsumer(ClientEnvironment environment, String group, long hiddenMillis) {
 
   private static final int MESSAGES = 16;
   private static final long POLL_MILLIS = 500;
@@ -43,21 +45,6 @@ public final class PopConsumer {
 
   /** One message in so many is left to come again, the first time. */
   private static final int LEAVE_EVERY = 8;
-
-  private final ClientEnvironment environment;
-  private final String group;
-  private final long hiddenMillis;
-
-  /**
-   * Makes a consumer.
-   *
-   * @param hiddenMillis how long a popped message is hidden from the others
-   */
-  public PopConsumer(ClientEnvironment environment, String group, long hiddenMillis) {
-    this.environment = environment;
-    this.group = group;
-    this.hiddenMillis = hiddenMillis;
-  }
 
   /**
    * A message in the hand of a consumer.

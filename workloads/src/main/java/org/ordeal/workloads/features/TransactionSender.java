@@ -3,7 +3,6 @@ package org.ordeal.workloads.features;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.SendResult;
@@ -64,7 +63,7 @@ public final class TransactionSender implements AutoCloseable {
   }
 
   private final TransactionMQProducer producer;
-  private final ReentrantLock answering = new ReentrantLock();
+  private final Object answering = new Object();
   private final RecordedProcess answers;
   private final Set<String> topics;
   private final MessageSizes sizes;
@@ -150,12 +149,9 @@ public final class TransactionSender implements AutoCloseable {
         return state(decision);
       }
       List<Object> told = List.of(value, decision);
-      answering.lock();
-      try {
+      synchronized (answering) {
         answers.invoke(DeliveryOperations.ANSWER, message.getTopic(), null, told);
         answers.ok(null, told);
-      } finally {
-        answering.unlock();
       }
       return state(decision);
     }

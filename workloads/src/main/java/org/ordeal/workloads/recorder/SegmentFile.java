@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /**
  * Name and place of one segment.
  *
- * @param path the file
  * @param incarnation which life of the client node wrote it, from 0
  * @param number its place in that life's log, from 0
  */

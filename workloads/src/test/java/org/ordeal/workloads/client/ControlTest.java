@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -147,7 +148,7 @@ class ControlTest {
   void shouldReadTheConfigurationThatItWrote(@TempDir Path directory) throws IOException {
     ClientConfig config =
         ClientConfig.ofNode(1, "c1", List.of("ns0:9876"), directory, 17, "127.0.0.1:0");
-    config.write(directory.resolve("c1.json"));
+    new ObjectMapper().writeValue(directory.resolve("c1.json").toFile(), config);
 
     assertThat(ClientConfig.read(directory.resolve("c1.json"))).isEqualTo(config);
     assertThat(config.firstProcess()).isEqualTo(ClientConfig.PROCESSES_PER_NODE);

@@ -42,7 +42,6 @@ public final class ControlSecret {
         : null;
   }
 
-  /** Returns the value of the header. */
   public String headerValue() {
     return value;
   }

@@ -14,7 +14,6 @@ import org.ordeal.faults.disk.trace.Page;
 public record DiskEvent(
     long nanos, Kind kind, String path, String detail, long offset, long length) {
 
-  /** Kind of an event. */
   public enum Kind {
     CREATE,
     LINK,

@@ -14,7 +14,6 @@ package org.ordeal.faults.disk.crash;
 public record UnsyncedWrite(
     Kind kind, int event, String path, long page, int needs, String description) {
 
-  /** Kind of a write. */
   public enum Kind {
     /** One version of a page. */
     PAGE,

@@ -122,7 +122,6 @@ final class CanaryTrial implements AutoCloseable {
     maps.close();
   }
 
-  /** The disk. */
   DiskOptions options() {
     return options;
   }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -115,8 +114,7 @@ public final class DiskDaemon implements AutoCloseable {
   }
 
   private static DiskControl awaitControl(Process process, Path log) throws DiskException {
-    BufferedReader out =
-        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+    BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
     CompletableFuture<DiskControl> control = new CompletableFuture<>();
     Thread.ofPlatform()
         .daemon()

@@ -2,7 +2,6 @@ package org.ordeal.faults.disk.daemon;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.FuseProbe;
 import org.ordeal.faults.disk.FuseSupport;
@@ -99,7 +98,7 @@ public final class DiskMain {
         .start(
             () -> {
               try {
-                while (alive(parent)) {
+                while (ProcessHandle.of(parent).filter(ProcessHandle::isAlive).isPresent()) {
                   Thread.sleep(PARENT_CHECK_MILLIS);
                 }
               } catch (InterruptedException e) {
@@ -107,10 +106,5 @@ public final class DiskMain {
               }
               server.requestStop();
             });
-  }
-
-  private static boolean alive(long pid) {
-    Optional<ProcessHandle> handle = ProcessHandle.of(pid);
-    return handle.isPresent() && handle.get().isAlive();
   }
 }

@@ -1,5 +1,7 @@
 package org.ordeal.faults.disk.libc;
 
+import java.lang.reflect.Field;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Linux's error numbers, as far as a file system gives them (the same on x86-64 and arm64). */
@@ -34,37 +36,7 @@ public final class Errno {
   public static final int ESTALE = 116;
   public static final int EDQUOT = 122;
 
-  private static final Map<Integer, String> NAMES =
-      Map.ofEntries(
-          Map.entry(EPERM, "EPERM"),
-          Map.entry(ENOENT, "ENOENT"),
-          Map.entry(EINTR, "EINTR"),
-          Map.entry(EIO, "EIO"),
-          Map.entry(EAGAIN, "EAGAIN"),
-          Map.entry(ENOMEM, "ENOMEM"),
-          Map.entry(EACCES, "EACCES"),
-          Map.entry(EBUSY, "EBUSY"),
-          Map.entry(EEXIST, "EEXIST"),
-          Map.entry(ENODEV, "ENODEV"),
-          Map.entry(ENOTDIR, "ENOTDIR"),
-          Map.entry(EISDIR, "EISDIR"),
-          Map.entry(EINVAL, "EINVAL"),
-          Map.entry(EMFILE, "EMFILE"),
-          Map.entry(EFBIG, "EFBIG"),
-          Map.entry(ENOSPC, "ENOSPC"),
-          Map.entry(EROFS, "EROFS"),
-          Map.entry(EMLINK, "EMLINK"),
-          Map.entry(ERANGE, "ERANGE"),
-          Map.entry(ENAMETOOLONG, "ENAMETOOLONG"),
-          Map.entry(ENOSYS, "ENOSYS"),
-          Map.entry(ENOTEMPTY, "ENOTEMPTY"),
-          Map.entry(ENODATA, "ENODATA"),
-          Map.entry(EOPNOTSUPP, "EOPNOTSUPP"),
-          Map.entry(ECONNABORTED, "ECONNABORTED"),
-          Map.entry(ENOTCONN, "ENOTCONN"),
-          Map.entry(ETIMEDOUT, "ETIMEDOUT"),
-          Map.entry(ESTALE, "ESTALE"),
-          Map.entry(EDQUOT, "EDQUOT"));
+  private static final Map<Integer, String> NAMES = names();
 
   private Errno() {}
 
@@ -86,5 +58,17 @@ public final class Errno {
     }
     throw new IllegalArgumentException(
         "There is no error \"" + name + "\"; EIO, ENOSPC, EROFS, EDQUOT are some.");
+  }
+
+  private static Map<Integer, String> names() {
+    Map<Integer, String> names = new HashMap<>();
+    try {
+      for (Field constant : Errno.class.getFields()) {
+        names.put(constant.getInt(null), constant.getName());
+      }
+    } catch (IllegalAccessException e) {
+      throw new AssertionError("The constants are public.", e);
+    }
+    return Map.copyOf(names);
   }
 }

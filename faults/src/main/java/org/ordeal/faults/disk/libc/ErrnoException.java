@@ -1,11 +1,9 @@
 package org.ordeal.faults.disk.libc;
 
 import java.io.IOException;
-import java.io.Serial;
 
 /** A system call failed, or a file system operation is to be answered with this error. */
 public final class ErrnoException extends IOException {
-  @Serial private static final long serialVersionUID = 1L;
 
   private final int errno;
 

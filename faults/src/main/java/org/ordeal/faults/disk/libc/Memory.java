@@ -56,20 +56,15 @@ public final class Memory {
 
   /** Gives the memory back to the kernel; the addresses stay and read as zero. */
   public static void discard(MemorySegment reserved) {
-    try {
-      int ignored =
-          (int) MADVISE.invokeExact(Native.state(), reserved, reserved.byteSize(), MADV_DONTNEED);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    int ignored =
+        Native.call(
+            state ->
+                (int) MADVISE.invokeExact(state, reserved, reserved.byteSize(), MADV_DONTNEED));
   }
 
   /** Gives memory and addresses back. */
   public static void release(MemorySegment reserved) {
-    try {
-      int ignored = (int) MUNMAP.invokeExact(Native.state(), reserved, reserved.byteSize());
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    int ignored =
+        Native.call(state -> (int) MUNMAP.invokeExact(state, reserved, reserved.byteSize()));
   }
 }

@@ -44,32 +44,22 @@ public final class MountCalls {
 
   /** See {@code umount2(2)}. */
   public static int umount2(String path, int flags) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int) UMOUNT2.invokeExact(state, Native.string(arena, path), flags), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) -> (int) UMOUNT2.invokeExact(state, Native.string(arena, path), flags));
   }
 
   /** See {@code mount(2)}. Strings have one char for each byte. */
   public static int mount(String source, String target, String type, long flags, String options) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = Native.state();
-      return Native.result(
-          (int)
-              MOUNT.invokeExact(
-                  state,
-                  Native.string(arena, source),
-                  Native.string(arena, target),
-                  Native.string(arena, type),
-                  flags,
-                  Native.string(arena, options)),
-          state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) ->
+            (int)
+                MOUNT.invokeExact(
+                    state,
+                    Native.string(arena, source),
+                    Native.string(arena, target),
+                    Native.string(arena, type),
+                    flags,
+                    Native.string(arena, options)));
   }
 
   /**
@@ -77,18 +67,9 @@ public final class MountCalls {
    * EXT4_IOC_SHUTDOWN}.
    */
   public static int shutDown(int fd, int flags) {
-    return ioctl(fd, GOING_DOWN, flags);
-  }
-
-  private static int ioctl(int fd, long request, int value) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment argument = arena.allocate(JAVA_INT);
-      argument.set(JAVA_INT, 0, value);
-      MemorySegment state = Native.state();
-      return Native.result((int) IOCTL.invokeExact(state, fd, request, argument), state);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
-    }
+    return Native.callWithArena(
+        (state, arena) ->
+            (int) IOCTL.invokeExact(state, fd, GOING_DOWN, arena.allocateFrom(JAVA_INT, flags)));
   }
 
   /** Descriptor that a helper handed over, and its exit status. */

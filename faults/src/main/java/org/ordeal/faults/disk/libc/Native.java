@@ -84,10 +84,7 @@ final class Native {
 
   /** A C string with one byte for each char. */
   static MemorySegment string(Arena arena, String latin1) {
-    byte[] bytes = latin1.getBytes(StandardCharsets.ISO_8859_1);
-    MemorySegment segment = arena.allocate(bytes.length + 1L);
-    MemorySegment.copy(bytes, 0, segment, java.lang.foreign.ValueLayout.JAVA_BYTE, 0, bytes.length);
-    return segment;
+    return arena.allocateFrom(latin1, StandardCharsets.ISO_8859_1);
   }
 
   /** A downcall throws nothing of its own; whatever comes is an error of ours. */

@@ -7,15 +7,9 @@ import org.ordeal.faults.disk.volume.Inode;
 import org.ordeal.faults.disk.volume.Volume;
 
 /** The data path within this process. */
-final class DirectPath implements DataPath {
+record DirectPath(Volume volume) implements DataPath {
   private static final int WRITE_HEADER = 40;
   private static final int WRITE_KILL_SUIDGID = 1 << 2;
-
-  private final Volume volume;
-
-  DirectPath(Volume volume) {
-    this.volume = volume;
-  }
 
   @Override
   public int carry(FuseRequest request, long epoch) throws IOException {

@@ -3,7 +3,7 @@ package org.ordeal.faults.disk.server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.stream.Stream;
 import org.ordeal.faults.disk.DiskOptions;
 
 /**
@@ -34,12 +34,8 @@ record DiskPlaces(Path backing, Path mountPoint) {
 
   /** Returns whether a directory of one disk is, contains or lies in a directory of the other. */
   boolean overlaps(DiskPlaces other) {
-    for (Path mine : List.of(backing, mountPoint)) {
-      if (overlap(mine, other.backing) || overlap(mine, other.mountPoint)) {
-        return true;
-      }
-    }
-    return false;
+    return Stream.of(backing, mountPoint)
+        .anyMatch(mine -> overlap(mine, other.backing) || overlap(mine, other.mountPoint));
   }
 
   private static boolean overlap(Path one, Path other) {

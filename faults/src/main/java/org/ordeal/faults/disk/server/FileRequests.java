@@ -13,7 +13,7 @@ import org.ordeal.faults.disk.volume.Inode;
 import org.ordeal.faults.disk.volume.Volume;
 
 /** Serves the requests about attributes, opening and space. Thread-safe. */
-final class FileRequests {
+record FileRequests(Volume volume, Toxics toxics) {
   static final int OPEN_BYTES = 16;
   private static final int FOPEN_KEEP_CACHE = 2;
 
@@ -32,14 +32,6 @@ final class FileRequests {
 
   private static final int BLOCK = 4096;
   private static final long INODES = 1 << 20;
-
-  private final Volume volume;
-  private final Toxics toxics;
-
-  FileRequests(Volume volume, Toxics toxics) {
-    this.volume = volume;
-    this.toxics = toxics;
-  }
 
   /** Puts what follows an open into an answer. */
   static void opened(FuseRequest request, int at) {

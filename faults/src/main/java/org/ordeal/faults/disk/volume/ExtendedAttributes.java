@@ -33,7 +33,6 @@ public final class ExtendedAttributes {
     }
   }
 
-  /** The names of all extended attributes. */
   public List<String> names(Inode inode) throws IOException {
     volume.names.lock();
     try {

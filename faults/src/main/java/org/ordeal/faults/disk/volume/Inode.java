@@ -80,7 +80,6 @@ public final class Inode {
     return id;
   }
 
-  /** Returns whether it is a directory. */
   public boolean isDirectory() {
     return type == S_IFDIR;
   }

@@ -54,7 +54,6 @@ public final class NameSpace {
     }
   }
 
-  /** All names in a directory. */
   public List<Entry> list(Inode directory) throws IOException {
     volume.names.lock();
     try {

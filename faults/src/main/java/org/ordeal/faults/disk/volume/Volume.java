@@ -128,7 +128,6 @@ public final class Volume implements AutoCloseable {
     return nameSpace;
   }
 
-  /** Extended attributes. */
   public ExtendedAttributes extendedAttributes() {
     return extendedAttributes;
   }
@@ -155,7 +154,6 @@ public final class Volume implements AutoCloseable {
     return writeBack;
   }
 
-  /** Its counters. */
   public Counters counters() {
     return counters;
   }

@@ -5,7 +5,6 @@ package org.ordeal.faults.disk.volume;
  * either. Thread-safe.
  */
 public interface WriteBackPause {
-  /** Never. */
   WriteBackPause NEVER =
       new WriteBackPause() {
         @Override

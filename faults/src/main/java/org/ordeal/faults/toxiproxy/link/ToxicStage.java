@@ -86,17 +86,11 @@ final class ToxicStage implements ChunkSink {
     return !closed && inbox.size() >= behaviour.capacity();
   }
 
-  /** Returns whether this stage has ended its stream. */
-  boolean closed() {
-    return closed;
-  }
-
   /** Passes a chunk on. */
   void emit(Chunk chunk) {
     next.offer(chunk);
   }
 
-  /** Drops a chunk. */
   void drop(Chunk chunk) {
     link.drop(chunk);
   }

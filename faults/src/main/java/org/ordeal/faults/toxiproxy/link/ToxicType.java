@@ -2,6 +2,7 @@ package org.ordeal.faults.toxiproxy.link;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The kinds of toxic, each with its attributes in the order in which they are written. */
 public enum ToxicType {
@@ -73,12 +74,7 @@ public enum ToxicType {
   }
 
   public static Optional<ToxicType> parse(String type) {
-    for (ToxicType candidate : values()) {
-      if (candidate.label.equals(type)) {
-        return Optional.of(candidate);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(candidate -> candidate.label.equals(type)).findFirst();
   }
 
   /** Returns the behaviour of a stage with this toxic from now on. */

@@ -108,7 +108,7 @@ public record PairedRuns(RunSpec before, RunSpec after, int pairs, double margin
         system,
         latency == null ? "an unknown time" : String.format(Locale.ROOT, "%.1f ms", latency),
         cost.outageMillis() / 1_000,
-        outcome.results().verdict().name().toLowerCase(Locale.ROOT),
+        outcome.results().verdict().label(),
         outcome.directory().path());
   }
 }

@@ -1,19 +1,18 @@
 package org.ordeal.campaigns.gate;
 
-import static org.ordeal.campaigns.gate.PolicyEntry.among;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Fault;
-import org.ordeal.faults.FaultRegistry;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.Role;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.plan.FaultCatalogue;
 
 /**
  * A fault that a policy names, and the rule for what counts as a trial of it. The rule reads what
@@ -36,15 +35,14 @@ record DemandedFault(String name, @Nullable FaultTarget target) {
   /** Reads {@code name} or {@code name:target}. */
   static DemandedFault parse(String word) {
     String[] parts = word.split(":", 2);
-    List<Fault> faults = FaultRegistry.all();
-    String name = among("fault", faults.stream().map(Fault::name)).apply(parts[0]);
-    if (parts.length == 1) {
-      return new DemandedFault(name, null);
-    }
-    var targets =
-        faults.stream().filter(f -> f.name().equals(name)).flatMap(f -> f.targets().stream());
-    String label = among("target of " + name, targets.map(String::valueOf)).apply(parts[1]);
-    return new DemandedFault(name, FaultTarget.named(label).orElseThrow());
+    Fault fault = FaultCatalogue.ofClassPath().named(parts[0]);
+    String name = fault.name();
+    return new DemandedFault(
+        name,
+        parts.length == 1
+            ? null
+            : UsageException.named(
+                "target of " + name, parts[1], fault.targets(), String::valueOf));
   }
 
   boolean names(FaultRecord fault) {

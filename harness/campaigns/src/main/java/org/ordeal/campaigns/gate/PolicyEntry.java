@@ -157,12 +157,7 @@ final class PolicyEntry {
   /** Returns a parser that accepts the given names only. */
   static Function<String, String> among(String kind, Stream<String> names) {
     List<String> known = names.toList();
-    return name -> {
-      if (!known.contains(name)) {
-        throw UsageException.unknownName(kind, name, known);
-      }
-      return name;
-    };
+    return name -> UsageException.named(kind, name, known, String::valueOf);
   }
 
   private <T> T parsed(Node value, String text, Function<String, T> parser) {

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -177,10 +176,7 @@ public final class Matrix {
                 verdict == null
                     ? "skipped: " + entry.reason()
                     : "%s, %d acknowledged, %d lost"
-                        .formatted(
-                            verdict.name().toLowerCase(Locale.ROOT),
-                            entry.acknowledged(),
-                            entry.lost()),
+                        .formatted(verdict.label(), entry.acknowledged(), entry.lost()),
                 estimate.isEmpty() ? "" : "; " + estimate));
   }
 

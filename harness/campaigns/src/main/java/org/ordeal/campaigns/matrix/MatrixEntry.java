@@ -12,7 +12,6 @@ import org.ordeal.model.store.RunCost;
  * @param configuration what it was run with, as in the plan
  * @param settings {@linkplain MatrixSettings#label name} of the settings of its cluster
  * @param cell which cell it belongs to
- * @param seed its seed
  * @param keeps whether the cell's promise is to lose nothing
  * @param verdict the run's verdict, null where the cell cannot be run
  * @param reason why

@@ -32,6 +32,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Note;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
@@ -219,6 +220,8 @@ class MatrixTrialsTest {
             "because",
             MessageCounts.of(
                 Map.of("attempted", 30L, "acknowledged", 20L, "lost", 4L, "unreadable", 5L)),
+            Obligations.NONE,
+            List.of(),
             List.of("n0", "g0"),
             List.of(),
             Map.of(
@@ -275,6 +278,8 @@ class MatrixTrialsTest {
             1,
             "because",
             MessageCounts.of(Map.of("attempted", 1L, "acknowledged", 1L)),
+            Obligations.NONE,
+            List.of(),
             List.of(),
             List.of(),
             Map.of(),
@@ -344,6 +349,8 @@ class MatrixTrialsTest {
         ExitCode.of(verdict).number(),
         "because",
         MessageCounts.of(Map.of("attempted", 1L, "acknowledged", 1L)),
+        Obligations.NONE,
+        List.of(),
         List.of(),
         List.of(),
         Map.of(),

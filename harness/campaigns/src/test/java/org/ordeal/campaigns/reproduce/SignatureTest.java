@@ -13,6 +13,7 @@ import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
@@ -53,6 +54,8 @@ class SignatureTest {
         verdict.exitCode(),
         "",
         MessageCounts.of(Map.of()),
+        Obligations.NONE,
+        List.of(),
         unrecovered,
         List.of(),
         Map.of(

@@ -56,7 +56,6 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
 
   /** Thrown, without a stack, when the budget is used up; the message is a sentence. */
   static final class BudgetSpentException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     BudgetSpentException(String sentence) {
       super(sentence, null, false, false);

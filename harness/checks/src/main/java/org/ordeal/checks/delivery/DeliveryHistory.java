@@ -164,7 +164,7 @@ final class DeliveryHistory {
     }
   }
 
-  private static @Nullable String valueOf(@Nullable Object message) {
+  static @Nullable String valueOf(@Nullable Object message) {
     return message instanceof List<?> pair && pair.size() == 2 && pair.get(1) != null
         ? String.valueOf(pair.get(1))
         : null;

@@ -34,7 +34,6 @@ import org.ordeal.history.format.HistorySource;
  */
 public final class LedgerCheck extends DescribedCheck {
 
-  /** Name of the check. */
   public static final String NAME = "ledger";
 
   /** Name of the count of expired messages. */
@@ -76,14 +75,17 @@ public final class LedgerCheck extends DescribedCheck {
           read |= operation.type() == OperationType.OK;
           unread = operation.type() == OperationType.FAIL ? why(operation) : unread;
         } else if (operation.type() == OperationType.OK) {
-          String sent = LogOperations.appends(operation.f()) ? valueOf(operation.value()) : null;
+          String sent =
+              LogOperations.appends(operation.f())
+                  ? DeliveryHistory.valueOf(operation.value())
+                  : null;
           if (sent != null) {
             acknowledged++;
             missing.put(sent, operation);
           } else if (operation.f().equals(LogOperations.DRAIN)
               && operation.value() instanceof List<?> pairs) {
             for (Object pair : pairs) {
-              Operation send = missing.remove(valueOf(pair));
+              Operation send = missing.remove(DeliveryHistory.valueOf(pair));
               if (send != null) {
                 anomalies.end(send, Ending.MET);
                 (Objects.equals(send.key(), operation.key()) ? firstReturned : firstMoved)
@@ -105,7 +107,7 @@ public final class LedgerCheck extends DescribedCheck {
             .filter(
                 send -> send.time() < timeFor(send, expiredBefore) && isBefore(send, firstReturned))
             .toList();
-    old.forEach(send -> missing.remove(valueOf(send.value())));
+    old.forEach(send -> missing.remove(DeliveryHistory.valueOf(send.value())));
     long holes = old.stream().filter(send -> !isBefore(send, firstMoved)).count();
     long expired = old.size() - holes;
     if (doubt == null) {
@@ -205,11 +207,5 @@ public final class LedgerCheck extends DescribedCheck {
     return send.value() instanceof List<?> pair && pair.get(0) instanceof Number offset
         ? offset.longValue()
         : 0;
-  }
-
-  private static @Nullable String valueOf(@Nullable Object pair) {
-    return pair instanceof List<?> two && two.size() == 2 && two.get(1) != null
-        ? String.valueOf(two.get(1))
-        : null;
   }
 }

@@ -16,7 +16,6 @@ import org.ordeal.history.Verdict;
  * The answer on one history file, with its renderings.
  *
  * @param file the file as it was named
- * @param model the model
  * @param results one for each engine, at least one
  */
 public record FileCheck(String file, String model, List<CheckResult> results) {
@@ -45,7 +44,7 @@ public record FileCheck(String file, String model, List<CheckResult> results) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("file", file);
     json.put("model", model);
-    json.put("verdict", label(verdict()));
+    json.put("verdict", verdict().label());
     json.put("operations", result.operations());
     json.put("seconds", results.stream().mapToDouble(CheckResult::seconds).sum());
     json.put("reason", result.reason());
@@ -58,7 +57,7 @@ public record FileCheck(String file, String model, List<CheckResult> results) {
             .toList());
     if (results.size() > 1) {
       Map<String, Object> engines = new LinkedHashMap<>();
-      results.forEach(one -> engines.put(one.check(), label(one.verdict()) + ": " + one.reason()));
+      results.forEach(one -> engines.put(one.check(), one.verdict().label() + ": " + one.reason()));
       json.put("engines", engines);
     }
     if (!result.anomalies().isEmpty()) {
@@ -83,10 +82,6 @@ public record FileCheck(String file, String model, List<CheckResult> results) {
     return details;
   }
 
-  private static String label(Verdict verdict) {
-    return verdict.name().toLowerCase(Locale.ROOT);
-  }
-
   /** Lines for a reader; a failure with its counterexample. */
   public String text() {
     StringBuilder text = new StringBuilder();
@@ -96,7 +91,7 @@ public record FileCheck(String file, String model, List<CheckResult> results) {
               Locale.ROOT,
               "%s: %s (%s, %d operations, %.3f s%s)%n",
               file,
-              label(result.verdict()),
+              result.verdict().label(),
               model,
               result.operations(),
               result.seconds(),

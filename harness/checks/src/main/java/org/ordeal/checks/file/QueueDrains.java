@@ -8,13 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.DerivedStream;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -47,8 +47,7 @@ record QueueDrains(HistorySource history) implements HistorySource {
     return new Expanded(history.open());
   }
 
-  private static final class Expanded implements OperationStream {
-    private final OperationStream operations;
+  private static final class Expanded extends DerivedStream {
     private final Deque<Operation> ahead = new ArrayDeque<>();
     private final Deque<Operation> ready = new ArrayDeque<>();
 
@@ -58,7 +57,7 @@ record QueueDrains(HistorySource history) implements HistorySource {
     private int nextProcess = FIRST_PROCESS;
 
     Expanded(OperationStream operations) {
-      this.operations = operations;
+      super(operations);
     }
 
     @Override
@@ -152,16 +151,6 @@ record QueueDrains(HistorySource history) implements HistorySource {
         throw new NoSuchElementException("the history has no further operation");
       }
       return ready.removeFirst();
-    }
-
-    @Override
-    public Optional<String> truncated() {
-      return operations.truncated();
-    }
-
-    @Override
-    public void close() throws IOException {
-      operations.close();
     }
   }
 }

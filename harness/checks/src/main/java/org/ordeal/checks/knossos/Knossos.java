@@ -5,7 +5,6 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -116,21 +115,17 @@ public final class Knossos {
     List<URL> urls = new ArrayList<>();
     for (String element : classpath.split(File.pathSeparator)) {
       Path path = Path.of(element);
-      urls.add(url(path));
+      urls.add(path.toUri().toURL());
       if (Files.isDirectory(path)) {
         try (Stream<Path> files = Files.list(path)) {
           for (Path jar :
               files.filter(file -> file.toString().endsWith(".jar")).sorted().toList()) {
-            urls.add(url(jar));
+            urls.add(jar.toUri().toURL());
           }
         }
       }
     }
     return urls.toArray(URL[]::new);
-  }
-
-  private static URL url(Path path) throws MalformedURLException {
-    return path.toUri().toURL();
   }
 
   private static Knossos load(ClassLoader loader) throws ReflectiveOperationException {

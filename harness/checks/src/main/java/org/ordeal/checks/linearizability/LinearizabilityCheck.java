@@ -354,7 +354,6 @@ public class LinearizabilityCheck implements HistoryCheck {
 
   /** A register, found by its name in results. */
   public static final class Register extends LinearizabilityCheck {
-    /** Makes the check. */
     public Register() {
       super("register");
     }
@@ -362,7 +361,6 @@ public class LinearizabilityCheck implements HistoryCheck {
 
   /** A register with compare-and-set. */
   public static final class CasRegister extends LinearizabilityCheck {
-    /** Makes the check. */
     public CasRegister() {
       super("cas-register");
     }
@@ -370,7 +368,6 @@ public class LinearizabilityCheck implements HistoryCheck {
 
   /** A lock. */
   public static final class Mutex extends LinearizabilityCheck {
-    /** Makes the check. */
     public Mutex() {
       super("mutex");
     }
@@ -378,7 +375,6 @@ public class LinearizabilityCheck implements HistoryCheck {
 
   /** Texts that grow, by key. */
   public static final class KvAppend extends LinearizabilityCheck {
-    /** Makes the check. */
     public KvAppend() {
       super("kv-append");
     }
@@ -386,7 +382,6 @@ public class LinearizabilityCheck implements HistoryCheck {
 
   /** A queue in order of age. */
   public static final class FifoQueue extends LinearizabilityCheck {
-    /** Makes the check. */
     public FifoQueue() {
       super("fifo-queue");
     }
@@ -394,7 +389,6 @@ public class LinearizabilityCheck implements HistoryCheck {
 
   /** A queue without order. */
   public static final class UnorderedQueue extends LinearizabilityCheck {
-    /** Makes the check. */
     public UnorderedQueue() {
       super("unordered-queue");
     }
@@ -402,7 +396,6 @@ public class LinearizabilityCheck implements HistoryCheck {
 
   /** A log with offsets. */
   public static final class Log extends LinearizabilityCheck {
-    /** Makes the check. */
     public Log() {
       super("log");
     }

@@ -55,7 +55,6 @@ final class LogSweep {
     this.appends = count;
   }
 
-  /** Decides. */
   static Decision decide(Partition partition) {
     LogSweep sweep = new LogSweep(partition);
     Decision wrong = sweep.length();

@@ -31,7 +31,6 @@ final class Witnesses {
     }
   }
 
-  /** Reads the history. */
   void read(HistorySource history) throws IOException {
     Map<@Nullable String, Integer> positions = new HashMap<>();
     Map<Integer, @Nullable String> openKeys = new HashMap<>();

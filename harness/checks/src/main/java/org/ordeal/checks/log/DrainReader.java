@@ -7,15 +7,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 
 /** Takes what the nodes returned after the load. */
-final class DrainReader {
-
-  private final ValueRecords values;
-  private final OffsetAssignments places;
-
-  DrainReader(ValueRecords values, OffsetAssignments places) {
-    this.values = values;
-    this.places = places;
-  }
+record DrainReader(ValueRecords values, OffsetAssignments places) {
 
   /** Takes messages that a node returned. */
   void returned(Operation operation, QueueLog queue, String node, int position) {

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +14,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.DerivedStream;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -129,8 +129,7 @@ public final class EarlierReads implements HistorySource {
         : 0;
   }
 
-  private final class Reordered implements OperationStream {
-    private final OperationStream operations;
+  private final class Reordered extends DerivedStream {
     private final Set<Long> fixed;
     private final PriorityQueue<Operation> waiting =
         new PriorityQueue<>(
@@ -148,7 +147,7 @@ public final class EarlierReads implements HistorySource {
      * @param fixed indexes of invocations that stay where they are
      */
     Reordered(OperationStream operations, Set<Long> fixed) {
-      this.operations = operations;
+      super(operations);
       this.fixed = fixed;
     }
 
@@ -198,16 +197,6 @@ public final class EarlierReads implements HistorySource {
     public Operation next() {
       fill();
       return waiting.remove();
-    }
-
-    @Override
-    public Optional<String> truncated() {
-      return operations.truncated();
-    }
-
-    @Override
-    public void close() throws IOException {
-      operations.close();
     }
   }
 }

@@ -16,17 +16,9 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 
 /** Runs the pass and turns what it found into a result. */
-final class LogAnalysis {
+record LogAnalysis(String check, boolean drainRequired) {
 
   private static final int BUDGET_EVERY = 1 << 12;
-
-  private final String check;
-  private final boolean drainRequired;
-
-  LogAnalysis(String check, boolean drainRequired) {
-    this.check = check;
-    this.drainRequired = drainRequired;
-  }
 
   CheckResult run(HistorySource history, CheckBudget budget) throws IOException {
     long start = System.nanoTime();

@@ -202,15 +202,6 @@ final class LogAnomalies {
         matching.add(pair);
       }
     }
-    return new Operation(
-        operation.index(),
-        operation.time(),
-        operation.process(),
-        operation.type(),
-        operation.f(),
-        matching,
-        operation.key(),
-        operation.node(),
-        operation.error());
+    return operation.withValue(matching);
   }
 }

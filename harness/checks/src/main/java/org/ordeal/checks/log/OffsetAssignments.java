@@ -13,31 +13,16 @@ import org.ordeal.history.AnomalyKind;
  * value at two, are found here.
  *
  * <p>A {@code position} is that of the event which says so, in the history.
+ *
+ * @param queues by {@link QueueLog#number}; grows meanwhile
  */
-final class OffsetAssignments {
-  private final ValueRecords values;
-  private final LogAnomalies findings;
-  private final PossibleConsequences consequences;
-  private final FaultTimeline faults;
-  private final Copies copies;
-
-  /** By {@link QueueLog#number}; grows meanwhile. */
-  private final List<QueueLog> queues;
-
-  OffsetAssignments(
-      ValueRecords values,
-      LogAnomalies findings,
-      PossibleConsequences consequences,
-      FaultTimeline faults,
-      Copies copies,
-      List<QueueLog> queues) {
-    this.values = values;
-    this.findings = findings;
-    this.consequences = consequences;
-    this.faults = faults;
-    this.copies = copies;
-    this.queues = queues;
-  }
+record OffsetAssignments(
+    ValueRecords values,
+    LogAnomalies findings,
+    PossibleConsequences consequences,
+    FaultTimeline faults,
+    Copies copies,
+    List<QueueLog> queues) {
 
   /** Notes the node that is about to tell of a value at an offset, during the load. */
   void toldBy(@Nullable String node, QueueLog queue, long offset, int value) {

@@ -1,6 +1,5 @@
 package org.ordeal.cli.console;
 
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Verdict;
 
@@ -30,7 +29,7 @@ public final class VerdictColour {
 
   /** Returns the verdict in lower case. */
   public String name(Verdict verdict) {
-    String name = verdict.name().toLowerCase(Locale.ROOT);
+    String name = verdict.label();
     if (!coloured) {
       return name;
     }

@@ -205,11 +205,7 @@ public final class CheckCommand extends Subcommand {
       }
       if (!json) {
         out.println(
-            "%s: %s: %s"
-                .formatted(
-                    run.path(),
-                    judgement.verdict().name().toLowerCase(Locale.ROOT),
-                    judgement.reason()));
+            "%s: %s: %s".formatted(run.path(), judgement.verdict().label(), judgement.reason()));
       }
       out.flush();
       worst = worst.and(judgement.verdict());
@@ -263,11 +259,9 @@ public final class CheckCommand extends Subcommand {
   }
 
   private List<Path> files() {
-    List<Path> files = new ArrayList<>();
-    for (Path input : inputs) {
-      files.add(Files.isDirectory(input) ? historyOf(input) : input);
-    }
-    return files;
+    return inputs.stream()
+        .map(input -> Files.isDirectory(input) ? historyOf(input) : input)
+        .toList();
   }
 
   private static Path historyOf(Path run) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.Systems;
@@ -73,7 +74,7 @@ public final class LintCommand extends Subcommand {
                     count(report, Severity.ERROR),
                     count(report, Severity.WARNING),
                     count(report, Severity.NOTE),
-                    number(report.files().size(), "file")));
+                    Gate.counted(report.files().size(), "file")));
         report
             .cluster()
             .ifPresent(
@@ -111,12 +112,8 @@ public final class LintCommand extends Subcommand {
   }
 
   private static String count(Lint.Report report, Severity severity) {
-    return number(
+    return Gate.counted(
         report.findings().stream().filter(f -> f.severity() == severity).count(),
         severity.name().toLowerCase(Locale.ROOT));
-  }
-
-  private static String number(long number, String what) {
-    return "%d %s%s".formatted(number, what, number == 1 ? "" : "s");
   }
 }

@@ -3,7 +3,6 @@ package org.ordeal.cli.live;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -29,6 +28,7 @@ import org.ordeal.live.manual.ManualCluster;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.workloads.control.HostPort;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -143,13 +143,9 @@ final class ClusterKeepCommand extends Subcommand {
                     node.name(),
                     node.member().kind().name(),
                     node.member().group(),
-                    node.address().map(ClusterKeepCommand::text).orElse(""),
+                    node.address().map(HostPort::text).orElse(""),
                     node.pid().orElse(0),
                     node.directory().toString()))
         .toList();
-  }
-
-  private static String text(InetSocketAddress address) {
-    return address.getAddress().getHostAddress() + ":" + address.getPort();
   }
 }

@@ -1,7 +1,6 @@
 package org.ordeal.cli.live;
 
 import java.io.PrintWriter;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import org.ordeal.cli.console.Subcommand;
@@ -9,6 +8,7 @@ import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.history.NodeKind;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.workloads.control.HostPort;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -60,13 +60,6 @@ final class ClusterStatusCommand extends Subcommand {
     if (!node.kind().equals(NodeKind.BROKER.name())) {
       return "";
     }
-    int colon = node.address().lastIndexOf(':');
-    return RoleObserver.ask(
-            new InetSocketAddress(
-                node.address().substring(0, colon),
-                Integer.parseInt(node.address().substring(colon + 1))),
-            BOUND)
-        .role()
-        .label();
+    return RoleObserver.ask(HostPort.parse(node.address()), BOUND).role().label();
   }
 }

@@ -29,6 +29,7 @@ import org.ordeal.reports.ConformancePage;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.reports.ConformanceXml;
+import org.ordeal.workloads.control.HostPort;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -251,7 +252,6 @@ public final class ConformanceCommand extends Subcommand {
     if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
       throw new UsageException("An address is HOST:PORT, not '%s'.".formatted(text));
     }
-    return new InetSocketAddress(
-        text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+    return HostPort.parse(text);
   }
 }

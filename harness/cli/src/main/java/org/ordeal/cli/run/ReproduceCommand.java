@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.reproduce.Candidate;
@@ -122,7 +121,7 @@ public final class ReproduceCommand extends Subcommand {
     if (failed.verdict() != Verdict.FAIL) {
       throw new UsageException(
           "%s did not fail (its verdict is %s), so there is nothing to reproduce."
-              .formatted(run, failed.verdict().name().toLowerCase(Locale.ROOT)));
+              .formatted(run, failed.verdict().label()));
     }
 
     List<Results> rounds = Judge.of(stored).rounds(CheckBudget.standard());

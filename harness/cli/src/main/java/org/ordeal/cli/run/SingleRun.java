@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -83,10 +82,7 @@ record SingleRun(
       }
       console.say(
           "%s: %s. A new cluster takes the remaining %d rounds."
-              .formatted(
-                  run.directory().path(),
-                  run.results().verdict().name().toLowerCase(Locale.ROOT),
-                  rest.size()));
+              .formatted(run.directory().path(), run.results().verdict().label(), rest.size()));
       next = Trials.plan(Series.join(plan.request(), rest));
     }
     RunOutcome worst =

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.runtime.LogTail;
@@ -34,21 +33,15 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Throttle;
-import org.ordeal.faults.WallClock;
 import org.testcontainers.containers.GenericContainer;
 
 /** A node that is a container. */
-final class ContainerNode implements ServerNode {
+final class ContainerNode extends ServerNode {
   private static final Duration ACTION_BOUND = Duration.ofSeconds(20);
   private static final int STOP_SECONDS = 10;
 
-  private final PlannedNode member;
-  private final Path directory;
-  private final List<InetSocketAddress> ports;
   private final GenericContainer<?> container;
   private final Engine engine;
-  private final @Nullable NodeClock clock;
-  private final ReentrantLock action = new ReentrantLock();
   private @Nullable ResultCallback<Frame> console;
 
   /**
@@ -66,37 +59,9 @@ final class ContainerNode implements ServerNode {
       GenericContainer<?> container,
       Engine engine,
       @Nullable NodeClock clock) {
-    this.member = member;
-    this.directory = directory;
-    this.ports = List.copyOf(ports);
+    super(member, directory, directory.resolve("store"), ports, clock);
     this.container = container;
     this.engine = engine;
-    this.clock = clock;
-  }
-
-  @Override
-  public PlannedNode member() {
-    return member;
-  }
-
-  @Override
-  public List<InetSocketAddress> ports() {
-    return ports;
-  }
-
-  @Override
-  public Path directory() {
-    return directory;
-  }
-
-  @Override
-  public Path store() {
-    return directory.resolve("store");
-  }
-
-  @Override
-  public Optional<WallClock> clock() {
-    return Optional.ofNullable(clock);
   }
 
   @Override
@@ -286,34 +251,29 @@ final class ContainerNode implements ServerNode {
     void run() throws InterruptedException;
   }
 
-  private void act(String what, NodeState wanted, Command command)
+  private synchronized void act(String what, NodeState wanted, Command command)
       throws FaultException, InterruptedException {
-    action.lock();
     try {
-      try {
-        command.run();
-      } catch (NotModifiedException already) {
-        // The container is already in the wanted state.
-      } catch (ConflictException raced) {
-        // It ended meanwhile; the state below decides.
-      } catch (DockerException | org.testcontainers.containers.ContainerLaunchException e) {
-        throw new FaultException(
-            "%s should %s, but the engine refused: %s."
-                .formatted(member.name(), what, e.getMessage()),
-            e);
-      }
-      // A program that ends at once counts as started: the wait for readiness reports the exit.
-      boolean reached =
-          Polling.until(
-              ACTION_BOUND,
-              () -> state() == wanted || (wanted == NodeState.RUNNING && exitCode().isPresent()));
-      if (!reached) {
-        throw new FaultException(
-            "%s should %s, but within %d s it did not: %s."
-                .formatted(member.name(), what, ACTION_BOUND.toSeconds(), stateEvidence()));
-      }
-    } finally {
-      action.unlock();
+      command.run();
+    } catch (NotModifiedException already) {
+      // The container is already in the wanted state.
+    } catch (ConflictException raced) {
+      // It ended meanwhile; the state below decides.
+    } catch (DockerException | org.testcontainers.containers.ContainerLaunchException e) {
+      throw new FaultException(
+          "%s should %s, but the engine refused: %s."
+              .formatted(member.name(), what, e.getMessage()),
+          e);
+    }
+    // A program that ends at once counts as started: the wait for readiness reports the exit.
+    boolean reached =
+        Polling.until(
+            ACTION_BOUND,
+            () -> state() == wanted || (wanted == NodeState.RUNNING && exitCode().isPresent()));
+    if (!reached) {
+      throw new FaultException(
+          "%s should %s, but within %d s it did not: %s."
+              .formatted(member.name(), what, ACTION_BOUND.toSeconds(), stateEvidence()));
     }
   }
 

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.runtime.LogTail;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.cluster.runtime.ServerNode;
@@ -25,10 +25,9 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Throttle;
-import org.ordeal.faults.WallClock;
 
 /** A node that is a process on this machine, usually a JVM. */
-final class NodeProcess implements ServerNode {
+final class NodeProcess extends ServerNode {
 
   /** File in a node's directory with the addresses at which it sees all nodes. */
   static final String HOSTS = "hosts";
@@ -46,18 +45,10 @@ final class NodeProcess implements ServerNode {
    */
   record Software(String system, NodeProgram program) {}
 
-  private final PlannedNode member;
   private final Software own;
   private final @Nullable Software upgrade;
-  private final Path directory;
-  private final Path store;
-  private final List<InetSocketAddress> ports;
   private final Spawner spawner;
   private final ProcessRegister register;
-  private final @Nullable NodeClock clock;
-
-  /** Serializes actions; held while a process is started or ended. */
-  private final ReentrantLock action = new ReentrantLock();
 
   private volatile NodeProgram program;
   private volatile @Nullable Process process;
@@ -83,41 +74,12 @@ final class NodeProcess implements ServerNode {
       Spawner spawner,
       ProcessRegister register,
       @Nullable NodeClock clock) {
-    this.member = member;
+    super(member, directory, store, ports, clock);
     this.own = own;
     this.upgrade = upgrade;
     this.program = own.program();
-    this.directory = directory;
-    this.store = store;
-    this.ports = List.copyOf(ports);
     this.spawner = spawner;
     this.register = register;
-    this.clock = clock;
-  }
-
-  @Override
-  public PlannedNode member() {
-    return member;
-  }
-
-  @Override
-  public Path directory() {
-    return directory;
-  }
-
-  @Override
-  public Path store() {
-    return store;
-  }
-
-  @Override
-  public List<InetSocketAddress> ports() {
-    return ports;
-  }
-
-  @Override
-  public Optional<WallClock> clock() {
-    return Optional.ofNullable(clock);
   }
 
   @Override
@@ -175,47 +137,32 @@ final class NodeProcess implements ServerNode {
   }
 
   @Override
-  public void kill() throws FaultException, InterruptedException {
-    action.lock();
-    try {
-      signal(Signals.KILL);
-      await("be gone after SIGKILL", NodeState.GONE);
-      reap();
-    } finally {
-      action.unlock();
-    }
+  public synchronized void kill() throws FaultException, InterruptedException {
+    signal(Signals.KILL);
+    await("be gone after SIGKILL", NodeState.GONE);
+    reap();
   }
 
   @Override
-  public void pause() throws FaultException, InterruptedException {
-    action.lock();
-    try {
-      boolean stopped;
-      synchronized (pausing) {
-        stopped = signal(Signals.STOP);
-        paused = stopped;
-      }
-      if (!stopped) {
-        throw new FaultException(
-            "%s cannot be paused: %s.".formatted(member.name(), stateEvidence()));
-      }
-      await("be stopped after SIGSTOP", NodeState.PAUSED);
-    } finally {
-      action.unlock();
+  public synchronized void pause() throws FaultException, InterruptedException {
+    boolean stopped;
+    synchronized (pausing) {
+      stopped = signal(Signals.STOP);
+      paused = stopped;
     }
+    if (!stopped) {
+      throw new FaultException(
+          "%s cannot be paused: %s.".formatted(member.name(), stateEvidence()));
+    }
+    await("be stopped after SIGSTOP", NodeState.PAUSED);
   }
 
   @Override
-  public void resume() throws FaultException, InterruptedException {
-    action.lock();
-    try {
-      paused = false;
-      if (state() == NodeState.PAUSED) {
-        signal(Signals.CONTINUE);
-        await("go on after SIGCONT", NodeState.RUNNING);
-      }
-    } finally {
-      action.unlock();
+  public synchronized void resume() throws FaultException, InterruptedException {
+    paused = false;
+    if (state() == NodeState.PAUSED) {
+      signal(Signals.CONTINUE);
+      await("go on after SIGCONT", NodeState.RUNNING);
     }
   }
 
@@ -227,22 +174,21 @@ final class NodeProcess implements ServerNode {
           member.name(), share, () -> signal(Signals.STOP), this::resumeUnlessPaused);
     }
     CpuQuota wanted = made.get();
-    action.lock();
-    try {
-      quota = wanted;
-      long pid = pid().orElse(-1);
-      if (pid > 0) {
-        wanted.add(pid);
+    synchronized (this) {
+      try {
+        quota = wanted;
+        long pid = pid().orElse(-1);
+        if (pid > 0) {
+          wanted.add(pid);
+        }
+        return wanted;
+      } catch (IOException e) {
+        wanted.end();
+        throw new FaultException(
+            "%s could not be given a quota of processor time: %s."
+                .formatted(member.name(), e.getMessage()),
+            e);
       }
-      return wanted;
-    } catch (IOException e) {
-      wanted.end();
-      throw new FaultException(
-          "%s could not be given a quota of processor time: %s."
-              .formatted(member.name(), e.getMessage()),
-          e);
-    } finally {
-      action.unlock();
     }
   }
 
@@ -256,24 +202,18 @@ final class NodeProcess implements ServerNode {
   }
 
   @Override
-  public void stop() throws FaultException, InterruptedException {
-    action.lock();
-    try {
-      signal(Signals.CONTINUE);
-      if (signal(Signals.TERMINATE)
-          && !Polling.until(TERMINATE_BOUND, () -> state() == NodeState.GONE)) {
-        signal(Signals.KILL);
-      }
-      await("be gone after SIGTERM and SIGKILL", NodeState.GONE);
-      reap();
-    } finally {
-      action.unlock();
+  public synchronized void stop() throws FaultException, InterruptedException {
+    signal(Signals.CONTINUE);
+    if (signal(Signals.TERMINATE)
+        && !Polling.until(TERMINATE_BOUND, () -> state() == NodeState.GONE)) {
+      signal(Signals.KILL);
     }
+    await("be gone after SIGTERM and SIGKILL", NodeState.GONE);
+    reap();
   }
 
   @Override
-  public void start() throws FaultException, InterruptedException {
-    action.lock();
+  public synchronized void start() throws FaultException, InterruptedException {
     try {
       if (state() != NodeState.GONE) {
         return;
@@ -293,8 +233,6 @@ final class NodeProcess implements ServerNode {
     } catch (IOException e) {
       throw new FaultException(
           "%s could not be started: %s.".formatted(member.name(), e.getMessage()), e);
-    } finally {
-      action.unlock();
     }
   }
 
@@ -302,25 +240,24 @@ final class NodeProcess implements ServerNode {
   public String changeSystem(boolean upgraded) throws FaultException {
     Software wanted = upgraded ? upgrade : own;
     if (wanted == null) {
-      return ServerNode.super.changeSystem(true);
+      return super.changeSystem(true);
     }
-    action.lock();
-    try {
-      if (state() != NodeState.GONE) {
+    synchronized (this) {
+      try {
+        if (state() != NodeState.GONE) {
+          throw new FaultException(
+              "%s cannot change to %s while it runs: %s."
+                  .formatted(member.name(), wanted.system(), stateEvidence()));
+        }
+        program = wanted.program();
+        program.writeFiles(directory);
+        return wanted.system();
+      } catch (IOException e) {
         throw new FaultException(
-            "%s cannot change to %s while it runs: %s."
-                .formatted(member.name(), wanted.system(), stateEvidence()));
+            "The files of %s for %s could not be written: %s."
+                .formatted(member.name(), wanted.system(), e.getMessage()),
+            e);
       }
-      program = wanted.program();
-      program.writeFiles(directory);
-      return wanted.system();
-    } catch (IOException e) {
-      throw new FaultException(
-          "The files of %s for %s could not be written: %s."
-              .formatted(member.name(), wanted.system(), e.getMessage()),
-          e);
-    } finally {
-      action.unlock();
     }
   }
 
@@ -361,14 +298,13 @@ final class NodeProcess implements ServerNode {
 
   private List<String> javaCommand() {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(Machine.java());
     Path cache = program.aotCache();
     if (cache != null && Files.isReadable(cache)) {
       command.add("-XX:AOTCache=" + cache);
     }
     command.add("-Djdk.net.hosts.file=" + directory.resolve(HOSTS));
-    List<String> jars = program.classPath().stream().map(Path::toString).toList();
-    command.addAll(program.javaArguments(directory, String.join(File.pathSeparator, jars)));
+    command.addAll(program.javaArguments(directory, Machine.classPath(program.classPath())));
     return command;
   }
 

@@ -1,8 +1,10 @@
 package org.ordeal.cluster.runtime;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,5 +49,15 @@ public final class Machine {
     } catch (IOException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the {@code java} command of this JVM. */
+  public static String java() {
+    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  }
+
+  /** Returns a class path as the option {@code -cp} takes it. */
+  public static String classPath(List<Path> entries) {
+    return String.join(File.pathSeparator, entries.stream().map(Path::toString).toList());
   }
 }

@@ -18,6 +18,7 @@ import org.ordeal.faults.Link;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.workloads.control.HostPort;
 
 /** A Toxiproxy proxy on every directed link of a cluster. Immutable. */
 public final class ProxyLinks {
@@ -54,12 +55,13 @@ public final class ProxyLinks {
           InetSocketAddress real = addresses.real(to, port);
           String name = from.name() + "-" + to.name() + "-" + port.name();
           try {
-            Proxy proxy = client.createProxy(name, text(listen), text(real));
+            Proxy proxy = client.createProxy(name, HostPort.text(listen), HostPort.text(real));
             links.add(new ProxiedLink(from.name(), to.name(), port, proxy, listen, real, server));
           } catch (IOException e) {
             throw new EnvironmentException(
                 "The proxy from %s to the port %s of %s could not listen on %s: %s. Another program may hold that port; 'ss -ltnp' shows which."
-                    .formatted(from.name(), port.name(), to.name(), text(listen), e.getMessage()),
+                    .formatted(
+                        from.name(), port.name(), to.name(), HostPort.text(listen), e.getMessage()),
                 e);
           }
         }
@@ -81,10 +83,6 @@ public final class ProxyLinks {
         .filter(port -> port.dialledBy().contains(from.kind()))
         .filter(port -> !foreign || port.dialledBy().contains(NodeKind.CLIENT))
         .toList();
-  }
-
-  private static String text(InetSocketAddress address) {
-    return address.getAddress().getHostAddress() + ":" + address.getPort();
   }
 
   List<Link> between(String from, String to) {

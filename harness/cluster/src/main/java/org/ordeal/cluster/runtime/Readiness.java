@@ -1,36 +1,25 @@
 package org.ordeal.cluster.runtime;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 
 /** Starts the nodes of a cluster and waits until it serves; reports why if it does not. */
-final class Readiness {
+record Readiness(Launch launch, ServingCluster cluster) {
 
   /** Time-out from launch until every node serves and every group has a registered leader. */
   private static final Duration READY_BOUND = Duration.ofMinutes(2);
 
   private static final int LOG_LINES = 25;
-
-  private final Launch launch;
-  private final ServingCluster cluster;
-
-  Readiness(Launch launch, ServingCluster cluster) {
-    this.launch = launch;
-    this.cluster = cluster;
-  }
 
   void startAndAwait() throws ClusterException, InterruptedException {
     long begun = System.nanoTime();
@@ -63,25 +52,14 @@ final class Readiness {
   /** Starts nodes at once: a container takes a second to be created. */
   private void startAll(List<? extends ClusterNode> nodes)
       throws ClusterException, InterruptedException {
-    try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<?>> started = new ArrayList<>();
-      for (ClusterNode node : nodes) {
-        started.add(
-            each.submit(
-                () -> {
-                  node.start();
-                  return node.name();
-                }));
+    try {
+      NodeActions.<ClusterNode>onEach(nodes, ClusterNode::start);
+    } catch (FaultException refused) {
+      if (refused.getCause() instanceof ExecutionException defect) {
+        throw new IllegalStateException("A node could not be started.", defect.getCause());
       }
-      for (Future<?> one : started) {
-        one.get();
-      }
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof FaultException refused) {
-        throw new ClusterException(
-            "The cluster could not be started. " + refused.getMessage(), refused);
-      }
-      throw new IllegalStateException("A node could not be started.", e.getCause());
+      throw new ClusterException(
+          "The cluster could not be started. " + refused.getMessage(), refused);
     }
   }
 

@@ -3,34 +3,79 @@ package org.ordeal.cluster.runtime;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.faults.NodeState;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.WallClock;
 
 /** A node that runs a program of ours, which serves once its ports are open. */
-public interface ServerNode extends ClusterNode {
+public abstract class ServerNode implements ClusterNode {
 
-  /** Returns where it listens, as the harness dials it; the port for clients first. */
-  List<InetSocketAddress> ports();
+  protected final PlannedNode member;
+  protected final Path directory;
+  protected final @Nullable NodeClock clock;
+  private final Path store;
+  private final List<InetSocketAddress> ports;
 
-  /** Kills the node and ignores errors, for clean-up. */
-  void destroy();
-
-  @Override
-  default Optional<InetSocketAddress> address() {
-    return ports().stream().findFirst();
+  /**
+   * Describes a node that has not been started.
+   *
+   * @param ports where it listens, as the harness dials it; the port for clients first
+   */
+  protected ServerNode(
+      PlannedNode member,
+      Path directory,
+      Path store,
+      List<InetSocketAddress> ports,
+      @Nullable NodeClock clock) {
+    this.member = member;
+    this.directory = directory;
+    this.store = store;
+    this.ports = List.copyOf(ports);
+    this.clock = clock;
   }
 
   @Override
-  default boolean awaitServing(Duration atMost) throws InterruptedException {
+  public PlannedNode member() {
+    return member;
+  }
+
+  @Override
+  public Path directory() {
+    return directory;
+  }
+
+  @Override
+  public Path store() {
+    return store;
+  }
+
+  @Override
+  public Optional<WallClock> clock() {
+    return Optional.ofNullable(clock);
+  }
+
+  /** Kills the node and ignores errors, for clean-up. */
+  public abstract void destroy();
+
+  @Override
+  public Optional<InetSocketAddress> address() {
+    return ports.stream().findFirst();
+  }
+
+  @Override
+  public boolean awaitServing(Duration atMost) throws InterruptedException {
     return Polling.until(
             atMost,
             () ->
                 state() == NodeState.GONE
                     || (state() == NodeState.RUNNING
-                        && ports().stream().allMatch(ServerNode::accepts)))
+                        && ports.stream().allMatch(ServerNode::accepts)))
         && state() == NodeState.RUNNING;
   }
 
@@ -45,7 +90,7 @@ public interface ServerNode extends ClusterNode {
   }
 
   @Override
-  default List<String> lastLogLines(int atMost) {
+  public List<String> lastLogLines(int atMost) {
     return LogTail.of(directory(), atMost);
   }
 }

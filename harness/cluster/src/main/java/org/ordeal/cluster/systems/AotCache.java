@@ -1,6 +1,5 @@
 package org.ordeal.cluster.systems;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -21,11 +20,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.runtime.Polling;
+import org.ordeal.model.store.FileTree;
 
 /**
  * An ahead-of-time cache (JEP 483) for all nodes of one build of Apache RocketMQ on this JDK. It
@@ -33,7 +33,7 @@ import org.ordeal.cluster.runtime.Polling;
  *
  * @param directory has the cache and the jar of its training
  */
-record AotCache(Path directory) {
+public record AotCache(Path directory) {
 
   /** Caches that are kept; each has about 60 MB. */
   private static final int KEPT = 10;
@@ -101,10 +101,10 @@ record AotCache(Path directory) {
             directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (Polling.until(BOUND, () -> locks(lock)) && wanted()) {
         try {
-          delete(work);
+          FileTree.discard(work);
           train(training, work);
         } finally {
-          delete(work);
+          FileTree.discard(work);
         }
       }
     }
@@ -122,25 +122,15 @@ record AotCache(Path directory) {
 
   private void train(NodeProgram training, Path work) throws IOException, InterruptedException {
     List<Path> classPath = classPath(training.classPath());
-    String name = training.mainClass().replace('.', '/') + ".class";
-    try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(classPath.getLast()));
-        InputStream in = AotCache.class.getResourceAsStream("/" + name)) {
-      jar.putNextEntry(new JarEntry(name));
-      Objects.requireNonNull(in, name).transferTo(jar);
-    }
+    writeJar(classPath.getLast(), training.mainClass());
     training.writeFiles(work);
     // Clusters leave 127.0.0.0/16 alone, and two trainings hardly draw the same address.
     ThreadLocalRandom random = ThreadLocalRandom.current();
     String address = "127.0.%d.%d".formatted(random.nextInt(2, 255), random.nextInt(1, 255));
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(Machine.java());
     command.addAll(List.of("-XX:AOTCacheOutput=nodes.aot", "-Duser.home=" + work));
-    command.addAll(
-        training.javaArguments(
-            work,
-            classPath.stream()
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator))));
+    command.addAll(training.javaArguments(work, Machine.classPath(classPath)));
     command.add(address);
     Path log = work.resolve("console.log");
     ProcessBuilder builder = new ProcessBuilder(command).directory(work.toFile());
@@ -173,16 +163,18 @@ record AotCache(Path directory) {
     try (Stream<Path> all = Files.list(caches)) {
       Comparator<Path> byUse = Comparator.comparingLong(cache -> cache.toFile().lastModified());
       for (Path old : all.sorted(byUse.reversed()).skip(KEPT).toList()) {
-        delete(old);
+        FileTree.discard(old);
       }
     }
   }
 
-  private static void delete(Path tree) throws IOException {
-    if (Files.exists(tree)) {
-      try (Stream<Path> files = Files.walk(tree)) {
-        files.toList().reversed().forEach(file -> file.toFile().delete());
-      }
+  /** Writes a jar with one class of ours: a training takes no directory on its class path. */
+  public static void writeJar(Path file, String className) throws IOException {
+    String name = className.replace('.', '/') + ".class";
+    try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file));
+        InputStream in = AotCache.class.getResourceAsStream("/" + name)) {
+      jar.putNextEntry(new JarEntry(name));
+      Objects.requireNonNull(in, name).transferTo(jar);
     }
   }
 }

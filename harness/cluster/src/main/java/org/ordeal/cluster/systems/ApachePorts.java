@@ -106,4 +106,15 @@ record ApachePorts(boolean wildcards, Protocol raftProtocol) {
     }
     return open;
   }
+
+  /**
+   * Returns the ports that the protocol needs. Clients ask for the second port, for urgent
+   * requests, only where they are told to; a group of one listens for no peers.
+   */
+  List<Port> needed(ClusterSpec spec, PlannedNode node) {
+    return of(spec, node).stream()
+        .filter(port -> !port.name().equals("vip"))
+        .filter(port -> spec.nodes() > 1 || !port.name().equals("raft"))
+        .toList();
+  }
 }

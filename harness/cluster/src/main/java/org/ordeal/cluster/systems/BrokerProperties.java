@@ -45,14 +45,14 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
     properties.put("brokerClusterName", CLUSTER);
     properties.put("brokerName", broker.group());
     properties.put("brokerId", brokerId(spec, broker));
-    properties.put("listenPort", number(addresses.bound(broker, ports.listen())));
+    properties.put("listenPort", Integer.toString(addresses.bound(broker, ports.listen())));
     properties.put("bindAddress", addresses.bindAddress(broker));
     properties.put("brokerIP1", broker.name());
     properties.put("brokerIP2", broker.name());
     properties.put("namesrvAddr", nameServers(spec, broker, addresses));
     properties.put("storePathRootDir", addresses.store(broker).toString());
     properties.put("storePathCommitLog", addresses.store(broker).resolve("commitlog").toString());
-    properties.put("haListenPort", number(addresses.bound(broker, ports.ha())));
+    properties.put("haListenPort", Integer.toString(addresses.bound(broker, ports.ha())));
     switch (spec.topology()) {
       case SINGLE -> properties.put("brokerRole", "ASYNC_MASTER");
       case DLEDGER -> dledger(spec, broker, addresses, properties);
@@ -79,7 +79,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
   /** Returns the properties of one NameServer. */
   Map<String, String> nameServer(ClusterSpec spec, PlannedNode server, Addresses addresses) {
     Map<String, String> properties = new LinkedHashMap<>();
-    properties.put("listenPort", number(addresses.bound(server, ports.nameServer())));
+    properties.put("listenPort", Integer.toString(addresses.bound(server, ports.nameServer())));
     properties.put("bindAddress", addresses.bindAddress(server));
     if (spec.controllers().contains(server)) {
       properties.put(Configuration.EMBEDDED_CONTROLLERS, "true");
@@ -226,9 +226,5 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
     return spec.members(NodeKind.BROKER).stream()
         .filter(member -> member.group().equals(broker.group()))
         .toList();
-  }
-
-  private static String number(int port) {
-    return Integer.toString(port);
   }
 }

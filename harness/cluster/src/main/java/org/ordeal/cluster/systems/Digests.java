@@ -79,7 +79,8 @@ public final class Digests {
     return ofText(lines.toString());
   }
 
-  static String ofText(String text) {
+  /** Returns the SHA-256 of a text in UTF-8, in hexadecimal. */
+  public static String ofText(String text) {
     return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 

@@ -1,15 +1,16 @@
 package org.ordeal.cluster.systems;
 
-import java.io.File;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -92,13 +93,9 @@ public final class ExecProvider implements SystemProvider {
   }
 
   private static Path find(String program) {
-    if (!program.contains("/")) {
-      for (String directory :
-          System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator)) {
-        if (!directory.isEmpty() && Files.isExecutable(Path.of(directory, program))) {
-          return Path.of(directory, program).toAbsolutePath();
-        }
-      }
+    Optional<Path> onPath = program.contains("/") ? Optional.empty() : Machine.program(program);
+    if (onPath.isPresent()) {
+      return onPath.get().toAbsolutePath();
     }
     Path file = Path.of(program).toAbsolutePath().normalize();
     if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {

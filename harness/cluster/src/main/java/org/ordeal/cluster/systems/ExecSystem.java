@@ -46,11 +46,7 @@ record ExecSystem(String name, String digest, List<String> command, List<Path> n
 
   @Override
   public List<Port> ports(ClusterSpec spec, PlannedNode node) {
-    // Of the ports that Apache's broker opens, only those are awaited that the protocol needs.
-    return PORTS.of(spec, node).stream()
-        .filter(port -> !port.name().equals("vip"))
-        .filter(port -> spec.nodes() > 1 || !port.name().equals("raft"))
-        .toList();
+    return PORTS.needed(spec, node);
   }
 
   @Override

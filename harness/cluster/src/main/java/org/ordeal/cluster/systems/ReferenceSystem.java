@@ -65,12 +65,7 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
 
   @Override
   public List<Port> ports(ClusterSpec spec, PlannedNode node) {
-    // It has no second port for urgent requests: clients ask for that only where they are told to.
-    // A group of one has no peers and listens for none.
-    return PORTS.of(spec, node).stream()
-        .filter(port -> !port.name().equals("vip"))
-        .filter(port -> spec.nodes() > 1 || !port.name().equals("raft"))
-        .toList();
+    return PORTS.needed(spec, node);
   }
 
   @Override

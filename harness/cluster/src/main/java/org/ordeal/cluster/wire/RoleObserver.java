@@ -27,7 +27,6 @@ public final class RoleObserver {
   /**
    * Role that a broker claims.
    *
-   * @param role its role
    * @param term its term, where it tells one
    */
   public record Claim(BrokerRole role, OptionalLong term) {

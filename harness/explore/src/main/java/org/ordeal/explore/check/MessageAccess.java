@@ -12,7 +12,6 @@ public interface MessageAccess {
 
   /** The answer of a broker that did not do what was asked. */
   final class Refusal extends IOException {
-    private static final long serialVersionUID = 1;
 
     public Refusal(String answer) {
       super(answer);

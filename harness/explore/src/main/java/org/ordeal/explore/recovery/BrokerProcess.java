@@ -23,8 +23,11 @@ import org.ordeal.model.store.FileTree;
 /**
  * Recovers a store by starting the broker of a running cluster on it. The node's store is a
  * symbolic link, which is turned to each image. For use by one thread.
+ *
+ * @param directory where each image is written
  */
-public final class BrokerProcess implements Recoverer {
+public record BrokerProcess(ClusterNode node, Inspection inspection, Path directory)
+    implements Recoverer {
 
   /** Time for the start, and for each answer: ample on a busy machine, since it fails an image. */
   private static final Duration BOUND = Duration.ofSeconds(40);
@@ -32,21 +35,6 @@ public final class BrokerProcess implements Recoverer {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
   private static final Pattern ERROR = Pattern.compile("Exception|Error|ERROR|mqbroker:");
   private static final int LOG_LINES = 2000;
-
-  private final ClusterNode node;
-  private final Inspection inspection;
-  private final Path directory;
-
-  /**
-   * Takes over a node.
-   *
-   * @param directory where each image is written
-   */
-  public BrokerProcess(ClusterNode node, Inspection inspection, Path directory) {
-    this.node = node;
-    this.inspection = inspection;
-    this.directory = directory;
-  }
 
   @Override
   public Outcome recover(Store store, Moment crash) throws IOException, InterruptedException {
@@ -114,11 +102,6 @@ public final class BrokerProcess implements Recoverer {
                     .findFirst()
                     .map(line -> ": " + line.strip())
                     .orElse(".")));
-  }
-
-  /** Returns the directory of the node, with the logs of its last start. */
-  public Path nodeDirectory() {
-    return node.directory();
   }
 
   /** Kills the broker, if it runs. */

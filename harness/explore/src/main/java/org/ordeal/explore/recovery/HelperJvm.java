@@ -2,9 +2,7 @@ package org.ordeal.explore.recovery;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.check.Outcome;
 import org.ordeal.explore.check.Symptom;
@@ -61,7 +59,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
     Documents.write(file, setup);
     Path logging = Files.writeString(directory.resolve("logback.xml"), SILENT);
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(Machine.java());
     flags.stream().filter(flag -> !flag.startsWith("-javaagent")).forEach(command::add);
     command.addAll(List.of("-Xmx400m", "-Xmn150m", "-XX:TieredStopAtLevel=1"));
     command.add("-Djava.io.tmpdir=" + directory);
@@ -70,10 +68,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
     command.add("-Dlogback.configurationFile=" + logging);
     command.add("-Dordeal.log.level=OFF");
     command.add("-cp");
-    command.add(
-        NodeProgram.ownClassPath().stream()
-            .map(Path::toString)
-            .collect(Collectors.joining(File.pathSeparator)));
+    command.add(Machine.classPath(NodeProgram.ownClassPath()));
     command.addAll(List.of(HelperMain.class.getName(), file.toString()));
     builder = new ProcessBuilder(command).directory(directory.toFile());
     builder.redirectError(log.toFile());
@@ -97,18 +92,11 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
         // Another image may have ended the JVM.
         present.end();
       } finally {
-        discard(image);
+        // A thread of the store may have outlived it. The whole directory is deleted at the end.
+        FileTree.discard(image);
       }
     }
     return Outcome.failure(Symptom.DOES_NOT_START, "The helper JVM ends.");
-  }
-
-  private static void discard(Path image) {
-    try {
-      FileTree.delete(image);
-    } catch (IOException | UncheckedIOException stillWritten) {
-      // A thread of the store has outlived it. The whole directory is deleted at the end.
-    }
   }
 
   private Life life(boolean weigh) throws IOException, InterruptedException {

@@ -58,11 +58,9 @@ public final class ExplorationPage {
   private static void header(Html html, ExplorationResults results) throws IOException {
     ExplorationSpec spec = results.subject().spec();
     Effort effort = results.effort();
-    html.open("header", "class", "verdict " + Figures.tone(results.verdict()));
-    html.open("div", "class", "inner");
-    html.element("p", "crash images · " + spec.system(), "class", "eyebrow").open("h1");
-    Badges.icon(html, results.verdict());
-    html.text(Figures.verdict(results.verdict())).close("h1");
+    Verdict verdict = results.verdict();
+    String eyebrow = "crash images · " + spec.system();
+    Badges.header(html, Figures.tone(verdict), eyebrow, verdict, Figures.verdict(verdict));
     html.element("p", results.reason(), "class", "reason").open("dl", "class", "facts");
     html.fact("Member of", spec.configuration().topology().label());
     html.fact("Flush", spec.configuration().flush().property());

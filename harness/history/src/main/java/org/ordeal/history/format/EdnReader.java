@@ -65,7 +65,6 @@ final class EdnReader {
 
   /** The input ended in the midst of a form. */
   static final class Unfinished extends Exception {
-    private static final long serialVersionUID = 1L;
 
     Unfinished() {
       super(null, null, false, false);

@@ -25,7 +25,6 @@ final class ExactNumbers {
 
   /** Reason why a number cannot be kept, as a clause. */
   static final class NotKept extends Exception {
-    private static final long serialVersionUID = 1L;
 
     NotKept(String problem) {
       super(problem, null, false, false);

@@ -42,7 +42,6 @@ final class FastJson {
 
   /** Thrown, without a stack, when a line is not of the plain kind. */
   private static final class Declined extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     private Declined() {
       super(null, null, false, false);

@@ -57,7 +57,6 @@ public final class HistoryWriter implements Closeable {
     return new HistoryWriter(new BufferedOutputStream(out, FLUSH_BYTES), format);
   }
 
-  /** Writes one operation. */
   public void write(Operation operation) throws IOException {
     if (format == Format.JSONL) {
       text.json(operation);

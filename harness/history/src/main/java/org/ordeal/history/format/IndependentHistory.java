@@ -15,14 +15,7 @@ import org.ordeal.history.OperationType;
  * whose operations have a {@code key}. A file does not say whether {@code [1 2]} is such a tuple or
  * a value of its own, so somebody has to. Thread-safe as far as its origin is.
  */
-public final class IndependentHistory implements HistorySource {
-
-  private final HistorySource tuples;
-
-  /** Makes it of a history with tuples. */
-  public IndependentHistory(HistorySource tuples) {
-    this.tuples = tuples;
-  }
+public record IndependentHistory(HistorySource tuples) implements HistorySource {
 
   @Override
   public String name() {

@@ -31,7 +31,6 @@ final class JsonOperations {
 
   /** Error in a line, as a clause. */
   static final class BadLine extends Exception {
-    private static final long serialVersionUID = 1L;
 
     private final boolean wholeObject;
 

@@ -10,14 +10,7 @@ import org.ordeal.history.OperationType;
  * that wrote it did not record the results of all reads. A file does not say whether that is so or
  * the register was empty, so somebody has to. Thread-safe as far as its origin is.
  */
-public final class UnrecordedReads implements HistorySource {
-
-  private final HistorySource history;
-
-  /** Makes it of a history with such reads. */
-  public UnrecordedReads(HistorySource history) {
-    this.history = history;
-  }
+public record UnrecordedReads(HistorySource history) implements HistorySource {
 
   @Override
   public String name() {

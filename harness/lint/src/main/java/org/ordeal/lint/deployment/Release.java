@@ -19,7 +19,6 @@ public record Release(KnownKeys keys, String version) {
   /** First release whose {@code MixAll.properties2Object} trims text. */
   private static final String TRIMS_SINCE = "5.2.0";
 
-  /** Returns the traits of this release. */
   public SystemTraits traits() {
     return SystemTraits.apache("Apache RocketMQ", version);
   }

@@ -45,7 +45,6 @@ public record ClusterFile(
    *
    * @param name host name
    * @param kind what it does
-   * @param group its group
    * @param address where it listens, empty for nodes that do not
    * @param pid its process when the cluster became ready
    * @param directory configuration and logs

@@ -2,7 +2,6 @@ package org.ordeal.live.manual;
 
 import eu.rekawek.toxiproxy.model.toxic.SlowClose;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.workloads.client.BrokerWire;
+import org.ordeal.workloads.control.HostPort;
 
 /**
  * Samples the state of a running cluster for the live page, and changes nothing in it. Thread-safe;
@@ -124,7 +124,7 @@ final class StateSampler implements AutoCloseable {
       history
           .leader(group)
           .flatMap(leader -> cluster.node(leader).address())
-          .ifPresent(address -> leaders.put(group, text(address)));
+          .ifPresent(address -> leaders.put(group, HostPort.text(address)));
     }
     return leaders;
   }
@@ -226,11 +226,7 @@ final class StateSampler implements AutoCloseable {
         node.state().name().toLowerCase(Locale.ROOT),
         report != null ? report.role().label() : "",
         report != null && report.term().isPresent() ? (Long) report.term().getAsLong() : null,
-        node.address().map(StateSampler::text).orElse(""));
-  }
-
-  private static String text(InetSocketAddress address) {
-    return address.getAddress().getHostAddress() + ":" + address.getPort();
+        node.address().map(HostPort::text).orElse(""));
   }
 
   @Override

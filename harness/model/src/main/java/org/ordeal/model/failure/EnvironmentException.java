@@ -6,8 +6,6 @@ package org.ordeal.model.failure;
  */
 public final class EnvironmentException extends OrdealException {
 
-  private static final long serialVersionUID = 1L;
-
   public EnvironmentException(String sentence) {
     super(ExitCode.ENVIRONMENT, sentence, null);
   }

@@ -7,8 +7,6 @@ package org.ordeal.model.failure;
  */
 public final class ImpossibleException extends UsageException {
 
-  private static final long serialVersionUID = 1L;
-
   public ImpossibleException(String sentence) {
     super(sentence);
   }

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 public sealed class OrdealException extends RuntimeException
     permits UsageException, EnvironmentException {
 
-  private static final long serialVersionUID = 1L;
-
   private final ExitCode exitCode;
 
   OrdealException(ExitCode exitCode, String sentence, @Nullable Throwable cause) {

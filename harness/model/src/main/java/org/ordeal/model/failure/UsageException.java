@@ -1,15 +1,13 @@
 package org.ordeal.model.failure;
 
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Request that cannot be met: an unknown name, an impossible combination, a file that is missing or
  * corrupt. Exit code 64.
  */
 public sealed class UsageException extends OrdealException permits ImpossibleException {
-
-  private static final long serialVersionUID = 1L;
 
   public UsageException(String sentence) {
     super(ExitCode.USAGE, sentence, null);
@@ -26,11 +24,7 @@ public sealed class UsageException extends OrdealException permits ImpossibleExc
    * @throws UsageException where there is none
    */
   public static <E extends Enum<E>> E parse(String kind, Class<E> type, String name) {
-    List<String> names = Stream.of(type.getEnumConstants()).map(String::valueOf).toList();
-    if (!names.contains(name)) {
-      throw unknownName(kind, name, names);
-    }
-    return type.getEnumConstants()[names.indexOf(name)];
+    return named(kind, name, List.of(type.getEnumConstants()), String::valueOf);
   }
 
   /**
@@ -43,5 +37,18 @@ public sealed class UsageException extends OrdealException permits ImpossibleExc
   public static UsageException unknownName(String kind, String name, Iterable<String> known) {
     return new UsageException(
         "There is no %s called '%s'. %s".formatted(kind, name, Suggestions.sentence(name, known)));
+  }
+
+  /**
+   * Returns the one of some things that has a name.
+   *
+   * @throws UsageException where there is none
+   */
+  public static <T> T named(String kind, String name, List<T> all, Function<T, String> nameOf) {
+    List<String> names = all.stream().map(nameOf).toList();
+    if (!names.contains(name)) {
+      throw unknownName(kind, name, names);
+    }
+    return all.get(names.indexOf(name));
   }
 }

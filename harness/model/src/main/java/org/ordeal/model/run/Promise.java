@@ -36,9 +36,4 @@ public record Promise(boolean keeps, boolean waived, Set<Integer> losesTo, Strin
   public boolean mayLoseTo(int fault) {
     return !keeps && (losesTo.isEmpty() || losesTo.contains(fault));
   }
-
-  /** Returns {@code keeps} or {@code may-lose}. */
-  public String word() {
-    return keeps ? "keeps" : "may-lose";
-  }
 }

@@ -1,6 +1,7 @@
 package org.ordeal.model.store;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -37,5 +38,14 @@ public final class FileTree {
       }
     }
     return files;
+  }
+
+  /** Deletes as much of a tree as can be deleted; for files that nobody needs. */
+  public static void discard(Path root) {
+    try (Stream<Path> all = Files.walk(root)) {
+      all.toList().reversed().forEach(file -> file.toFile().delete());
+    } catch (IOException | UncheckedIOException absentOrInUse) {
+      // The rest stays.
+    }
   }
 }

@@ -18,11 +18,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 
-/**
- * The directory of one run: {@code store/<workload>/<timestamp>/}. Immutable.
- *
- * @param path the directory
- */
+/** The directory of one run: {@code store/<workload>/<timestamp>/}. Immutable. */
 public record RunDirectory(Path path) {
 
   /** Directory of a store with runs of known bugs of published releases. */
@@ -130,7 +126,6 @@ public record RunDirectory(Path path) {
     };
   }
 
-  /** Returns a file of the run. */
   public Path file(String name) {
     return path.resolve(name);
   }
@@ -164,7 +159,6 @@ public record RunDirectory(Path path) {
     return file("junit.xml");
   }
 
-  /** Returns the directory of a node. */
   public Path node(String name) {
     return path.resolve("nodes").resolve(name);
   }

@@ -45,7 +45,6 @@ public final class ClientFleet implements Fleet {
   }
 
   /**
-   * @param nodes the client nodes
    * @param nanos nanoseconds since the start of the run
    */
   public ClientFleet(List<ClusterNode> nodes, LongSupplier nanos) {

@@ -19,7 +19,6 @@ public record FaultCatalogue(List<Fault> faults) {
     faults = List.copyOf(faults);
   }
 
-  /** Returns the faults on the class path. */
   public static FaultCatalogue ofClassPath() {
     return new FaultCatalogue(FaultRegistry.all());
   }
@@ -30,13 +29,7 @@ public record FaultCatalogue(List<Fault> faults) {
    * @throws UsageException where there is none
    */
   public Fault named(String name) {
-    return faults.stream()
-        .filter(fault -> fault.name().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                UsageException.unknownName(
-                    "fault", name, faults.stream().map(Fault::name).toList()));
+    return UsageException.named("fault", name, faults, Fault::name);
   }
 
   /** Returns the traits of each fault with its default attributes, by name. */

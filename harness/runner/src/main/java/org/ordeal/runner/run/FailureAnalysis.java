@@ -27,20 +27,10 @@ import org.ordeal.runner.nemesis.NemesisJournal;
  * into the history as evidence, and every running node writes its threads' stacks to its console,
  * to help with the diagnosis.
  */
-final class FailureAnalysis {
+record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk hostDisk) {
 
   private static final Duration PROBE_BOUND = Duration.ofSeconds(2);
   private static final int TRIES = 3;
-
-  private final RunningCluster cluster;
-  private final NemesisJournal journal;
-  private final HostDisk hostDisk;
-
-  FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk hostDisk) {
-    this.cluster = cluster;
-    this.journal = journal;
-    this.hostDisk = hostDisk;
-  }
 
   /**
    * Probes all links of these nodes, and the fault disks.

@@ -28,18 +28,13 @@ import org.ordeal.workloads.control.Reply;
  * <p>A node that has ended by itself is started again once, as an operator would, so that its
  * messages can be read. The history has the start, by which the verdict knows of the exit.
  */
-final class Recovery {
+record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Progress progress) {
 
   private static final int LOG_LINES = 15;
   private static final int GROUP_LOG_LINES = 5;
 
   /** Exit codes after SIGKILL and SIGTERM, which no process sends to itself. */
   private static final Set<Integer> SIGNALLED = Set.of(137, 143);
-
-  private final RunningCluster cluster;
-  private final Fleet fleet;
-  private final NemesisJournal journal;
-  private final Progress progress;
 
   /**
    * State of the cluster after the recovery.
@@ -60,13 +55,6 @@ final class Recovery {
       reasons = List.copyOf(reasons);
       ended = List.copyOf(ended);
     }
-  }
-
-  Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Progress progress) {
-    this.cluster = cluster;
-    this.fleet = fleet;
-    this.journal = journal;
-    this.progress = progress;
   }
 
   Outcome await(Duration bound) throws InterruptedException {

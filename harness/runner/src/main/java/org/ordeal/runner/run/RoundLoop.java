@@ -3,7 +3,6 @@ package org.ordeal.runner.run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +135,7 @@ record RoundLoop(
     long missing = round.messages().lost() + round.messages().unreadable();
     return "%s%s: %s"
         .formatted(
-            round.verdict().name().toLowerCase(Locale.ROOT),
+            round.verdict().label(),
             missing == 0 ? "" : " (%d missing, not yet confirmed)".formatted(missing),
             Rounds.sentence(round));
   }

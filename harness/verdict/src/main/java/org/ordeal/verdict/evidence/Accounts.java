@@ -205,7 +205,6 @@ public final class Accounts {
         .orElse(suspects.isEmpty() ? null : suspects.getLast());
   }
 
-  /** Returns all obligations. */
   public Obligations obligations() {
     return sum(sums);
   }

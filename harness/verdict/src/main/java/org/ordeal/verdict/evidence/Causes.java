@@ -234,7 +234,8 @@ public final class Causes {
         .orElse("%s, before any fault: ".formatted(when));
   }
 
-  private static String sentence(String words) {
+  /** Returns words with a full stop at their end. */
+  public static String sentence(String words) {
     return words.endsWith(".") ? words : words + ".";
   }
 }

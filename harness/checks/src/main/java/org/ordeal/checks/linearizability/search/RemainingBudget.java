@@ -9,7 +9,6 @@ public final class RemainingBudget {
 
   /** Thrown, without a stack, when the budget is used up; the message is a clause. */
   public static final class Exceeded extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     Exceeded(String reason) {
       super(reason, null, false, false);
