@@ -48,6 +48,7 @@ final class Bench implements AutoCloseable {
 
   private static final String LOAD = "load";
   private static final String SCRATCH = "ordeal-explore-";
+  private static final int MARK_ATTEMPTS = 5;
   private static final Path MEMORY = Path.of("/dev/shm");
   private static final long LEAST_MEMORY_BYTES = 512L << 20;
 
@@ -165,11 +166,23 @@ final class Bench implements AutoCloseable {
   List<Load.Call> load(ClusterNode broker, Duration length, long seed)
       throws IOException, InterruptedException {
     onDisks(disks -> disks.addToxic(LOAD, DiskToxic.slowFsync("sync-time", SYNC_TIME)));
-    List<Load.Call> calls =
-        new Load(broker.address().orElseThrow(), label -> onDisks(disks -> disks.mark(LOAD, label)))
-            .run(length, seed);
+    List<Load.Call> calls = new Load(broker.address().orElseThrow(), this::mark).run(length, seed);
     onDisks(disks -> disks.endRecord(LOAD));
     return calls;
+  }
+
+  /** On a busy machine the disk may give up waiting for the kernel; a later mark is as true. */
+  private void mark(String label) throws IOException {
+    for (int attempt = 1; true; attempt++) {
+      try {
+        onDisks(disks -> disks.mark(LOAD, label));
+        return;
+      } catch (IOException e) {
+        if (attempt == MARK_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** Places the calls of a load in its record. */
