@@ -90,18 +90,8 @@ final class CounterexamplePicture {
     html.open("div", "class", "picture-grid");
     for (Map.Entry<String, Integer> lane : lanes.entrySet()) {
       html.element("div", "process " + lane.getKey(), "class", "label");
-      html.open(
-          "svg",
-          "class",
-          "lane",
-          "width",
-          "100%",
-          "height",
-          String.valueOf(LANE_HEIGHT),
-          "role",
-          "list",
-          "aria-label",
-          "Operations of process " + lane.getKey());
+      html.drawing(
+          "lane", String.valueOf(LANE_HEIGHT), "list", "Operations of process " + lane.getKey());
       for (Bar bar : bars) {
         if (bar.process().equals(lane.getKey())) {
           bar(html, bar, order, first, length);

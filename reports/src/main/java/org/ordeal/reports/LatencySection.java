@@ -56,17 +56,10 @@ record LatencySection(LatencySummary latencies, List<String> order) {
       html.text(phaseName(phase)).close("span");
     }
     html.close("figcaption");
-    html.open(
-        "svg",
-        "class",
+    html.drawing(
         "lane chart",
-        "width",
-        "100%",
-        "height",
         "230",
-        "role",
         "img",
-        "aria-label",
         "Latency of " + kind + " by percentile; the table below has the figures");
     for (double percentile : new double[] {90, 99, 99.9, 99.99}) {
       String x = Figures.percent(x(percentile));

@@ -156,6 +156,25 @@ public record CheckResult(
 
   /** Returns the same findings with another verdict and reason. */
   public CheckResult with(Verdict other, String why) {
+    return copy(other, why, doubt, endings);
+  }
+
+  /**
+   * Returns the same findings of a check that may not have found all of them.
+   *
+   * @param why as a sentence; null where it judged everything
+   */
+  public CheckResult inDoubt(@Nullable String why) {
+    return copy(verdict, reason, why, endings);
+  }
+
+  /** Returns the same findings with the obligations that the check has ended. */
+  public CheckResult ending(@Nullable Endings ended) {
+    return copy(verdict, reason, doubt, ended);
+  }
+
+  private CheckResult copy(
+      Verdict other, String why, @Nullable String doubted, @Nullable Endings ended) {
     return new CheckResult(
         check,
         other,
@@ -167,45 +186,7 @@ public record CheckResult(
         details,
         explanations,
         occurrences,
-        doubt,
-        endings);
-  }
-
-  /**
-   * Returns the same findings of a check that may not have found all of them.
-   *
-   * @param why as a sentence; null where it judged everything
-   */
-  public CheckResult inDoubt(@Nullable String why) {
-    return new CheckResult(
-        check,
-        verdict,
-        reason,
-        operations,
-        seconds,
-        counts,
-        anomalies,
-        details,
-        explanations,
-        occurrences,
-        why,
-        endings);
-  }
-
-  /** Returns the same findings with the obligations that the check has ended. */
-  public CheckResult ending(@Nullable Endings ended) {
-    return new CheckResult(
-        check,
-        verdict,
-        reason,
-        operations,
-        seconds,
-        counts,
-        anomalies,
-        details,
-        explanations,
-        occurrences,
-        doubt,
+        doubted,
         ended);
   }
 

@@ -2,7 +2,6 @@ package org.ordeal.verdict;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -43,10 +42,6 @@ public record Rounds(
   /** Doubts about the whole run that hold for a round that had ended before, too. */
   private static final Set<Doubt.Kind> SHARED =
       Set.of(Doubt.Kind.SATURATED, Doubt.Kind.INCOMPLETE_HISTORY);
-
-  /** Orders verdicts from pass to fail. */
-  public static final Comparator<Verdict> BY_HARM =
-      Comparator.comparingInt(List.of(Verdict.PASS, Verdict.UNKNOWN, Verdict.FAIL)::indexOf);
 
   /** Returns the results of the last round; empty if the workload's checks need the whole run. */
   public Optional<Results> last() throws IOException {
@@ -116,7 +111,8 @@ public record Rounds(
     for (RunEvidence.Round round : evidence.rounds()) {
       Results own = alone.isEmpty() ? null : alone.get(rounds.size());
       List<FaultProof> proofs = whole.proven().isEmpty() ? List.of() : round.of(whole.proven());
-      Verdict told = proofs.stream().map(FaultProof::verdict).max(BY_HARM).orElse(Verdict.UNKNOWN);
+      Verdict told =
+          proofs.stream().map(FaultProof::verdict).max(Verdict::compareTo).orElse(Verdict.UNKNOWN);
       Verdict verdict = Verdict.PASS;
       String reason = whole.reason();
       if (lateFailure
@@ -130,7 +126,7 @@ public record Rounds(
       } else if (!covered && (told == Verdict.UNKNOWN || whole.verdict() == Verdict.UNKNOWN)) {
         verdict = Verdict.UNKNOWN;
       }
-      boolean stands = own != null && BY_HARM.compare(own.verdict(), verdict) >= 0;
+      boolean stands = own != null && own.verdict().compareTo(verdict) >= 0;
       rounds.add(
           own != null && stands && (covered || own.verdict() != Verdict.PASS)
               ? own
@@ -208,7 +204,7 @@ public record Rounds(
       round.doubts().stream()
           .filter(doubt -> !doubt.sentence().equals(whole.reason()))
           .forEach(doubts::add);
-      worst = BY_HARM.compare(round.verdict(), worst.verdict()) > 0 ? round : worst;
+      worst = round.verdict().compareTo(worst.verdict()) > 0 ? round : worst;
     }
     Map<String, CheckResult> checks = new HashMap<>(whole.checks());
     if (worst.verdict() == Verdict.FAIL) {

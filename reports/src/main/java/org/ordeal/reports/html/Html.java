@@ -122,4 +122,20 @@ public final class Html {
     out.write(own);
     return this;
   }
+
+  /** Opens a drawing as wide as its container, with a role and a label for screen readers. */
+  public Html drawing(String classes, String height, String role, String label) throws IOException {
+    return open(
+        "svg",
+        "class",
+        classes,
+        "width",
+        "100%",
+        "height",
+        height,
+        "role",
+        role,
+        "aria-label",
+        label);
+  }
 }

@@ -66,18 +66,7 @@ final class TimelineRows {
       html.open("span").markup(note).close("span");
     }
     html.close("div");
-    html.open(
-        "svg",
-        "class",
-        "lane",
-        "width",
-        "100%",
-        "height",
-        height,
-        "role",
-        "img",
-        "aria-label",
-        alt);
+    html.drawing("lane", height, "img", alt);
     for (FaultRecord fault : results.faults()) {
       String x = Figures.percent(share(fault.startNanos()));
       String width = Figures.percent(width(fault.startNanos(), end(fault)));

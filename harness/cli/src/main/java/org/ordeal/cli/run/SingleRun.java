@@ -24,7 +24,6 @@ import org.ordeal.runner.plan.Series;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
-import org.ordeal.verdict.Rounds;
 
 /**
  * One run from the command line, with its progress and its last lines.
@@ -85,8 +84,7 @@ record SingleRun(
               .formatted(run.directory().path(), run.results().verdict().label(), rest.size()));
       next = Trials.plan(Series.join(plan.request(), rest));
     }
-    RunOutcome worst =
-        Collections.max(runs, Comparator.comparing(run -> run.results().verdict(), Rounds.BY_HARM));
+    RunOutcome worst = Collections.max(runs, Comparator.comparing(run -> run.results().verdict()));
     worst.directory().makeLatest(invocation.store().toAbsolutePath().normalize());
     return worst;
   }

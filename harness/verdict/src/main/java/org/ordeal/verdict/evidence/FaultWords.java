@@ -9,6 +9,7 @@ import org.ordeal.history.FaultProof.Hit;
 import org.ordeal.history.FaultProof.Role;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.verdict.promise.Promises;
 
 /** Sentences about faults, for people who read a verdict. Times are seconds since the start. */
 final class FaultWords {
@@ -94,11 +95,7 @@ final class FaultWords {
 
   /** Returns names as part of a sentence. */
   static String names(List<String> names) {
-    return switch (names.size()) {
-      case 0 -> "the cluster";
-      case 1 -> names.getFirst();
-      default -> String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
-    };
+    return names.isEmpty() ? "the cluster" : Promises.and(names);
   }
 
   static String seconds(long nanos) {

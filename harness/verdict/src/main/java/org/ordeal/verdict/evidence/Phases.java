@@ -1,6 +1,7 @@
 package org.ordeal.verdict.evidence;
 
 import java.util.List;
+import java.util.Locale;
 import org.ordeal.history.FaultRecord;
 
 /**
@@ -13,19 +14,13 @@ import org.ordeal.history.FaultRecord;
 public record Phases(long firstFaultNanos, long lastHealNanos) {
 
   public enum Phase {
-    BEFORE("before"),
-    DURING("during"),
-    AFTER("after");
-
-    private final String label;
-
-    Phase(String label) {
-      this.label = label;
-    }
+    BEFORE,
+    DURING,
+    AFTER;
 
     /** Returns the phase as part of a sentence: "... the faults". */
     public String label() {
-      return label;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 

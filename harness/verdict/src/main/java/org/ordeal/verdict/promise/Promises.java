@@ -244,7 +244,8 @@ public final class Promises {
         && other.atMillis() <= one.atMillis() + one.durationMillis() + TOGETHER_MILLIS;
   }
 
-  static String and(List<String> words) {
+  /** Lists one or more words, the last behind "and". */
+  public static String and(List<String> words) {
     return words.size() == 1
         ? words.getFirst()
         : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
