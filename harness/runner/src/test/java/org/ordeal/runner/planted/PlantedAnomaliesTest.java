@@ -45,9 +45,9 @@ class PlantedAnomaliesTest {
 
   private static final Map<String, HistoryCheck> CHECKS = HistoryChecks.byName();
 
-  /** Kinds that no check of ours reports. */
-  private static final Set<AnomalyKind> OF_PLUG_INS =
-      EnumSet.of(AnomalyKind.OTHER, AnomalyKind.NOT_SERVING);
+  /** Kinds of plug-ins, and those that the judge finds in any workload: they have own tests. */
+  private static final Set<AnomalyKind> OF_NO_WORKLOAD =
+      EnumSet.of(AnomalyKind.OTHER, AnomalyKind.NOT_SERVING, AnomalyKind.SKIPPED_BY_TAG);
 
   /** Reported, and no failure. */
   private static final Set<AnomalyKind> HARMLESS = EnumSet.of(AnomalyKind.DUPLICATE_BY_CLIENT);
@@ -149,7 +149,7 @@ class PlantedAnomaliesTest {
   @Test
   void shouldPlantEveryAnomalyThatAChecksReports() {
     Set<AnomalyKind> planted = Plants.all().map(Plant::kind).collect(Collectors.toSet());
-    assertThat(EnumSet.complementOf(EnumSet.copyOf(OF_PLUG_INS)))
+    assertThat(EnumSet.complementOf(EnumSet.copyOf(OF_NO_WORKLOAD)))
         .as("each anomaly needs a plant in Plants, or nobody knows that a check finds it")
         .containsExactlyInAnyOrderElementsOf(planted);
   }
