@@ -80,6 +80,18 @@ class WaiversTest {
     judge(50, FAIL);
   }
 
+  /** The broker serves messages that the reader never saw: it may be blind to the others too. */
+  @ParameterizedTest
+  @CsvSource({"89, PASS", "60, UNKNOWN"})
+  void shouldNotBelieveAReaderThatOverlooksMessages(int seen, Verdict verdict) throws IOException {
+    begin("single", "async", 1, "");
+    ClusterEvent.Fault cut = inject("power-loss", List.of("n0"));
+    add(new LogRead("n0", true, messages(0, seen), new MessageSet(), null));
+    heal(cut);
+
+    judge(90, verdict);
+  }
+
   @Test
   void shouldNotWaiveWhatWasSentAfterTheCut() throws IOException {
     begin("single", "async", 1, "");

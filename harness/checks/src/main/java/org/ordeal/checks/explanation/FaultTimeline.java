@@ -81,11 +81,8 @@ public final class FaultTimeline {
     Replicas group = byNode.get(node);
     if (operation.byNemesis()) {
       take(ClusterEvent.of(operation), nanos, position);
-    } else if (node != null
-        && group != null
-        && operation.type() == OperationType.OK
-        && LogOperations.writes(operation.f())) {
-      group.acknowledged(node, position);
+    } else if (node != null && group != null && operation.type() == OperationType.OK) {
+      group.answered(node, operation, position);
     }
   }
 
@@ -115,6 +112,7 @@ public final class FaultTimeline {
           .forEach(window -> window.followedAt = Math.min(window.followedAt, position));
       FaultWindow begun = new FaultWindow(fault, position, nanos, reach(fault, nanos, position));
       windows.add(begun);
+      groups.values().forEach(Replicas::faultBegins);
       open.put(fault.id(), begun);
     }
     FaultWindow window = open.get(fault.id());

@@ -3,14 +3,19 @@ package org.ordeal.checks.explanation;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Operation;
 import org.ordeal.history.messages.MessageSet;
 
 /**
@@ -29,6 +34,13 @@ final class Replicas {
 
   private final Map<String, NavigableMap<Long, LogRead>> readings = new HashMap<>();
   private final Map<String, BitSet> acknowledgements = new HashMap<>();
+
+  /** Served messages from before a fault that no reading has named, and how they are found. */
+  private final Set<MessageSet.Id> overlooked = new HashSet<>();
+
+  private final MessageSet sent = new MessageSet();
+  private final MessageSet due = new MessageSet();
+  private final MessageSet named = new MessageSet();
 
   Set<String> members() {
     return roles.keySet();
@@ -53,10 +65,38 @@ final class Replicas {
 
   void take(LogRead reading, long position) {
     readings.computeIfAbsent(reading.node(), node -> new TreeMap<>()).put(position, reading);
+    named.addAll(reading.added());
+    named.addAll(reading.removed());
   }
 
-  void acknowledged(String node, long position) {
-    acknowledgements.computeIfAbsent(node, any -> new BitSet()).set(Math.toIntExact(position));
+  /** Takes an operation that a member has answered with success. */
+  void answered(String node, Operation answer, long position) {
+    if (LogOperations.writes(answer.f())) {
+      acknowledgements.computeIfAbsent(node, any -> new BitSet()).set(Math.toIntExact(position));
+    }
+    if (LogOperations.appends(answer.f())) {
+      sent.add(id(answer.value()));
+    } else if (answer.f().equals(LogOperations.DRAIN) && answer.value() instanceof List<?> all) {
+      all.stream()
+          .takeWhile(any -> !readings.isEmpty() && !blind())
+          .map(Replicas::id)
+          .filter(id -> due.contains(id) && !named.contains(id))
+          .forEach(overlooked::add);
+    }
+  }
+
+  private static MessageSet.Id id(@Nullable Object message) {
+    Object value = message instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : message;
+    return MessageSet.Id.of(String.valueOf(value));
+  }
+
+  void faultBegins() {
+    due.addAll(sent);
+  }
+
+  /** Returns whether the reader has missed more than the last record of each log. */
+  private boolean blind() {
+    return overlooked.size() > members().size();
   }
 
   /** Forgets who leads. */
@@ -110,7 +150,7 @@ final class Replicas {
         .findFirst();
   }
 
-  /** Returns whether a node's log had a message at a reading; empty if that reading failed. */
+  /** Returns whether a node's log had a message at a reading; empty if that is not known. */
   Optional<Boolean> held(String node, long reading, MessageSet.Id message) {
     for (Map.Entry<Long, LogRead> earlier :
         of(node).headMap(reading, true).descendingMap().entrySet()) {
@@ -122,7 +162,7 @@ final class Replicas {
         return Optional.of(!read.removed().contains(message));
       }
     }
-    return Optional.of(false);
+    return blind() ? Optional.empty() : Optional.of(false);
   }
 
   /** Returns whether it is a message that a member acknowledged, or had in its log at any time. */
@@ -134,9 +174,7 @@ final class Replicas {
     MessageSet.Id id = MessageSet.Id.of(message);
     return acknowledgements.values().stream()
             .anyMatch(ofNode -> gone.storedAt() >= 0 && ofNode.get((int) gone.storedAt()))
-        || readings.values().stream()
-            .flatMap(ofNode -> ofNode.values().stream())
-            .anyMatch(read -> read.added().contains(id));
+        || named.contains(id);
   }
 
   private NavigableMap<Long, LogRead> of(String node) {

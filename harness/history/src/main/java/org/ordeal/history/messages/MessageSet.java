@@ -34,12 +34,12 @@ public final class MessageSet {
   /** Returns the set of the messages with these values. */
   public static MessageSet of(Iterable<String> values) {
     MessageSet set = new MessageSet();
-    values.forEach(
-        value -> {
-          Id id = Id.of(value);
-          set.bits(id.sender).set(id.number);
-        });
+    values.forEach(value -> set.add(Id.of(value)));
     return set;
+  }
+
+  public void add(Id id) {
+    bits(id.sender).set(id.number);
   }
 
   private BitSet bits(String sender) {

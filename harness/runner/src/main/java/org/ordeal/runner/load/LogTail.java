@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent.LogRead;
@@ -20,6 +21,9 @@ import org.ordeal.workloads.control.Request;
  * where the last one ended. Thread-safe.
  */
 public final class LogTail {
+
+  /** Longest absence of the reader, plus a share of the run: longer logs take longer to check. */
+  private static final long STALL_NANOS = 5_000_000_000L;
 
   /** The messages that one reading found, up to the last of them. */
   private record Stretch(MessageSet messages, Mark last) {}
@@ -37,9 +41,33 @@ public final class LogTail {
   /** False until a message of the load was found: the store may keep those in another way. */
   private boolean readable;
 
-  public LogTail(String node, Path store) {
+  private final LongSupplier nanos;
+  private volatile long attendedNanos;
+  private volatile boolean stalled;
+
+  /** Begins before the log; {@code nanos} counts from the start of the run. */
+  public LogTail(String node, Path store, LongSupplier nanos) {
     this.node = node;
     this.store = store;
+    this.nanos = nanos;
+    this.attendedNanos = nanos.getAsLong();
+  }
+
+  /**
+   * Notes that the reader is at work. While it is not, a broker may throw messages away unseen, so
+   * the next report tells nothing.
+   *
+   * @param matters whether a fault has begun
+   */
+  public void attend(boolean matters) {
+    if (matters && isAbsent()) {
+      stalled = true;
+    }
+    attendedNanos = nanos.getAsLong();
+  }
+
+  private boolean isAbsent() {
+    return nanos.getAsLong() - attendedNanos > STALL_NANOS + attendedNanos / 20;
   }
 
   /**
@@ -98,6 +126,10 @@ public final class LogTail {
 
   private LogRead report(boolean afterLoss, MessageSet removed) {
     String error = readable ? null : "No message of the load was found in its files.";
+    if (stalled || isAbsent()) {
+      error = "The reader of its files had stalled.";
+      stalled = false;
+    }
     LogRead read = new LogRead(node, afterLoss, added, removed, error);
     added = new MessageSet();
     return read;

@@ -59,7 +59,7 @@ public final class LogWatch implements AutoCloseable {
   public void start() {
     for (ClusterNode node : cluster.nodes()) {
       if (node.member().kind() == NodeKind.BROKER) {
-        logs.put(node.name(), new LogTail(node.name(), node.store()));
+        logs.put(node.name(), new LogTail(node.name(), node.store(), clock::nanos));
       }
     }
     cluster.holds().beforeStart(this::beforeStart);
@@ -73,8 +73,7 @@ public final class LogWatch implements AutoCloseable {
       for (boolean last = false; !last; ) {
         last = clock.await(() -> closed, clock.nanos() + INTERVAL.toNanos());
         long turns = journal.turns();
-        boolean due =
-            (last || turns > reported) && actions.stream().anyMatch(one -> one.stage != null);
+        boolean due = (last || turns > reported) && faulted();
         reported = turns;
         logs.forEach((node, log) -> follow(node, log, due));
       }
@@ -84,7 +83,12 @@ public final class LogWatch implements AutoCloseable {
     }
   }
 
+  private boolean faulted() {
+    return actions.stream().anyMatch(one -> one.stage != null);
+  }
+
   private void follow(String node, LogTail log, boolean report) {
+    log.attend(faulted());
     try {
       if (!cluster.holds().isDown(node)) {
         requireReadable(node, "");

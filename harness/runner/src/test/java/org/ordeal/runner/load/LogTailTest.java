@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.messages.MessageSet;
 import org.ordeal.workloads.client.MessageBody;
@@ -24,12 +26,13 @@ class LogTailTest {
 
   @TempDir private Path store;
   private LogTail tail;
+  private long nanos;
 
   @BeforeEach
   void begin() throws IOException {
     Files.createDirectories(store.resolve("commitlog"));
     put(FILE, 0, Request.Probe.VALUE);
-    tail = new LogTail("n0", store);
+    tail = new LogTail("n0", store, () -> nanos);
   }
 
   @Test
@@ -118,6 +121,29 @@ class LogTailTest {
   void shouldTellNothingOfAStoreThatKeepsTheLoadElsewhere() throws IOException {
     assertThat(follow().error()).contains("No message of the load");
     assertThat(tail.afterLoss(Map.of()).error()).isNotNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true, false", "6, false, false", "6, true, true"})
+  void shouldTellNothingAfterAStallUnderAFault(long seconds, boolean faulted, boolean blind)
+      throws IOException {
+    append(0, 20);
+    nanos += seconds * 1_000_000_000;
+    tail.attend(faulted);
+
+    assertThat(follow().error() != null).isEqualTo(blind);
+    assertThat(follow().error()).isNull();
+  }
+
+  @Test
+  void shouldTellNothingOfALossOnceTheReaderHasDied() throws IOException {
+    append(0, 5);
+    follow();
+    append(5, 20);
+    truncate(6_000); // by the broker itself, before the fault
+    nanos += 6_000_000_000L;
+
+    assertThat(tail.afterLoss(Map.of()).error()).contains("stalled");
   }
 
   private LogRead follow() throws IOException {
