@@ -19,8 +19,8 @@ record StoredRun(Path path, RunInfo info) {
 
   /**
    * Returns every run at or below the given directories, however deep, in order of their paths; of
-   * a matrix's directory, those that its entries stand for. Runs of mutants and known bugs, whose
-   * directories lie in the store, are left out.
+   * a matrix's directory, its {@link MatrixDirectory#evidence}. Runs of mutants and known bugs,
+   * whose directories lie in the store, are left out.
    *
    * @throws UsageException if a directory does not exist or holds no run
    */
@@ -58,7 +58,7 @@ record StoredRun(Path path, RunInfo info) {
       if (matrix.runs().isEmpty()) {
         throw new UsageException("The matrix %s has no run yet.".formatted(directory));
       }
-      for (Path run : matrix.runs()) {
+      for (Path run : matrix.evidence()) {
         found.add(run.toRealPath());
       }
       return;

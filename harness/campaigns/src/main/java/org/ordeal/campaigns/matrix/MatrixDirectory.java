@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
 
 /**
  * A matrix on disk: {@code plan.json}, and a file for each run in {@code entries/}. The plans and
@@ -189,7 +191,33 @@ public record MatrixDirectory(Path path) {
 
   /** Returns the run directories of the entries, without superseded and interrupted runs. */
   public List<Path> runs() {
-    return entries(requirePlan()).stream()
+    return runs(entries(requirePlan()).stream());
+  }
+
+  /**
+   * Returns the runs that a gate weighs: those of the entries, and the failed ones that were set
+   * aside. A series that ended inconclusive is left out once its open rounds were repeated.
+   */
+  public List<Path> evidence() {
+    MatrixPlan plan = requirePlan();
+    List<MatrixEntry> entries = entries(plan);
+    List<Path> open = runs(entries.stream().filter(entry -> entry.verdict() != Verdict.PASS));
+    boolean whole = entries.size() == plan.share().size();
+    return Stream.concat(
+            runs().stream().filter(run -> !whole || open.contains(run) || !isInconclusive(run)),
+            runs(allEntries().stream().filter(entry -> entry.verdict() == Verdict.FAIL)).stream()
+                .filter(Files::exists))
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isInconclusive(Path run) {
+    return Files.exists(run.resolve("results.json"))
+        && new RunDirectory(run).readResults().verdict() == Verdict.UNKNOWN;
+  }
+
+  private List<Path> runs(Stream<MatrixEntry> entries) {
+    return entries
         .map(MatrixEntry::run)
         .flatMap(Stream::ofNullable)
         .map(run -> path.resolve(run).normalize())

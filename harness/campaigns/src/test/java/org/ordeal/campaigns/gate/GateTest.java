@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -252,16 +253,64 @@ class GateTest {
     assertThat(decide(POLICY).open()).as("as runs that nobody has chosen from").isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"aa11, FAIL, false", "aa11, UNKNOWN, true", "00ff, FAIL, true"})
+  void shouldCloseForAFailureOfThisBuildThatAMatrixHasSetAside(
+      String digest, Verdict verdict, boolean open) throws Exception {
+    FakeRun earlier = run().system("reference", digest, "2026-11-01T00:00:00Z").seed(4);
+    Path aside = earlier.verdict(verdict, 0).writeTo(store);
+    matrix("other", 1, (of, seed) -> entry("other", of, seed, aside, verdict));
+    matrix("same", 3, (of, seed) -> entry(of, seed, store.resolve("run000" + seed)));
+
+    assertThat(decide(POLICY).open()).isEqualTo(open);
+  }
+
+  /** The seeds 3 and 4 are rounds of one cluster, and the second is run again. */
+  @ParameterizedTest
+  @EnumSource(names = {"UNKNOWN", "FAIL"})
+  void shouldForgetAnInconclusiveSeriesOnceItsOpenRoundsWereRepeated(Verdict whole)
+      throws Exception {
+    Path series = run().seed(4).verdict(whole, 0).writeTo(store);
+    Path again = run().seed(5).writeTo(store);
+    matrix(
+        "same",
+        5,
+        (of, seed) ->
+            entry(
+                "same",
+                of,
+                seed,
+                seed < 3 ? store.resolve("run000" + seed) : series,
+                seed < 4 ? Verdict.PASS : Verdict.UNKNOWN));
+    assertThat(decide(POLICY).open()).isFalse();
+
+    matrix("same", 5, (of, seed) -> entry(of, seed, again));
+    assertThat(decide(POLICY).open()).isEqualTo(whole == Verdict.UNKNOWN);
+  }
+
+  private void matrix(String configuration, int seeds, Matrix.Trial trial)
+      throws InterruptedException {
+    MatrixCell cell = new MatrixCell(Topology.DLEDGER, Flush.SYNC, "kill");
+    var runs = IntStream.range(0, seeds).mapToObj(seed -> new MatrixRun(cell, seed)).toList();
+    new Matrix(new MatrixDirectory(store), trial, line -> {})
+        .run(new MatrixPlan("reference", configuration, runs, 1, 1), 1);
+  }
+
   private MatrixEntry entry(MatrixCell cell, long seed, Path run) {
+    return entry("same", cell, seed, run, Verdict.PASS);
+  }
+
+  private MatrixEntry entry(
+      String configuration, MatrixCell cell, long seed, Path run, Verdict verdict) {
     String path = store.relativize(run).toString();
     return new MatrixEntry(
         "reference",
-        "same",
+        configuration,
         "default",
         cell,
         seed,
         true,
-        Verdict.PASS,
+        verdict,
         "",
         600,
         0,
