@@ -64,7 +64,8 @@ public final class DiskErrorFault extends ToxicFault {
     boolean reads = "read".equals(operation);
     String failing = reads ? "Reads" : "write".equals(operation) ? "Writes" : "Syncs";
     return after(attributes)
-        .addTo(super.traits(given).withIf(!reads, Trait.FAILS_SYNCS))
+        .addTo(
+            super.traits(given).withIf(reads, Trait.FAILS_READS).withIf(!reads, Trait.FAILS_SYNCS))
         .worded(failing + " of the disk of {nodes} failed {during}.");
   }
 

@@ -55,6 +55,8 @@ public record FaultTraits(
     STALLS_SYNCS(LossCause.UNREPLICATED),
     /** Refuses writes that need new space. */
     FILLS_DISK,
+    /** Fails reads of disks. A broker may stop then. */
+    FAILS_READS,
     /** Fails writes or syncs, and drops what they should have stored. */
     FAILS_SYNCS(LossCause.UNSYNCED, LossCause.UNREPLICATED),
     /**

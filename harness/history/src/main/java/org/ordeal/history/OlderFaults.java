@@ -31,6 +31,7 @@ public final class OlderFaults {
           of("The power of {nodes} was cut {at}.", Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED);
       case "disk-error" ->
           replaced(Trait.DEPOSES_LEADER, attributes)
+              .withIf("read".equals(attributes.get("operation")), Trait.FAILS_READS)
               .withIf(!"read".equals(attributes.get("operation")), Trait.FAILS_SYNCS);
       case "disk-link" ->
           Set.of("timeout", "reset_peer").contains(String.valueOf(attributes.get("toxic")))

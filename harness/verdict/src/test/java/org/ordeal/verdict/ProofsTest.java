@@ -13,6 +13,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.history.BrokerRole;
@@ -156,8 +158,16 @@ class ProofsTest {
   }
 
   @Test
-  void shouldLetABrokerStopWhoseSyncsFail() throws IOException {
-    fault(FaultTraits.of(Trait.FAILS_SYNCS), 5_000, 6_000);
+  void shouldNotLetAChangeOfLeaderExcuseAnExit() throws IOException {
+    fault(FaultTraits.of(Trait.DEPOSES_LEADER), 5_000, 6_000);
+    history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
+    assertThat(sends(_ -> true).drained().judge().broken()).containsExactly("not-serving");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FAILS_SYNCS", "FAILS_READS"})
+  void shouldLetABrokerStopWhoseDiskFails(Trait failing) throws IOException {
+    fault(FaultTraits.of(failing), 5_000, 6_000);
     history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
     assertThat(sends(_ -> true).drained().judge().verdict()).isEqualTo(Verdict.PASS);
   }

@@ -79,6 +79,11 @@ final class QueueConsumption {
         : 0;
   }
 
+  /** Returns how many messages the drain found behind the last one that was received. */
+  long ahead() {
+    return polled ? Math.max(0, servedEnd - receivedEnd) : 0;
+  }
+
   /** Returns whether consumers asked for messages until the load ended. */
   private boolean polledUntilEnd() {
     return polled && lastAcknowledgedNanos - lastPolledNanos <= SILENCE_NANOS;

@@ -134,7 +134,7 @@ public final class Service {
   private final Set<String> stayedDown = new HashSet<>();
   private long recoveredNanos = Long.MIN_VALUE;
   private boolean restarting;
-  private boolean received;
+  private long receivedNanos = -1;
   private @Nullable String truncated;
 
   private Service(List<FaultRecord> faults) {
@@ -167,8 +167,9 @@ public final class Service {
     operations.computeIfAbsent(f, _ -> new Attempts()).count(operation);
     queues.computeIfAbsent(key, _ -> new QueueConsumption()).take(operation);
     boolean ok = operation.type() == OperationType.OK;
-    received |= ok && f.equals(LogOperations.POLL) && !List.of().equals(operation.value());
-    if (f.equals(LogOperations.DRAIN_END) && operation.node() != null) {
+    if (ok && f.equals(LogOperations.POLL) && !List.of().equals(operation.value())) {
+      receivedNanos = operation.time();
+    } else if (f.equals(LogOperations.DRAIN_END) && operation.node() != null) {
       drains.computeIfAbsent(operation.node(), _ -> new TreeMap<>()).put(key, operation);
     } else if (f.equals(LogOperations.COMMIT) && calm != null) {
       calm.commits.count(operation);
@@ -257,7 +258,7 @@ public final class Service {
                             Trait.FAILS_SYNCS,
                             Trait.STALLS_SYNCS,
                             Trait.FILLS_DISK,
-                            Trait.DEPOSES_LEADER));
+                            Trait.FAILS_READS));
   }
 
   private static Anomaly anomaly(AnomalyKind kind, String summary, Operation witness) {
@@ -394,10 +395,14 @@ public final class Service {
     }
     if (consumes) {
       consumption(reasons);
-    } else if (attempts(LogOperations.POLL).succeeded >= ATTEMPTS && !received) {
+    } else if (attempts(LogOperations.POLL).succeeded >= ATTEMPTS && receivedNanos < 0) {
       reasons.add(
           "Consumers received nothing in %d polls, though messages were acknowledged."
               .formatted(attempts(LogOperations.POLL).succeeded));
+    } else if (after.getOrDefault(LogOperations.POLL, 0L) >= ATTEMPTS
+        && receivedNanos < lastHealNanos
+        && queues.values().stream().mapToLong(QueueConsumption::ahead).sum() >= ATTEMPTS) {
+      reasons.add("After the faults, every poll was empty, though the queues had more messages.");
     }
     neverSucceeded(
         operations,

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
@@ -70,6 +71,19 @@ class ServiceTest {
         .asString()
         .contains("received nothing in 20 polls");
     assertThat(doubts(nothing.read(30, "poll", 0, 1), false)).isEmpty();
+  }
+
+  /** Consumers that are ahead of a shortened queue, or at its end, rightly get nothing. */
+  @ParameterizedTest
+  @CsvSource({"25, 0, 1", "25, 1, 0", "5, 0, 0"})
+  void shouldDoubtARunWhoseConsumersAreServedNothingAfterTheFaults(int end, int got, int doubts)
+      throws Exception {
+    Histories history = sent(5).read(6, "poll", 0, 5).sent(13, end - 1);
+    for (int i = 0; i < Service.ATTEMPTS; i++) {
+      history.read(14 + i, "poll", 5, 5);
+    }
+    history.read(35, "poll", 5, 5 + got).read(40, "drain", 0, end);
+    assertThat(doubts(history, false, KILL)).hasSize(doubts);
   }
 
   @Test
