@@ -15,6 +15,7 @@ import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Obligations.State;
@@ -41,7 +42,7 @@ import org.ordeal.history.format.HistorySource;
  * these come twice, and RocketMQ promises at least once. So two deliveries count only if no such
  * pop was under way between the message's send and the first of the two, or its acknowledgement. A
  * pop of another queue can take only a message that has come again before. Nor do they if the clock
- * of a node was wrong between them.
+ * of a node was wrong between them. Before the first fault nothing dies, and no pop excuses any.
  */
 public final class PopCheck extends DescribedCheck {
 
@@ -131,6 +132,7 @@ public final class PopCheck extends DescribedCheck {
     private final Set<String> served = new HashSet<>();
     private final WrongClocks clocks = new WrongClocks();
     private long position = -1;
+    private long firstFaultNanos = Long.MAX_VALUE;
     private long deliveries;
     private long acknowledgements;
 
@@ -150,6 +152,9 @@ public final class PopCheck extends DescribedCheck {
       position++;
       if (operation.byNemesis()) {
         clocks.take(operation);
+        if (ClusterEvent.of(operation) instanceof ClusterEvent.FaultChanged) {
+          firstFaultNanos = Math.min(firstFaultNanos, operation.time());
+        }
         return;
       }
       At now = new At(operation, position);
@@ -324,6 +329,7 @@ public final class PopCheck extends DescribedCheck {
      */
     private boolean mayComeTwice(Message message, Done delivered, boolean retried) {
       return unsure.stream()
+          .filter(pop -> pop.toNanos > firstFaultNanos)
           .filter(pop -> retried || pop.queue == null || pop.queue.equals(message.queue))
           .anyMatch(
               pop ->

@@ -43,6 +43,10 @@ class PopCheckTest {
     done(1, DeliveryOperations.ACKNOWLEDGE, "0.0", "0.0");
   }
 
+  private void kill() {
+    event(Operation.NEMESIS, OperationType.INVOKE, "kill", Map.of("stage", "inject"));
+  }
+
   private CheckResult settled() throws IOException {
     return settled(MESSAGE);
   }
@@ -132,6 +136,7 @@ class PopCheckTest {
 
   @Test
   void shouldNotPassABrokerThatAlwaysLeavesAPopUnanswered() throws IOException {
+    kill();
     event(4, OperationType.INVOKE, DeliveryOperations.POP, 3_000L);
     done(0, LogOperations.SEND, "0.0", MESSAGE);
     popAndAcknowledge();
@@ -149,6 +154,7 @@ class PopCheckTest {
     if (retried) {
       done(1, DeliveryOperations.POP, 0L, List.of(MESSAGE));
     }
+    kill();
     queue = "t0-g0-1";
     event(4, OperationType.INVOKE, DeliveryOperations.POP, 3_000L);
     event(4, OperationType.INFO, DeliveryOperations.POP, 3_000L);
@@ -157,6 +163,25 @@ class PopCheckTest {
     popAndAcknowledge();
 
     assertThat(settled().verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, FAIL", "true, PASS"})
+  void shouldLetAFailedPopExcuseNothingWithoutAFault(boolean fault, Verdict verdict)
+      throws IOException {
+    done(0, LogOperations.SEND, "0.1", List.of(1L, "0.1"));
+    done(1, DeliveryOperations.POP, 3_000L, List.of(List.of(1L, "0.1")));
+    done(1, DeliveryOperations.ACKNOWLEDGE, "0.1", "0.1");
+    done(0, LogOperations.SEND, "0.0", MESSAGE);
+    event(4, OperationType.INVOKE, DeliveryOperations.POP, 3_000L);
+    event(4, OperationType.INFO, DeliveryOperations.POP, 3_000L);
+    if (fault) {
+      kill();
+    }
+    popAndAcknowledge();
+    popAndAcknowledge();
+
+    assertThat(settled(MESSAGE, List.of(1L, "0.1")).verdict()).isEqualTo(verdict);
   }
 
   @Test
