@@ -355,8 +355,10 @@ final class DeliveryHistory {
     stored.values().stream()
         .filter(places -> places.size() > 1)
         .forEach(places -> counts.merge(MessageCounts.SECOND_COPIES, 1L, Long::sum));
+    Long twice = counts.get(MessageCounts.SECOND_COPIES);
+    String copies = twice == null ? "" : " Messages that are stored more than once: " + twice + ".";
     return anomalies.result(
-        check, undecided, passed, operations, startNanos, counts, replicas.faults());
+        check, undecided, passed + copies, operations, startNanos, counts, replicas.faults());
   }
 
   /** Returns why not every replica was read to its end, as a sentence. */

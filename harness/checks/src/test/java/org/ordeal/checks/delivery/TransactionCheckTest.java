@@ -40,6 +40,14 @@ class TransactionCheckTest {
     CheckResult result = settled(three()).drained("a", "c").check(check);
 
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
+    assertThat(result.reason()).doesNotContain("more than once");
+  }
+
+  @Test
+  void shouldTellOfSecondCopies() {
+    CheckResult result = settled(three()).drained("a", "c", "a").check(check);
+
+    assertThat(result.reason()).endsWith("Messages that are stored more than once: 1.");
   }
 
   @Test
