@@ -32,6 +32,7 @@ import org.ordeal.history.format.HistorySource;
  *       sent to the same queue before it, and that had been acknowledged by then, was consumed by
  *       anybody. The process is the sharding key: it sends one message after the other. Redelivery
  *       of what was consumed before is at-least-once, no violation.
+ *   <li>{@code unexpected}: a message was consumed before it was sent.
  *   <li>{@code never-delivered}: an acknowledged message was consumed by nobody, though a later one
  *       of the queue was, or though the group had settled at the end of every queue.
  * </ul>
@@ -62,6 +63,7 @@ public final class OrderedDeliveryCheck extends DescribedCheck {
     final Map<String, Long> offsets = new HashMap<>();
     final Map<String, String> predecessors = new HashMap<>();
     final Map<Integer, String> lastAcknowledged = new HashMap<>();
+    final Set<String> sent = new HashSet<>();
     final Set<String> consumed = new HashSet<>();
     final Map<Integer, Operation> inHand = new HashMap<>();
     final List<Overlap> overlaps = new ArrayList<>();
@@ -107,6 +109,10 @@ public final class OrderedDeliveryCheck extends DescribedCheck {
         return;
       }
       if (LogOperations.appends(operation.f()) && operation.value() instanceof String value) {
+        if (queue.sent.add(value) && queue.consumed.contains(value)) {
+          String summary = "Message %s was consumed before it was sent.".formatted(value);
+          sightings.add(AnomalyKind.UNEXPECTED, operation.key(), summary, Map.of(), operation);
+        }
         String before = queue.lastAcknowledged.get(operation.process());
         if (before != null) {
           queue.predecessors.put(value, before);

@@ -49,6 +49,10 @@ record Line(
     return ofNemesis() && field("stage") != null;
   }
 
+  boolean ofLogReading() {
+    return f.equals("read-log");
+  }
+
   Object field(String name) {
     return value instanceof Map<?, ?> fields ? fields.get(name) : null;
   }

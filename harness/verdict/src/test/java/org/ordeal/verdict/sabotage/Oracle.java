@@ -105,6 +105,9 @@ final class Oracle {
     keeps(original, line -> line.ok("send"), Line::key, "no message to");
     keeps(original, Line::ofFault, line -> line.field("number"), "no trace of fault");
     keeps(original, line -> line.f().equals("role"), Line::f, "no");
+    if (!served.containsAll(placed().stream().map(Call::argument).toList())) {
+      keeps(original, Line::ofLogReading, Line::f, "a loss, and no");
+    }
     keeps(
         original, line -> line.type().equals("ok") && ESSENTIAL.contains(line.f()), Line::f, "no");
     long healed = original.stream().filter(Line::ofFault).mapToLong(Line::time).max().orElse(0);

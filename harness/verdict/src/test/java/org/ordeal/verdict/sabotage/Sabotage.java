@@ -57,6 +57,13 @@ enum Sabotage {
   NO_ROLES(v -> v.remove(line -> line.f().equals("role"))),
   NO_ROLES_AND_DROP_AT_THE_FAULT(Sabotage::widenLoss, v -> v.remove(l -> l.f().equals("role"))),
 
+  // The facts that waive a loss.
+  WIDEN_A_WAIVED_LOSS(Sabotage::widenWaivedLoss),
+  NO_LOG_READINGS(v -> v.remove(Line::ofLogReading)),
+  NO_LOG_READINGS_AND_WIDEN(Sabotage::widenWaivedLoss, v -> v.remove(Line::ofLogReading)),
+  NO_READING_AFTER_THE_LOSS(Sabotage::widenWaivedLoss, v -> v.remove(Sabotage::afterLoss)),
+  TRUNCATE_LOG_READINGS_AND_WIDEN(Sabotage::widenWaivedLoss, Sabotage::truncateReadings),
+
   // Reads of a log.
   READ_NOTHING(Sabotage::readNothing),
   REPORT_AN_EARLIER_END(v -> v.answer(v.any(v.ok("max-offset")), 0)),
@@ -158,7 +165,10 @@ enum Sabotage {
 
   /** Loses the last messages that survived the fault, as the fault itself would have. */
   private static void widenLoss(Victim v) {
-    long fault = v.faultStart();
+    widenLoss(v, v.faultStart());
+  }
+
+  private static void widenLoss(Victim v, long fault) {
     Set<String> gone =
         v.messages()
             .filter(m -> m.send().end() < fault)
@@ -172,6 +182,31 @@ enum Sabotage {
     IntStream.range(0, before.size())
         .filter(i -> before.get(i).time() < fault)
         .forEach(i -> v.lines.set(i, before.get(i)));
+  }
+
+  private static boolean afterLoss(Line line) {
+    return Boolean.TRUE.equals(line.field("after_loss"));
+  }
+
+  private static void widenWaivedLoss(Victim v) {
+    widenLoss(v, v.any(v.lines.stream().filter(Sabotage::afterLoss)).time());
+  }
+
+  /** Lets the reader of the logs see the messages of a few senders only. */
+  private static void truncateReadings(Victim v) {
+    int senders = v.any(Stream.of(0, 10, 100));
+    v.change(
+        Line::ofLogReading,
+        line -> {
+          Map<Object, Object> fields = new HashMap<>((Map<?, ?>) line.value());
+          fields.put(
+              "added",
+              ((Map<?, ?>) line.field("added"))
+                  .entrySet().stream()
+                      .limit(senders)
+                      .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+          return line.with(fields);
+        });
   }
 
   private static void changeBody(Victim v) {
