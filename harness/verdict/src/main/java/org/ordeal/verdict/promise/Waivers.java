@@ -46,10 +46,9 @@ record Waivers(
       return new Ruling(Ruling.State.BROKEN, "");
     }
     Copies copies = candidate.copies();
+    String successor = candidate.cause() == LossCause.UNREPLICATED ? copies.leader() : null;
     String when =
-        candidate.cause() == LossCause.UNREPLICATED && copies.leader() != null
-            ? "When %s took over".formatted(copies.leader())
-            : "After " + candidate.fault();
+        successor == null ? "After " + candidate.fault() : "When %s took over".formatted(successor);
     if (copies.leaderHolds() || replicas - copies.holding().size() < reliedOn) {
       String fact =
           "%s, the log of %s had what is missing.".formatted(when, names(copies.holding()));
@@ -68,7 +67,7 @@ record Waivers(
         (copies.assumed()
                 ? "%s, %s may have lacked what is missing: an assumption from its time, since no files were read for it."
                 : "%s, the log of %s lacked what is missing, as read in the files.")
-            .formatted(when, names(copies.lacking())));
+            .formatted(when, successor == null ? names(copies.lacking()) : successor));
   }
 
   private static String names(List<String> nodes) {
