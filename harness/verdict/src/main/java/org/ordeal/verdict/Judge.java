@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -177,7 +178,10 @@ public final class Judge {
     List<Doubt> ofFaults = List.of();
     if (doubts.isEmpty()
         && found.values().stream().noneMatch(one -> one.verdict() == Verdict.UNKNOWN)) {
-      accounts.doubt(floor).ifPresent(doubts::add);
+      accounts
+          .doubt(floor)
+          .or(() -> info.audit() == null ? service.unreadQueue(needNoDrain) : Optional.empty())
+          .ifPresent(doubts::add);
       ofFaults = doubts.isEmpty() ? proofs.doubts() : ofFaults;
       doubts.addAll(ofFaults);
     }

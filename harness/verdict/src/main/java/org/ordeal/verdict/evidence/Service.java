@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.Anomaly;
@@ -45,6 +48,9 @@ public final class Service {
 
   /** Time for which a cluster without a fault must refuse every send to fail. */
   private static final long REFUSING_NANOS = 10_000_000_000L;
+
+  /** The key of a queue: its topic and group, then its number. */
+  private static final Pattern QUEUE = Pattern.compile("(.+-)(\\d{1,4})");
 
   /** Requests that a sound broker always answers with success. */
   private static final Set<String> OWED =
@@ -364,6 +370,41 @@ public final class Service {
   }
 
   /**
+   * Returns a doubt if a broker was read in part only. In a run, all topics have the same queues,
+   * numbered from 0, and all brokers of a group have the same topics.
+   *
+   * @param excepted brokers that need no drain
+   */
+  public Optional<Doubt> unreadQueue(Collection<String> excepted) {
+    Map<String, Set<String>> topicsByGroup = new HashMap<>();
+    int queues = 0;
+    for (var drain : drains.entrySet()) {
+      for (String key : drain.getValue().keySet()) {
+        Matcher queue = QUEUE.matcher(key);
+        if (queue.matches()) {
+          String group = roles.groups.getOrDefault(drain.getKey(), drain.getKey());
+          topicsByGroup.computeIfAbsent(group, _ -> new TreeSet<>()).add(queue.group(1));
+          queues = Math.max(queues, Integer.parseInt(queue.group(2)) + 1);
+        }
+      }
+    }
+    for (var drain : drains.entrySet()) {
+      String node = drain.getKey();
+      for (String topic :
+          topicsByGroup.getOrDefault(roles.groups.getOrDefault(node, node), Set.of())) {
+        for (int id = 0; id < queues && !excepted.contains(node); id++) {
+          Operation end = drain.getValue().get(topic + id);
+          if (end == null || end.type() == OperationType.INVOKE) {
+            String why = "The history has no drain of %s on %s.".formatted(topic + id, node);
+            return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
    * Returns the reasons why the cluster served too little for the run to prove anything.
    *
    * @param floor least number of acknowledgements after the last fault
@@ -383,7 +424,12 @@ public final class Service {
                 .formatted(sends.succeeded, sends.begun));
       }
     }
-    if (attempts(LogOperations.READ).begun + attempts(LogOperations.MAX_OFFSET).begun > 0
+    if (attempts(DeliveryOperations.CONSUME).begun > 0
+        && attempts(DeliveryOperations.LOCK).begun == 0) {
+      reasons.add("Nobody asked for the lock of a queue, so locks were not tested.");
+    }
+    if (Stream.of(LogOperations.READ, LogOperations.MAX_OFFSET, "cas")
+            .anyMatch(operations::containsKey)
         && after.getOrDefault(LogOperations.READ, 0L) < floor / 4) {
       reasons.add("Hardly any read succeeded after the faults.");
     }

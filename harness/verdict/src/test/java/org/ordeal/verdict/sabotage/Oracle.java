@@ -2,6 +2,7 @@ package org.ordeal.verdict.sabotage;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -214,11 +215,14 @@ final class Oracle {
             send != null && poll.end() < send.start() + delay(send) - SECOND / 10, "early", entry);
       }
       Map<Long, String> queue = drained.getOrDefault(place(poll.completion()), Map.of());
-      Call next = delayed(queue.get(poll.invocation().number()));
+      String value = queue.get(poll.invocation().number());
+      Call next = delayed(value);
       object(
           next != null
               && next.ok("send")
               && poll.completion().entries().isEmpty()
+              // A second copy may come at any time.
+              && Collections.frequency(queue.values(), value) == 1
               && poll.start() > Math.max(calm, next.end() + delay(next)) + 16 * SECOND,
           "late",
           poll.key());
