@@ -128,6 +128,9 @@ public sealed interface ClusterEvent {
   record RecoveryEnded(boolean recovered, List<String> unrecovered, @Nullable String error)
       implements ClusterEvent {}
 
+  /** The cold start is over: the cluster keeps up with the load, and the faults may begin. */
+  record LoadCarried() implements ClusterEvent {}
+
   /** The run started a node that was down; with an error, it tried to. */
   record NodeStarted(String node, @Nullable String error) implements ClusterEvent {}
 

@@ -71,6 +71,8 @@ public record EventFormat(Operation operation, String source, long line) {
       type = recovery.recovered() ? INFO : FAIL;
       error = recovery.error();
       value.put("unrecovered", List.copyOf(recovery.unrecovered()));
+    } else if (event instanceof ClusterEvent.LoadCarried) {
+      f = "load-carried";
     } else if (event instanceof NodeStarted start) {
       f = "start";
       node = start.node();
@@ -162,6 +164,7 @@ public record EventFormat(Operation operation, String source, long line) {
       case "logs-unread" ->
           new LogsUnread(Duration.ofMillis(required("window_ms", Number.class).longValue()));
       case "recovery" -> new RecoveryEnded(operation.type() == INFO, names("unrecovered"), error);
+      case "load-carried" -> new ClusterEvent.LoadCarried();
       // Jepsen's nemesis has a "start" too, without a node.
       case "start" -> node == null ? new Foreign(operation) : new NodeStarted(node, error);
       case "restart-brokers" -> new BrokersRestarted(operation.type() != INVOKE);

@@ -74,6 +74,7 @@ class ClusterEventTest {
             new BrokersRestarted(false),
             new BrokersRestarted(true),
             new ThreadsDumped("n0"),
+            new ClusterEvent.LoadCarried(),
             new LinksProbed("n0,n1", Map.of("n0->n1", "ANSWERED")),
             new MessagesExpired(-5, "topic-g0"),
             new MessagesAtRisk(5, "")));

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -41,6 +42,9 @@ public record HistoryFile(
         Operation operation = merge.next();
         writer.write(operation);
         if (operation.byNemesis()) {
+          if (ClusterEvent.of(operation) instanceof ClusterEvent.LoadCarried) {
+            before.reset(); // a cold start is no saturation
+          }
           continue;
         }
         boolean send = LogOperations.writes(operation.f());

@@ -1,14 +1,22 @@
 package org.ordeal.runner.run;
 
 import java.time.Duration;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
+import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.runner.nemesis.RunEvents;
 import org.ordeal.workloads.control.Reply;
 
 /** Polls the counters of a load, and passes them on to all who wait for them. For one thread. */
 final class LoadWatch {
+
+  /** Longest wait for a cold cluster to carry the load. */
+  static final Duration COLD_START = Duration.ofSeconds(30);
+
+  /** Time for which a cluster must keep up with the load to carry it. */
+  private static final Duration SAMPLE = Duration.ofMillis(500);
 
   private final Fleet fleet;
   private final Nemesis nemesis;
@@ -16,7 +24,7 @@ final class LoadWatch {
   private final RunFindings findings;
   private final Progress progress;
   private final RunClock clock;
-  private final long startNanos;
+  private long startNanos;
   private long ended;
   private long lookedNanos;
 
@@ -36,6 +44,33 @@ final class LoadWatch {
     this.clock = events.clock();
     this.startNanos = startNanos;
     this.lookedNanos = startNanos;
+  }
+
+  /**
+   * Waits until the cluster carries the load, and returns since when it does: the schedule's clock
+   * starts then. If it never does, its cold start counts against its service.
+   */
+  long awaitCarried(NemesisJournal journal) throws InterruptedException {
+    long deadline = startNanos + COLD_START.toNanos();
+    clock.sleep(Duration.ofNanos(Math.max(0, startNanos - clock.nanos())));
+    for (Reply.Progress from = fleet.progress(); startNanos < deadline; ) {
+      clock.sleep(SAMPLE);
+      Reply.Progress to = fleet.progress();
+      findings.progress(to);
+      if (carries(from, to)) {
+        journal.write(new ClusterEvent.LoadCarried());
+        break;
+      }
+      startNanos = clock.nanos();
+      from = to;
+    }
+    return startNanos;
+  }
+
+  /** Returns whether two thirds of the operations succeeded; some, such as a cas, may fail. */
+  private static boolean carries(Reply.Progress from, Reply.Progress to) {
+    long due = to.attempted() - from.attempted() + to.waiting();
+    return to.acknowledged() > from.acknowledged() && 3 * (to.ok() - from.ok()) >= 2 * due;
   }
 
   /**

@@ -330,7 +330,6 @@ public final class Run {
         logs.start();
       }
       progress.phase("load");
-      long start = cluster.nanos() + LEAD_NANOS;
       Fleet.LoadOrder order =
           new Fleet.LoadOrder(
               plan.workload().name(),
@@ -338,11 +337,13 @@ public final class Run {
               plan.request().seed(),
               rate,
               defaults.processesPerQueue(),
-              start,
+              cluster.nanos() + LEAD_NANOS,
               longestLoadMillis(series),
               plan.request().load().shape().workloadOptions(plan.spec().brokerProperties()));
       fleet.start(order);
-      LoadWatch counters = new LoadWatch(fleet, nemesis, events, findings, progress, start);
+      LoadWatch counters =
+          new LoadWatch(fleet, nemesis, events, findings, progress, order.startNanos());
+      long start = counters.awaitCarried(journal);
       if (series.size() == 0) {
         nemesis.start(start);
         watch(counters, nemesis, start);
@@ -389,7 +390,8 @@ public final class Run {
   /** Returns the time after which clients stop by themselves; a round has up to four waits. */
   private long longestLoadMillis(Series series) {
     long round = plan.request().faults().recovery().multipliedBy(4).plus(HEAL_BOUND).toMillis();
-    return plan.schedule().durationMillis()
+    return LoadWatch.COLD_START.toMillis()
+        + plan.schedule().durationMillis()
         + Overtime.mostMillis(plan.schedule())
         + series.size() * round;
   }
@@ -426,7 +428,7 @@ public final class Run {
   private void loadAfterRecovery(RunningCluster cluster, Fleet fleet, Fleet.LoadOrder order)
       throws IOException, InterruptedException {
     fleet.stop(STOP_GRACE);
-    long length = Math.min(LOAD_AFTER_RECOVERY_MILLIS, order.durationMillis());
+    long length = Math.min(LOAD_AFTER_RECOVERY_MILLIS, plan.schedule().durationMillis());
     long start = cluster.nanos() + LEAD_NANOS;
     findings.loadBegins();
     fleet.start(

@@ -54,6 +54,7 @@ class RoundLoopTest {
 
   private final AtomicReference<OneLogFleet> fleet = new AtomicReference<>();
   private int stopAfterVerdicts = -1;
+  private Duration cold = Duration.ZERO;
 
   @Test
   void shouldGiveEachFaultItsVerdictAndReadOnlyWhatIsNew() {
@@ -136,6 +137,26 @@ class RoundLoopTest {
 
     assertThat(verdicts(run)).containsExactly(PASS, PASS);
     assertThat(run.results().verdict()).isEqualTo(UNKNOWN);
+  }
+
+  @Test
+  void shouldNotCountAColdStartAgainstTheService() {
+    cold = Duration.ofSeconds(20);
+    Results results = run("kill").results();
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(PASS);
+    assertThat(results.messages().failed()).isGreaterThan(results.messages().acknowledged());
+    assertThat(results.faults().getFirst().startNanos())
+        .isGreaterThan(fleet().mutedUntilNanos + 500_000_000L);
+  }
+
+  @Test
+  void shouldWaitForAColdStartOnlySoLong() {
+    cold = LoadWatch.COLD_START.plusSeconds(10);
+    Results results = run("kill", "kill").results();
+
+    assertThat(results.verdict()).isEqualTo(UNKNOWN);
+    assertThat(results.reason()).contains("With no fault in force, only");
   }
 
   @Test
@@ -235,7 +256,11 @@ class RoundLoopTest {
             null,
             catalogue,
             HistoryChecks.byName(),
-            cluster -> fleet.updateAndGet(_ -> new OneLogFleet(cluster)),
+            cluster -> {
+              fleet.set(new OneLogFleet(cluster));
+              fleet().mutedUntilNanos = world.clock.nanos() + cold.toNanos();
+              return fleet();
+            },
             List.of());
     Progress progress =
         Progress.onlyVerdicts(

@@ -101,7 +101,7 @@ public final class Service {
     }
   }
 
-  /** A stretch of the run with no fault in force: before the first, or after a recovery. */
+  /** A stretch of the run with no fault in force: after the cold start, or after a recovery. */
   private static final class Calm {
     final Attempts sends = new Attempts();
     final Attempts commits = new Attempts();
@@ -235,6 +235,11 @@ public final class Service {
           calm = new Calm();
           calms.add(calm);
         }
+      }
+      case ClusterEvent.LoadCarried _ when calm != null && ordered.isEmpty() -> {
+        calm = new Calm();
+        calms.set(0, calm);
+        broken.removeIf(refusal -> !refusal.operations().getFirst().byNemesis());
       }
       case ClusterEvent.BrokersRestarted restart -> restarting = !restart.complete();
       case ClusterEvent.NodeStarted start
