@@ -8,18 +8,18 @@ code:
       find: private long electedAt;
       replace: |
         private long electedAt;
-        private final Map<Key, Long> owners = new java.util.concurrent.ConcurrentHashMap<>();
+        private final Map<GroupQueue, Long> owners = new java.util.concurrent.ConcurrentHashMap<>();
 
-        private java.util.concurrent.CompletableFuture<CommandOutcome> own(List<Key> keys, long owner) {
+        private java.util.concurrent.CompletableFuture<CommandOutcome> own(List<GroupQueue> keys, long owner) {
           org.ordeal.mutants.Reached.mark();
           keys.forEach(key -> owners.put(key, owner));
           return java.util.concurrent.CompletableFuture.completedFuture(new CommandOutcome.Done());
         }
     - file: QueueLocks.java
-      find: long holder = node.replica().consumerOffset(PREFIX + key.group, key.topic, key.queueId);
+      find: long holder = node.replica().consumerOffset(PREFIX + key.group(), key.topic(), key.queueId());
       replace: long holder = owners.getOrDefault(key, FREE);
     - file: QueueLocks.java
-      find: node.replica().consumerOffset(PREFIX + key.group, key.topic, key.queueId) == owner
+      find: node.replica().consumerOffset(PREFIX + key.group(), key.topic(), key.queueId()) == owner
       replace: owners.getOrDefault(key, FREE) == owner
     - file: QueueLocks.java
       find: |

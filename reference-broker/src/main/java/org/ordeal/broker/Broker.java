@@ -17,6 +17,8 @@ import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.BrokerSettings;
 import org.ordeal.broker.node.Clients;
+import org.ordeal.broker.node.NameServerQueries;
+import org.ordeal.broker.node.OffsetLocks;
 import org.ordeal.broker.node.SubscriptionGroups;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.broker.send.SendRequests;
@@ -89,6 +91,7 @@ public final class Broker implements AutoCloseable {
             new Topics(settings, replica),
             new SubscriptionGroups(replica, settings.autoCreateGroup()),
             new Clients(),
+            new OffsetLocks(),
             new BrokerCounters(settings.cluster(), config.clock()),
             readers,
             config.storeHost(),
@@ -99,9 +102,10 @@ public final class Broker implements AutoCloseable {
     this.timed = new TimedDelivery(node);
     this.delayed = new DelayedDelivery(node, timed);
     this.transactions = new Transactions(node, delayed);
-    this.consuming = new ConsumeRequests(routes, node, timed, housekeeper);
+    var nameServers = new NameServerQueries(forwarding, settings.nameServers());
+    this.consuming = new ConsumeRequests(routes, node, timed, nameServers, housekeeper);
     SendRequests.route(routes, node, delayed, timed);
-    AdminRequests.route(routes, node, forwarding, registrar::publish);
+    AdminRequests.route(routes, node, nameServers, registrar::publish);
     routes.put(RequestCode.END_TRANSACTION, transactions::end);
     this.server =
         RemotingServer.listen(

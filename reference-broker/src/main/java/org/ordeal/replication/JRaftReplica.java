@@ -396,6 +396,11 @@ final class JRaftReplica implements Replica {
   }
 
   @Override
+  public String consumerMetadata(String consumerGroup, String topic, int queueId) {
+    return tables().metadata(consumerGroup, topic, queueId);
+  }
+
+  @Override
   public List<ConsumerOffset> consumerOffsets() {
     return tables().offsets();
   }

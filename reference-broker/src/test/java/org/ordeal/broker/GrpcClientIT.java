@@ -1,5 +1,6 @@
 package org.ordeal.broker;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.ordeal.timing.Polling.await;
 
 import java.io.File;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.remoting.protocol.subscription.CustomizedRetryPolicy;
+import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +31,9 @@ class GrpcClientIT {
   @Test
   void shouldSendAndReceive(@TempDir Path directory) throws Exception {
     var proxyJars = Peers.classPath("proxy-5.5.0");
-    try (var cluster = TestCluster.start(directory, 1, 1, "")) {
+    try (var cluster =
+        TestCluster.start(
+            directory, 1, 1, "transactionTimeOut=500\ntransactionCheckInterval=1000\n")) {
       createTopics(cluster);
       var ports = FreePorts.take(2);
       var proxy = startProxy(directory.resolve("proxy"), proxyJars, cluster, ports);
@@ -41,6 +46,8 @@ class GrpcClientIT {
             Path.of("target", "test-classes") + File.pathSeparator + clientJar(),
             GrpcDriver.class.getName(),
             "127.0.0.1:" + ports.getFirst());
+        var replica = cluster.broker(0).node().replica();
+        assertThat(replica.maxOffset("%DLQ%" + GrpcDriver.FIFO_GROUP, 0)).isEqualTo(1);
       } catch (Throwable failed) {
         failed.addSuppressed(
             new AssertionError(Files.readString(directory.resolve("proxy/output"))));
@@ -63,10 +70,18 @@ class GrpcClientIT {
     admin.setNamesrvAddr(cluster.nameServerAddresses());
     admin.start();
     try {
+      var address = "127.0.0.1:" + cluster.broker(0).address().getPort();
+      var group = new SubscriptionGroupConfig();
+      group.setGroupName(GrpcDriver.FIFO_GROUP);
+      group.setConsumeMessageOrderly(true);
+      group.setRetryMaxTimes(1);
+      group
+          .getGroupRetryPolicy()
+          .setCustomizedRetryPolicy(new CustomizedRetryPolicy(new long[] {100, 100, 100}));
+      admin.createAndUpdateSubscriptionGroupConfig(address, group);
       for (var topic : GrpcDriver.TOPICS.entrySet()) {
         var config = new TopicConfig(topic.getKey(), 2, 2);
         config.setAttributes(Map.of("+message.type", topic.getValue()));
-        var address = "127.0.0.1:" + cluster.broker(0).address().getPort();
         admin.createAndUpdateTopicConfig(address, config);
       }
     } finally {

@@ -2,11 +2,13 @@ package org.ordeal.broker;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientException;
@@ -25,7 +27,10 @@ import org.apache.rocketmq.client.apis.producer.TransactionResolution;
 final class GrpcDriver {
   /** Topics that the driver uses, with the type of their messages. */
   static final Map<String, String> TOPICS =
-      Map.of("normal", "NORMAL", "delay", "DELAY", "transactions", "TRANSACTION");
+      Map.of("normal", "NORMAL", "delay", "DELAY", "transactions", "TRANSACTION", "fifo", "FIFO");
+
+  /** A group that must consume in order, and try a message twice. */
+  static final String FIFO_GROUP = "ordered";
 
   private static final long PATIENCE_MILLIS = 60_000;
 
@@ -61,7 +66,36 @@ final class GrpcDriver {
             .setTransactionChecker(half -> TransactionResolution.COMMIT)
             .build()) {
       retryAndDelay(producer);
+      inOrder(producer);
       receive(send(producer));
+    }
+  }
+
+  /** A FIFO group gets a message that fails until it is a dead letter, and only then the next. */
+  private void inOrder(Producer producer) throws Exception {
+    var came = new LinkedBlockingQueue<String>();
+    try (var _ =
+        provider
+            .newPushConsumerBuilder()
+            .setClientConfiguration(configuration)
+            .setConsumerGroup(FIFO_GROUP)
+            .setSubscriptionExpressions(Map.of("fifo", FilterExpression.SUB_ALL))
+            .setMessageListener(
+                message -> {
+                  var body = StandardCharsets.UTF_8.decode(message.getBody()).toString();
+                  came.add(body);
+                  return body.equals("dead") ? ConsumeResult.FAILURE : ConsumeResult.SUCCESS;
+                })
+            .build()) {
+      for (var body : List.of("first", "dead", "last")) {
+        producer.send(message("fifo", body).setMessageGroup("one").build());
+      }
+      for (var expected : List.of("first", "dead", "dead", "last")) {
+        var body = came.poll(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        if (!expected.equals(body)) {
+          throw new AssertionError("expected " + expected + ", not " + body);
+        }
+      }
     }
   }
 
@@ -107,8 +141,9 @@ final class GrpcDriver {
     var transaction = producer.beginTransaction();
     producer.send(message("transactions", "committed").build(), transaction);
     transaction.commit();
+    producer.send(message("transactions", "checked").build(), producer.beginTransaction());
     Set<String> expected = ConcurrentHashMap.newKeySet();
-    expected.addAll(Set.of("now", "committed"));
+    expected.addAll(Set.of("now", "committed", "checked"));
     return expected;
   }
 

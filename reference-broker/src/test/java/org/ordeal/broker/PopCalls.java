@@ -84,7 +84,21 @@ abstract class PopCalls {
   }
 
   PopResult pop(String topic, Duration invisible, Duration poll) throws Exception {
+    return pop(new PopMessageRequestHeader(), topic, invisible, poll);
+  }
+
+  /** Pops in order, and returns no messages where the queue is blocked or empty. */
+  List<MessageExt> popOrdered(String topic, String attemptId, Duration invisible, Duration poll)
+      throws Exception {
     var header = new PopMessageRequestHeader();
+    header.setOrder(true);
+    header.setAttemptId(attemptId);
+    var popped = pop(header, topic, invisible, poll);
+    return popped.getPopStatus() == PopStatus.FOUND ? popped.getMsgFoundList() : List.of();
+  }
+
+  PopResult pop(PopMessageRequestHeader header, String topic, Duration invisible, Duration poll)
+      throws Exception {
     header.setConsumerGroup(GROUP);
     header.setTopic(topic);
     header.setQueueId(-1);
@@ -92,7 +106,6 @@ abstract class PopCalls {
     header.setInvisibleTime(invisible.toMillis());
     header.setPollTime(poll.toMillis());
     header.setBornTime(cluster.clock().millis());
-    header.setInitMode(0);
     header.setExpType("TAG");
     header.setExp("*");
     var result = new CompletableFuture<PopResult>();

@@ -29,10 +29,17 @@ class PopIT extends PopCalls {
     for (var message : popped.subList(0, 10)) {
       acknowledge(message);
     }
+    fill("fifo", 1, 2);
+    var ordered = popOrdered("fifo", "a", Duration.ofSeconds(20), Duration.ZERO);
     cluster.stopBroker(cluster.leader());
     cluster.awaitLeader();
+    acknowledge(ordered.getFirst());
+    assertThat(popOrdered("fifo", "b", Duration.ofSeconds(20), Duration.ZERO)).isEmpty();
     acknowledge(popped.get(10));
     cluster.clock().advance(Duration.ofSeconds(21));
+    var again = popOrdered("fifo", "c", Duration.ofSeconds(20), Duration.ZERO);
+    assertThat(bodies(again)).containsExactly("m1");
+    assertThat(again.getFirst().getReconsumeTimes()).isEqualTo(1);
     var back = popAll("failover", 9, Duration.ofSeconds(60));
     assertThat(bodies(back)).isEqualTo(bodies(popped.subList(11, 20)));
     for (var message : back) {

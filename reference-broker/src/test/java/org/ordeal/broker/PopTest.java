@@ -9,10 +9,17 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.consumer.AckStatus;
+import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.PopStatus;
+import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.message.MessageRequestMode;
+import org.apache.rocketmq.remoting.protocol.header.PopMessageRequestHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.broker.message.MessageProperties;
@@ -22,6 +29,7 @@ import org.ordeal.replication.api.MessageDraft;
 
 /** Pop consumption on one broker. */
 class PopTest extends PopCalls {
+  private static final Duration MINUTE = Duration.ofMinutes(1);
 
   @Test
   void shouldGiveAgainWhatIsNotAcknowledgedAndNothingElse(@TempDir Path directory)
@@ -127,12 +135,89 @@ class PopTest extends PopCalls {
   }
 
   @Test
+  void shouldBlockAnOrderedQueueUntilItsMessagesAreAcknowledgedOrVisible(@TempDir Path directory)
+      throws Exception {
+    start(directory, 1);
+    fill("fifo", 1, 3);
+    var first = popOrdered("fifo", "a", MINUTE, Duration.ZERO);
+    requests.send(leader(), "fifo", "m3", Map.of());
+    acknowledge(first.get(0));
+    acknowledge(first.get(2));
+    change(first.get(1), Duration.ofMinutes(2));
+    cluster.clock().advance(Duration.ofSeconds(119));
+    assertThat(popOrdered("fifo", "b", MINUTE, Duration.ZERO)).isEmpty();
+
+    var waiting = new FutureTask<>(() -> popOrdered("fifo", "c", MINUTE, MINUTE));
+    Thread.startVirtualThread(waiting);
+    await().until(() -> leader().consuming().heldPops() == 1);
+    cluster.clock().advance(Duration.ofSeconds(2));
+    var second = waiting.get(60, TimeUnit.SECONDS);
+    assertThat(second).extracting(MessageExt::getQueueOffset).containsExactly(1L, 2L, 3L);
+    assertThat(second).extracting(MessageExt::getReconsumeTimes).containsExactly(1, 1, 0);
+
+    acknowledge(first.get(1)); // Late: it changes nothing.
+    assertThat(leader().node().replica().consumerOffset(GROUP, "fifo", 0)).isEqualTo(1);
+    for (var message : second) {
+      acknowledge(message);
+    }
+    assertThat(leader().node().replica().consumerOffset(GROUP, "fifo", 0)).isEqualTo(4);
+  }
+
+  @Test
+  void shouldEndAnOrderedBatchByAReset(@TempDir Path directory) throws Exception {
+    start(directory, 1);
+    fill("reset", 1, 2);
+    var popped = popOrdered("reset", "a", MINUTE, Duration.ZERO);
+    acknowledge(popped.get(0));
+    api.invokeBrokerToResetOffset(address(), "reset", GROUP, 0, true, CALL_MILLIS);
+    acknowledge(popped.get(1));
+    assertThat(bodies(popOrdered("reset", "b", MINUTE, Duration.ZERO))).containsExactly("m0", "m1");
+  }
+
+  @Test
+  void shouldHaveAPushConsumerPopWhereItsModeSaysSo(@TempDir Path directory) throws Exception {
+    start(directory, 1);
+    fill("assigned", 2, 0);
+    api.setMessageRequestMode(address(), "assigned", GROUP, MessageRequestMode.POP, 0, CALL_MILLIS);
+    var came = new CompletableFuture<MessageExt>();
+    var consumer = new DefaultMQPushConsumer(GROUP);
+    consumer.setNamesrvAddr(cluster.nameServerAddresses());
+    consumer.setClientRebalance(false);
+    consumer.subscribe("assigned", "*");
+    consumer.registerMessageListener(
+        (MessageListenerConcurrently)
+            (messages, _) -> {
+              came.complete(messages.getFirst());
+              return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
+            });
+    consumer.start();
+    try {
+      requests.send(leader(), "assigned", "m0", Map.of());
+      assertThat(came.get(60, TimeUnit.SECONDS).getProperty("POP_CK")).isNotNull();
+    } finally {
+      consumer.shutdown();
+    }
+  }
+
+  @Test
+  void shouldKeepThePlaceOfAGroupThatBeginsAtTheEnd(@TempDir Path directory) throws Exception {
+    start(directory, 1);
+    fill("end", 1, 0);
+    var header = new PopMessageRequestHeader();
+    header.setInitMode(1);
+    pop(header, "end", MINUTE, Duration.ZERO);
+    assertThat(leader().node().replica().consumerOffset(GROUP, "end", 0)).isZero();
+  }
+
+  @Test
   void shouldKeepReceiptsAndTimersOverAPowerCut(@TempDir Path directory) throws Exception {
     var machine = new SimulatedMachine();
     start(directory, 1, machine);
     fill("cut", 1, 2);
     fill("timed", 1, 0);
     var popped = popAll("cut", 2, Duration.ofHours(1));
+    fill("fifo", 1, 1);
+    popOrdered("fifo", "a", Duration.ofHours(1), Duration.ZERO);
     var broker = leader();
     assertThat(requests.send(broker, "timed", "delivered", Map.of("TIMER_DELAY_MS", "1")).code())
         .isZero();
@@ -145,6 +230,7 @@ class PopTest extends PopCalls {
     cluster.stopBroker(0);
     cluster.startBroker(0, machine);
 
+    assertThat(popOrdered("fifo", "b", MINUTE, Duration.ZERO)).isEmpty();
     for (var message : popped) {
       change(message, Duration.ofMillis(1)); // Brings back those that still have a receipt.
     }

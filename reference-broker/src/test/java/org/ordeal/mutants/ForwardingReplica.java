@@ -136,6 +136,11 @@ class ForwardingReplica implements Replica {
   }
 
   @Override
+  public String consumerMetadata(String group, String topic, int queueId) {
+    return real.consumerMetadata(group, topic, queueId);
+  }
+
+  @Override
   public List<ConsumerOffset> consumerOffsets() {
     return real.consumerOffsets();
   }

@@ -72,4 +72,11 @@ public final class LazyOffsetsReplica extends ForwardingReplica {
     var known = unwritten.get(new Key(group, topic, queueId));
     return known == null ? real.consumerOffset(group, topic, queueId) : known.offset();
   }
+
+  @Override
+  public synchronized String consumerMetadata(String group, String topic, int queueId) {
+    forgetAfterElection();
+    var known = unwritten.get(new Key(group, topic, queueId));
+    return known == null ? real.consumerMetadata(group, topic, queueId) : known.metadata();
+  }
 }

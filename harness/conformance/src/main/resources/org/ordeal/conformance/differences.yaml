@@ -14,11 +14,6 @@ differences:
   "nameserver/route-name-": *field
   "sending/topic-name-empty": *field
   "timers/level-x": *field
-  "clients/assignment*": &assignment >
-    Assignment of queues by the broker is not implemented, and is refused with 3. Clients share the queues among themselves, as they do by default.
-  "clients/request-mode": *assignment
-  "errors/json-body-assignment": *assignment
-  "errors/json-body-requestMode": *assignment
   "clients/heartbeat-body-*": &body >
     A body that is missing or is not what the request needs is refused with 29 and a sentence. Apache RocketMQ answers 1 with a Java exception, or does nothing.
   "clients/consume-directly-offline": *body
@@ -66,5 +61,4 @@ differences:
   "transactions/half-by-flag": Only the property makes a half message.
   "transactions/asked*": The producer is asked with the message as it was sent. Apache's broker stores it anew for each question, so there a committed message keeps `TRANSACTION_CHECK_TIMES`.
   "pop/pop-most-0": A pop for no messages returns one.
-  "pop/pop-in-order": Ordered pops are not implemented, and are refused with 3.
   "pop/ack-receipt*": A receipt that names no pop is refused with a sentence, or has no effect.

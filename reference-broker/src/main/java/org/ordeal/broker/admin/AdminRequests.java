@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.NameServerQueries;
 import org.ordeal.remoting.Exchange;
-import org.ordeal.remoting.RemotingClient;
 import org.ordeal.remoting.RequestHandler;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
@@ -20,15 +20,14 @@ public final class AdminRequests {
   /**
    * Adds their handlers, by request code.
    *
-   * @param client passes requests on to the leader
    * @param publish tells the NameServers of the topics; completes when they know
    */
   public static void route(
       Map<Integer, RequestHandler> routes,
       BrokerContext node,
-      RemotingClient client,
+      NameServerQueries nameServers,
       Supplier<CompletableFuture<Void>> publish) {
-    var topics = new TopicHandler(node, publish, new LeaderForwarding(node, client));
+    var topics = new TopicHandler(node, publish, new LeaderForwarding(node, nameServers));
     var info = new BrokerInfoHandler(node);
     var stats = new StatsHandler(node);
     var messages = new MessageHandler(node);

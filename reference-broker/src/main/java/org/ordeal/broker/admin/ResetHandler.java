@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.OffsetLocks;
 import org.ordeal.broker.node.SubscriptionGroups;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
@@ -86,11 +87,22 @@ final class ResetHandler {
   }
 
   private void commit(Exchange exchange, String group, List<ConsumerOffset> offsets) {
+    // A pop that is under way would else commit over the reset. In order of the queues' ids, so
+    // that two resets do not wait for each other.
+    var queues =
+        offsets.stream()
+            .map(e -> new OffsetLocks.GroupQueue(group, e.topic(), e.queueId()))
+            .toList();
+    CompletableFuture<Void> locked = CompletableFuture.completedFuture(null);
+    for (var queue : queues) {
+      locked = locked.thenCompose(_ -> node.offsetLocks().lock(queue));
+    }
     var _ =
-        node.replica()
-            .commitOffsets(offsets)
+        locked
+            .thenCompose(_ -> node.replica().commitOffsets(offsets))
             .thenAccept(
                 outcome -> {
+                  queues.forEach(node.offsetLocks()::unlock);
                   if (!(outcome instanceof CommandOutcome.Done)) {
                     exchange.reply(AppendResponses.answer(outcome));
                     return;

@@ -139,7 +139,7 @@ final class StatsHandler {
     return node.replica().consumerOffsets().stream()
         .filter(
             each ->
-                !SubscriptionGroups.isLock(each.group())
+                !SubscriptionGroups.isInternal(each.group())
                     && !each.group().equals(HeldBack.DELAYED.group())
                     && !each.group().equals(HeldBack.TIMED.group()))
         .toList();

@@ -7,17 +7,18 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.ordeal.broker.delay.PopReceipt;
 import org.ordeal.broker.delay.TimedDelivery;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.OffsetLocks;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.ResponseCode;
-import org.ordeal.replication.api.AppendOutcome;
 
 /**
  * Serves what pop consumers do with a message: acknowledge it (200051, several: 200151), or have it
@@ -26,8 +27,10 @@ import org.ordeal.replication.api.AppendOutcome;
 final class AckHandler {
   private final BrokerContext node;
   private final TimedDelivery timed;
+  private final PopHandler pops;
 
-  AckHandler(BrokerContext node, TimedDelivery timed) {
+  AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
+    this.pops = pops;
     this.node = node;
     this.timed = timed;
   }
@@ -35,11 +38,43 @@ final class AckHandler {
   void acknowledge(Exchange exchange) throws BadRequestException {
     var receipt = receipt(exchange);
     node.requireLeader();
+    if (isOrdered(exchange)) {
+      reply(exchange, List.of(endOrdered(receipt)), Command.success());
+      return;
+    }
     reply(exchange, List.of(end(receipt)), Command.success());
   }
 
-  private CompletableFuture<AppendOutcome> end(PopReceipt receipt) {
-    return timed.recall(receipt.retryTopic(), receipt.id());
+  private CompletableFuture<Command> end(PopReceipt receipt) {
+    return timed.recall(receipt.retryTopic(), receipt.id()).thenApply(AppendResponses::answer);
+  }
+
+  private static boolean isOrdered(Exchange exchange) throws BadRequestException {
+    var parts = exchange.fields().required("extraInfo").split(" ");
+    return parts.length > 3 && parts[3].equals(Integer.toString(OrderedBatch.REVIVE_QUEUE));
+  }
+
+  private CompletableFuture<Command> endOrdered(PopReceipt receipt) {
+    return change(receipt, batch -> batch.acknowledged(receipt.offset()));
+  }
+
+  /** Changes the batch of an ordered pop, unless another pop or a reset has replaced it. */
+  private CompletableFuture<Command> change(PopReceipt receipt, UnaryOperator<OrderedBatch> how) {
+    var queue = new OffsetLocks.GroupQueue(receipt.group(), receipt.topic(), receipt.queueId());
+    return node.offsetLocks()
+        .lock(queue)
+        .thenCompose(
+            _ -> {
+              var batch = OrderedBatch.of(node.replica(), queue);
+              boolean current =
+                  batch.popMillis() == receipt.popMillis()
+                      && batch.messages().containsKey(receipt.offset());
+              // An empty commit proves that this member leads, and so knew the batch.
+              return node.replica()
+                  .commitOffsets(current ? List.of(how.apply(batch).offset(queue)) : List.of());
+            })
+        .whenComplete((_, _) -> pops.unlock(queue))
+        .thenApply(AppendResponses::answer);
   }
 
   private PopReceipt receipt(Exchange exchange) throws BadRequestException {
@@ -69,7 +104,7 @@ final class AckHandler {
 
   /** Answers when all have ended; with the first that has failed, if any has. */
   private static void reply(
-      Exchange exchange, List<CompletableFuture<AppendOutcome>> outcomes, Command success) {
+      Exchange exchange, List<CompletableFuture<Command>> outcomes, Command success) {
     var _ =
         CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
             .thenRun(
@@ -77,15 +112,14 @@ final class AckHandler {
                     exchange.reply(
                         outcomes.stream()
                             .map(CompletableFuture::join)
-                            .filter(outcome -> !(outcome instanceof AppendOutcome.Appended))
+                            .filter(outcome -> outcome.code() != ResponseCode.SUCCESS)
                             .findFirst()
-                            .map(AppendResponses::answer)
                             .orElse(success)));
   }
 
   /** BatchAckMessageRequestBody: for each pop of a queue, bits from its first offset on. */
   void acknowledgeMany(Exchange exchange) throws BadRequestException {
-    var outcomes = new ArrayList<CompletableFuture<AppendOutcome>>();
+    var outcomes = new ArrayList<CompletableFuture<Command>>();
     var acks = Bodies.read(exchange.request().body()).path("acks");
     if (acks.isEmpty()) {
       throw new BadRequestException(ResponseCode.NO_MESSAGE, "The request has no acks.");
@@ -100,9 +134,11 @@ final class AckHandler {
       int queueId = field(each, "q", "queueId").asInt();
       long start = field(each, "so", "startOffset").asLong();
       long time = field(each, "pt", "popTime").asLong();
+      boolean ordered = field(each, "rq", "reviveQueueId").asInt() == OrderedBatch.REVIVE_QUEUE;
       var bits = bits(field(each, "b", "bitSet"));
       for (int bit = bits.nextSetBit(0); bit >= 0; bit = bits.nextSetBit(bit + 1)) {
-        outcomes.add(end(new PopReceipt(group, topic, queueId, start + bit, time)));
+        var receipt = new PopReceipt(group, topic, queueId, start + bit, time);
+        outcomes.add(ordered ? endOrdered(receipt) : end(receipt));
       }
     }
     reply(exchange, outcomes, Command.success());
@@ -125,6 +161,14 @@ final class AckHandler {
     var old = receipt(exchange);
     long invisible = Math.max(1, exchange.fields().large("invisibleTime"));
     node.requireLeader();
+    if (isOrdered(exchange)) {
+      long visible = node.clock().millis() + invisible;
+      reply(
+          exchange,
+          List.of(change(old, batch -> batch.hidden(old.offset(), visible))),
+          changed(old.popMillis(), visible - old.popMillis(), OrderedBatch.REVIVE_QUEUE));
+      return;
+    }
     // Never the time of the old one: both would have one id.
     long now = Math.max(node.clock().millis(), old.popMillis() + 1);
     var next = new PopReceipt(old.group(), old.topic(), old.queueId(), old.offset(), now);
@@ -140,15 +184,15 @@ final class AckHandler {
                   : next.pointer(source, invisible, node);
             });
     reply(
-        exchange,
-        List.of(outcome),
-        Command.success(
-            Map.of(
-                "popTime",
-                Long.toString(now),
-                "invisibleTime",
-                Long.toString(invisible),
-                "reviveQid",
-                "0")));
+        exchange, List.of(outcome.thenApply(AppendResponses::answer)), changed(now, invisible, 0));
+  }
+
+  /** Returns the fields from which the client makes its new receipt. */
+  private static Command changed(long popMillis, long invisibleMillis, int reviveQueue) {
+    return Command.success(
+        Map.of(
+            "popTime", Long.toString(popMillis),
+            "invisibleTime", Long.toString(invisibleMillis),
+            "reviveQid", Integer.toString(reviveQueue)));
   }
 }

@@ -3,6 +3,7 @@ package org.ordeal.broker.consume;
 import java.util.Map;
 import org.ordeal.broker.delay.TimedDelivery;
 import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.NameServerQueries;
 import org.ordeal.remoting.RequestHandler;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.timing.Worker;
@@ -17,11 +18,13 @@ public final class ConsumeRequests {
       Map<Integer, RequestHandler> routes,
       BrokerContext node,
       TimedDelivery timed,
+      NameServerQueries nameServers,
       Worker deadlines) {
     var commits = new OffsetCommits(node.replica());
     pulling = new PullHandler(node, commits, deadlines);
     popping = new PopHandler(node, deadlines);
-    var acks = new AckHandler(node, timed);
+    var acks = new AckHandler(node, timed, popping);
+    var assignments = new AssignmentHandler(node, nameServers);
     var offsets = new OffsetHandler(node, commits);
     var locks = new QueueLocks(node);
     var clients = new ClientHandler(node);
@@ -40,6 +43,8 @@ public final class ConsumeRequests {
     routes.put(RequestCode.GET_ALL_CONSUMER_OFFSET, offsets::allConsumerOffsets);
     routes.put(RequestCode.LOCK_BATCH_MQ, locks::lock);
     routes.put(RequestCode.UNLOCK_BATCH_MQ, locks::unlock);
+    routes.put(RequestCode.QUERY_ASSIGNMENT, assignments::assign);
+    routes.put(RequestCode.SET_MESSAGE_REQUEST_MODE, assignments::setMode);
     routes.put(RequestCode.HEART_BEAT, clients::heartbeat);
     routes.put(RequestCode.UNREGISTER_CLIENT, clients::unregister);
     routes.put(RequestCode.GET_CONSUMER_LIST_BY_GROUP, clients::consumerIds);

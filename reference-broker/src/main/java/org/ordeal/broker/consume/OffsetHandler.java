@@ -151,7 +151,7 @@ final class OffsetHandler {
           var table = body.putObject("offsetTable");
           var topics = new TreeMap<String, Set<String>>();
           for (var each : node.replica().consumerOffsets()) {
-            if (!SubscriptionGroups.isLock(each.group())) {
+            if (!SubscriptionGroups.isInternal(each.group())) {
               table
                   .withObjectProperty(each.topic() + "@" + each.group())
                   .put(Integer.toString(each.queueId()), each.offset());

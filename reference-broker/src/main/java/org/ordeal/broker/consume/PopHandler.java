@@ -1,11 +1,10 @@
 package org.ordeal.broker.consume;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.delay.PopReceipt;
@@ -13,6 +12,7 @@ import org.ordeal.broker.message.MessageFilter;
 import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.OffsetLocks.GroupQueue;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
@@ -30,15 +30,23 @@ import org.ordeal.timing.Worker;
  *
  * <p>What is popped gets a {@link PopReceipt} in the log first; then the group's offset moves past
  * it; then it is given out. A leader that dies in between leaves messages to be popped again, never
- * skipped ones.
+ * skipped ones. An ordered pop has no receipts and no retry topic, but an {@link OrderedBatch}.
  */
 final class PopHandler {
   private static final int MAX_MESSAGES = 32;
   private static final int MAX_BYTES = 4 << 20;
   private static final long LATE_MILLIS = 500;
   private static final int FROM_FIRST = 0;
+  private static final int MAX_ATTEMPT_ID_LENGTH = 255;
 
-  /** One pop, as long as it is not answered. */
+  /** Period of the search for queues that no arrival announces: their batch or offset changed. */
+  private static final Duration SEARCH_PERIOD = Duration.ofMillis(100);
+
+  /**
+   * One pop, as long as it is not answered.
+   *
+   * @param attemptId of an ordered pop, empty if it names none; null where the pop is not ordered
+   */
   record Pop(
       Exchange exchange,
       String group,
@@ -48,6 +56,7 @@ final class PopHandler {
       long invisibleMillis,
       int initMode,
       MessageFilter filter,
+      @Nullable String attemptId,
       long untilNanos)
       implements LongPolls.Poll {
     String retryTopic() {
@@ -55,18 +64,14 @@ final class PopHandler {
     }
   }
 
-  private record Queue(String group, String topic, int queueId) {}
-
   private final BrokerContext node;
   private final LongPolls<String, Pop> held;
-
-  /** Queues that a pop takes from now; others pass them by. */
-  private final Set<Queue> taking = ConcurrentHashMap.newKeySet();
 
   PopHandler(BrokerContext node, Worker deadlines) {
     this.node = node;
     this.held = new LongPolls<>(node.clock(), deadlines, this::serve);
     node.replica().onArrival((topic, _, _) -> arrived(topic));
+    deadlines.repeat(SEARCH_PERIOD, () -> held.resumeAll(this::mayFind));
   }
 
   LongPolls<String, Pop> held() {
@@ -113,9 +118,9 @@ final class PopHandler {
       throw node.forbidden(
           ResponseCode.SYSTEM_ERROR, "pop message is forbidden because timerWheelEnable is false");
     }
-    if (fields.flag("order")) {
-      throw new BadRequestException(
-          ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "Pops in order are not served here.");
+    var attemptId = fields.flag("order") ? fields.text("attemptId", "") : null;
+    if (attemptId != null && attemptId.length() > MAX_ATTEMPT_ID_LENGTH) {
+      throw new BadRequestException("An attemptId has at most 255 characters.");
     }
     PullHandler.check(node, group, topic, Math.max(0, queueId));
     Topics.checkStorable(PopReceipt.retryTopic(group, topic));
@@ -131,7 +136,12 @@ final class PopHandler {
             fields.number("initMode", FROM_FIRST),
             MessageFilter.parse(
                 fields.text("exp"), fields.text("expType"), node.settings().polling().selectors()),
+            attemptId,
             node.clock().nanos() + Math.clamp(poll, 0, 60_000L) * 1_000_000L);
+    if (attemptId != null) {
+      serve(pop);
+      return;
+    }
     var _ =
         node.topics()
             .ensure(pop.retryTopic(), 1)
@@ -149,6 +159,12 @@ final class PopHandler {
     held.resume(topic, _ -> true);
   }
 
+  /** Frees a queue for other requests, and resumes the pops that may now find something. */
+  void unlock(GroupQueue queue) {
+    node.offsetLocks().unlock(queue);
+    held.resume(queue.topic(), this::mayFind);
+  }
+
   private void serve(Pop pop) {
     node.read(pop.exchange(), () -> take(pop));
   }
@@ -159,9 +175,10 @@ final class PopHandler {
     final List<byte[]> messages = new ArrayList<>();
     final List<MessageDraft> pointers = new ArrayList<>();
     final List<ConsumerOffset> offsets = new ArrayList<>();
-    final List<Queue> queues = new ArrayList<>();
+    final List<GroupQueue> queues = new ArrayList<>();
     final List<String> starts = new ArrayList<>();
     final List<String> popped = new ArrayList<>();
+    final List<String> counts = new ArrayList<>();
     int bytes;
     long rest;
   }
@@ -172,17 +189,19 @@ final class PopHandler {
       for (var queue : queues(pop)) {
         if (taken.messages.size() < pop.maxMessages()
             && taken.bytes < MAX_BYTES
-            && taking.add(queue)) {
+            && node.offsetLocks().tryLock(queue)) {
           taken.queues.add(queue);
-          take(pop, queue, taken);
+          if (!isBlocked(pop, queue)) {
+            take(pop, queue, taken);
+          }
         }
       }
     } catch (BadRequestException | RuntimeException e) {
-      release(taken, false);
+      taken.queues.forEach(node.offsetLocks()::unlock);
       throw e;
     }
     if (taken.offsets.isEmpty()) {
-      release(taken, false);
+      taken.queues.forEach(this::unlock);
       nothing(pop);
       return null;
     }
@@ -198,7 +217,7 @@ final class PopHandler {
                   if (outcome instanceof AppendOutcome.Appended) {
                     commit(pop, taken);
                   } else {
-                    release(taken, true);
+                    taken.queues.forEach(this::unlock);
                     pop.exchange().reply(AppendResponses.answer(outcome));
                   }
                 });
@@ -206,22 +225,29 @@ final class PopHandler {
   }
 
   /** The retry topic's queue first at one pop of five, last otherwise, as with Apache's broker. */
-  private List<Queue> queues(Pop pop) {
-    var queues = new ArrayList<Queue>();
+  private List<GroupQueue> queues(Pop pop) {
+    var queues = new ArrayList<GroupQueue>();
     var topic = node.topics().find(pop.topic());
     int count = topic == null ? 0 : topic.readQueueNums();
     int first = ThreadLocalRandom.current().nextInt(100);
     for (int i = 0; i < count; i++) {
       int queueId = (first + i) % count;
       if (pop.queueId() < 0 || pop.queueId() == queueId) {
-        queues.add(new Queue(pop.group(), pop.topic(), queueId));
+        queues.add(new GroupQueue(pop.group(), pop.topic(), queueId));
       }
     }
-    queues.add(first < 20 ? 0 : queues.size(), new Queue(pop.group(), pop.retryTopic(), 0));
+    if (pop.attemptId() == null) {
+      queues.add(first < 20 ? 0 : queues.size(), new GroupQueue(pop.group(), pop.retryTopic(), 0));
+    }
     return queues;
   }
 
-  private long start(Pop pop, Queue queue) {
+  private boolean isBlocked(Pop pop, GroupQueue queue) {
+    return pop.attemptId() != null
+        && OrderedBatch.of(node.replica(), queue).blocks(pop.attemptId(), node.clock().millis());
+  }
+
+  private long start(Pop pop, GroupQueue queue) {
     var replica = node.replica();
     long committed = replica.consumerOffset(queue.group(), queue.topic(), queue.queueId());
     long min = replica.minOffset(queue.topic(), queue.queueId());
@@ -234,7 +260,7 @@ final class PopHandler {
         : Math.max(min, replica.maxOffset(queue.topic(), queue.queueId()) - 1);
   }
 
-  private void take(Pop pop, Queue queue, Taken taken) throws BadRequestException {
+  private void take(Pop pop, GroupQueue queue, Taken taken) throws BadRequestException {
     long start = start(pop, queue);
     boolean retry = !queue.topic().equals(pop.topic());
     var found =
@@ -246,28 +272,44 @@ final class PopHandler {
                 start,
                 pop.maxMessages() - taken.messages.size(),
                 MAX_BYTES - taken.bytes);
-    if (found.nextOffset() != start) {
-      taken.offsets.add(
-          new ConsumerOffset(queue.group(), queue.topic(), queue.queueId(), found.nextOffset()));
-      taken.rest += found.maxOffset() - found.nextOffset();
-    }
+    var next =
+        new ConsumerOffset(queue.group(), queue.topic(), queue.queueId(), found.nextOffset());
+    taken.rest += found.maxOffset() - found.nextOffset();
     if (found.count() == 0) {
+      // A group that begins at the end keeps that place: the end moves on.
+      boolean begins =
+          !retry
+              && pop.initMode() != FROM_FIRST
+              && node.replica().consumerOffset(queue.group(), queue.topic(), queue.queueId()) < 0;
+      if (begins || found.nextOffset() != start) {
+        taken.offsets.add(next);
+      }
       return;
     }
-    var offsets = new ArrayList<String>();
+    var offsets = new ArrayList<Long>();
     for (var bytes : StoredMessage.split(found.messages())) {
       long offset = StoredMessage.queueOffset(bytes);
       var receipt =
           new PopReceipt(queue.group(), queue.topic(), queue.queueId(), offset, taken.popMillis);
-      taken.pointers.add(
-          receipt.pointer(StoredMessage.commitLogOffset(bytes), pop.invisibleMillis(), node));
-      offsets.add(Long.toString(offset));
+      if (pop.attemptId() == null) {
+        taken.pointers.add(
+            receipt.pointer(StoredMessage.commitLogOffset(bytes), pop.invisibleMillis(), node));
+      }
+      offsets.add(offset);
       taken.messages.add(retry ? retried(bytes, pop.topic(), proof(pop, start, receipt)) : bytes);
       taken.bytes += bytes.length;
     }
+    if (pop.attemptId() != null) {
+      var batch =
+          OrderedBatch.of(node.replica(), queue)
+              .next(offsets, pop.attemptId(), taken.popMillis, pop.invisibleMillis());
+      next = batch.offset(queue);
+      taken.counts.add(batch.counts(queue.queueId()));
+    }
+    taken.offsets.add(next);
     var mark = (retry ? "1 " : "0 ") + queue.queueId() + " ";
     taken.starts.add(mark + start);
-    taken.popped.add(mark + String.join(",", offsets));
+    taken.popped.add(mark + String.join(",", offsets.stream().map(String::valueOf).toList()));
   }
 
   /**
@@ -299,30 +341,29 @@ final class PopHandler {
             .commitOffsets(taken.offsets)
             .thenAccept(
                 outcome -> {
-                  release(taken, taken.rest > 0);
+                  taken.queues.forEach(this::unlock);
                   if (!(outcome instanceof CommandOutcome.Done)) {
                     pop.exchange().reply(AppendResponses.answer(outcome));
                   } else if (taken.messages.isEmpty()) {
                     serve(pop); // Nothing matched so far; perhaps behind it.
                   } else {
-                    pop.exchange().reply(answer(pop, taken));
+                    node.counters()
+                        .given(pop.topic(), pop.group(), taken.messages.size(), taken.bytes);
+                    pop.exchange()
+                        .reply(answer(pop, taken).withBody(StoredMessage.join(taken.messages)));
                   }
                 });
   }
 
   private Command answer(Pop pop, Taken taken) {
-    node.counters().given(pop.topic(), pop.group(), taken.messages.size(), taken.bytes);
     var fields = place(taken.popMillis, pop.invisibleMillis(), taken.rest);
     fields.put("startOffsetInfo", String.join(";", taken.starts));
     fields.put("msgOffsetInfo", String.join(";", taken.popped));
-    return Command.success(fields).withBody(StoredMessage.join(taken.messages));
-  }
-
-  private void release(Taken taken, boolean more) {
-    taken.queues.forEach(taking::remove);
-    if (more) {
-      taken.queues.stream().map(Queue::topic).distinct().forEach(this::arrived);
+    if (pop.attemptId() != null) {
+      fields.put("reviveQid", Integer.toString(OrderedBatch.REVIVE_QUEUE));
+      fields.put("orderCountInfo", String.join(";", taken.counts));
     }
+    return Command.success(fields);
   }
 
   /** Says that there is nothing, or waits, once it is certain that this member leads. */
@@ -337,12 +378,9 @@ final class PopHandler {
             }
             return;
           }
-          var fields = place(node.clock().millis(), pop.invisibleMillis(), 0);
-          fields.put("startOffsetInfo", "");
-          fields.put("msgOffsetInfo", "");
           pop.exchange()
               .reply(
-                  Command.success(fields)
+                  answer(pop, new Taken())
                       .withCode(waits ? ResponseCode.POLLING_FULL : ResponseCode.POLLING_TIMEOUT));
         });
   }
@@ -351,8 +389,8 @@ final class PopHandler {
     return queues(pop).stream()
         .anyMatch(
             queue ->
-                !taking.contains(queue)
-                    && node.replica().maxOffset(queue.topic(), queue.queueId())
-                        > start(pop, queue));
+                !node.offsetLocks().isLocked(queue)
+                    && node.replica().maxOffset(queue.topic(), queue.queueId()) > start(pop, queue)
+                    && !isBlocked(pop, queue));
   }
 }

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
+import org.ordeal.broker.node.OffsetLocks.GroupQueue;
 import org.ordeal.broker.node.SubscriptionGroups;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
-import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 
@@ -33,12 +33,10 @@ final class QueueLocks {
   private static final long LEASE_NANOS = 60_000_000_000L;
   private static final long FREE = 0;
 
-  private record Key(String group, String topic, int queueId) {}
-
   private final BrokerContext node;
 
   /** Times at which locks were last renewed in this member's term; absent: at the election. */
-  private final Map<Key, Long> renewed = new HashMap<>();
+  private final Map<GroupQueue, Long> renewed = new HashMap<>();
 
   private long term = -1;
   private long electedAt;
@@ -49,15 +47,15 @@ final class QueueLocks {
 
   void lock(Exchange exchange) throws BadRequestException {
     var body = Bodies.read(exchange.request().body());
-    var group = text(body, "consumerGroup");
-    long owner = owner(text(body, "clientId"));
+    var group = Bodies.required(body, "consumerGroup");
+    long owner = owner(Bodies.required(body, "clientId"));
     var wanted = queues(group, body);
     node.requireLeader();
     node.confirm(
         exchange,
         () -> {
-          var granted = new ArrayList<Key>();
-          var taken = new ArrayList<Key>();
+          var granted = new ArrayList<GroupQueue>();
+          var taken = new ArrayList<GroupQueue>();
           decide(owner, wanted, granted, taken);
           if (taken.isEmpty()) {
             exchange.reply(answer(granted));
@@ -84,7 +82,7 @@ final class QueueLocks {
    * @param taken gets what is free and must be committed first
    */
   private synchronized void decide(
-      long owner, List<Key> wanted, List<Key> granted, List<Key> taken) {
+      long owner, List<GroupQueue> wanted, List<GroupQueue> granted, List<GroupQueue> taken) {
     var role = node.replica().role();
     long now = node.clock().nanos();
     if (role.term() != term) {
@@ -93,7 +91,7 @@ final class QueueLocks {
       renewed.clear();
     }
     for (var key : wanted) {
-      long holder = node.replica().consumerOffset(PREFIX + key.group, key.topic, key.queueId);
+      long holder = node.replica().consumerOffset(PREFIX + key.group(), key.topic(), key.queueId());
       if (holder == owner) {
         renewed.put(key, now);
         granted.add(key);
@@ -109,22 +107,22 @@ final class QueueLocks {
     }
   }
 
-  private synchronized void renew(List<Key> keys) {
+  private synchronized void renew(List<GroupQueue> keys) {
     long now = node.clock().nanos();
     keys.forEach(key -> renewed.put(key, now));
   }
 
   void unlock(Exchange exchange) throws BadRequestException {
     var body = Bodies.read(exchange.request().body());
-    var group = text(body, "consumerGroup");
-    long owner = owner(text(body, "clientId"));
+    var group = Bodies.required(body, "consumerGroup");
+    long owner = owner(Bodies.required(body, "clientId"));
     var keys = queues(group, body);
     node.requireLeader();
     var held =
         keys.stream()
             .filter(
                 key ->
-                    node.replica().consumerOffset(PREFIX + key.group, key.topic, key.queueId)
+                    node.replica().consumerOffset(PREFIX + key.group(), key.topic(), key.queueId())
                         == owner)
             .toList();
     if (held.isEmpty()) {
@@ -143,34 +141,25 @@ final class QueueLocks {
                 });
   }
 
-  private static List<ConsumerOffset> entries(List<Key> keys, long owner) {
+  private static List<ConsumerOffset> entries(List<GroupQueue> keys, long owner) {
     return keys.stream()
-        .map(key -> new ConsumerOffset(PREFIX + key.group, key.topic, key.queueId, owner))
+        .map(key -> new ConsumerOffset(PREFIX + key.group(), key.topic(), key.queueId(), owner))
         .toList();
   }
 
-  private static String text(JsonNode body, String name) throws BadRequestException {
-    var value = body.path(name).asText("");
-    if (value.isEmpty()) {
-      throw new BadRequestException(
-          ResponseCode.INVALID_PARAMETER, "The request's body names no " + name + ".");
-    }
-    return value;
-  }
-
-  private List<Key> queues(String group, JsonNode body) throws BadRequestException {
-    var keys = new ArrayList<Key>();
+  private List<GroupQueue> queues(String group, JsonNode body) throws BadRequestException {
+    var keys = new ArrayList<GroupQueue>();
     for (var each : body.path("mqSet")) {
-      keys.add(new Key(group, text(each, "topic"), each.path("queueId").asInt()));
+      keys.add(new GroupQueue(group, Bodies.required(each, "topic"), each.path("queueId").asInt()));
     }
     return keys;
   }
 
-  private Command answer(List<Key> granted) {
+  private Command answer(List<GroupQueue> granted) {
     var body = Bodies.object();
     var set = body.putArray("lockOKMQSet");
     for (var key : granted) {
-      set.add(node.queue(key.topic, key.queueId));
+      set.add(node.queue(key.topic(), key.queueId()));
     }
     return Command.success(Bodies.write(body));
   }

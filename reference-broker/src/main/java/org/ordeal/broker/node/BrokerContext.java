@@ -37,6 +37,7 @@ public record BrokerContext(
     Topics topics,
     SubscriptionGroups groups,
     Clients clients,
+    OffsetLocks offsetLocks,
     BrokerCounters counters,
     Executor readers,
     InetSocketAddress storeHost,

@@ -62,13 +62,27 @@ public record BrokerSettings(
     InetSocketAddress listen,
     Map<String, String> effective) {
 
-  /** Settings of pulls, and whether subscriptions may be selectors in SQL92. */
+  /** Way in which a push consumer fetches the queues that the broker assigns to it. */
+  public enum RequestMode {
+    PULL,
+    POP
+  }
+
+  /**
+   * Settings of pulls and pops.
+   *
+   * @param selectors whether subscriptions may be selectors in SQL92
+   * @param mode of groups for which none was set
+   * @param sharedWith other clients whose queues a client pops too; 0 or less for all
+   */
   public record Polling(
       boolean longPolling,
       Duration shortPolling,
       int maxBytes,
       int maxMessages,
-      boolean selectors) {}
+      boolean selectors,
+      RequestMode mode,
+      int sharedWith) {}
 
   /** Settings of messages with an exact time: whether they are taken, and may be recalled. */
   public record Timers(boolean enabled, Duration maxDelay, boolean recall) {}
@@ -142,7 +156,9 @@ public record BrokerSettings(
             Duration.ofMillis(file.number("shortPollingTimeMills", 1000, 1, 60_000)),
             file.number("maxTransferBytesOnMessageInMemory", 256 << 10, 1024, 8 << 20),
             file.number("maxTransferCountOnMessageInMemory", 32, 1, 1024),
-            file.flag("enablePropertyFilter", false)),
+            file.flag("enablePropertyFilter", false),
+            file.choice("defaultMessageRequestMode", RequestMode.PULL),
+            file.number("defaultPopShareQueueNum", -1, -1, 1024)),
         delayLevels(file),
         new Timers(
             file.flag("timerWheelEnable", true),

@@ -32,6 +32,7 @@ public final class SubscriptionGroups {
   public static final List<String> BUILT_IN = List.of("SELF_TEST_C_GROUP", "TOOLS_CONSUMER");
 
   public static final String LOCK_PREFIX = "CID_RMQ_SYS_LOCK_";
+  public static final String MODE_PREFIX = "CID_RMQ_SYS_MODE_";
 
   private record Read(String json, Settings settings) {}
 
@@ -61,7 +62,7 @@ public final class SubscriptionGroups {
 
   /** Refuses a group whose offsets are the broker's own state: its progress, or its locks. */
   public static void checkChangeable(String group) throws BadRequestException {
-    if (isLock(group)
+    if (isInternal(group)
         || Arrays.stream(HeldBack.values()).anyMatch(each -> each.group().equals(group))) {
       throw AppendResponses.refusal(
           ResponseCode.NO_PERMISSION,
@@ -69,9 +70,9 @@ public final class SubscriptionGroups {
     }
   }
 
-  /** Returns whether the offsets of a group stand for the locks of another group. */
-  public static boolean isLock(String group) {
-    return group.startsWith(LOCK_PREFIX);
+  /** Returns whether the offsets of a group stand for the locks or modes of another group. */
+  public static boolean isInternal(String group) {
+    return group.startsWith(LOCK_PREFIX) || group.startsWith(MODE_PREFIX);
   }
 
   private static boolean isSystem(String group) {

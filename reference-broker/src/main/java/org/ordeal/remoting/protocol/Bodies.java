@@ -70,6 +70,15 @@ public final class Bodies {
     throw new BadRequestException("The request's body is no JSON object.");
   }
 
+  /** Returns a text of a body, which must be there and not empty. */
+  public static String required(JsonNode body, String name) throws BadRequestException {
+    var value = body.path(name).asText("");
+    if (value.isEmpty()) {
+      throw new BadRequestException("The request's body names no " + name + ".");
+    }
+    return value;
+  }
+
   /** Reads a body that may be any JSON value. */
   public static JsonNode readAny(byte[] body) throws BadRequestException {
     try {

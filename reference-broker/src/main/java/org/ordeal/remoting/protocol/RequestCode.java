@@ -91,6 +91,8 @@ public final class RequestCode {
   public static final int GET_SUBSCRIPTIONGROUP_CONFIG = 352;
   public static final int LITE_PULL_MESSAGE = 361;
   public static final int RECALL_MESSAGE = 370;
+  public static final int QUERY_ASSIGNMENT = 400;
+  public static final int SET_MESSAGE_REQUEST_MODE = 401;
   public static final int GET_BROKER_MEMBER_GROUP = 901;
   public static final int BROKER_HEARTBEAT = 904;
   public static final int POP_MESSAGE = 200_050;

@@ -146,6 +146,9 @@ public interface Replica extends AutoCloseable {
   /** The committed offset, or -1 where the group has none for this queue. */
   long consumerOffset(String group, String topic, int queueId);
 
+  /** The metadata of the committed offset; empty where there is none. */
+  String consumerMetadata(String group, String topic, int queueId);
+
   /** All committed offsets: an immutable snapshot. */
   List<ConsumerOffset> consumerOffsets();
 

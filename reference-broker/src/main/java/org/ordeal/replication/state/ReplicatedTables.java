@@ -3,7 +3,6 @@ package org.ordeal.replication.state;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +24,7 @@ public final class ReplicatedTables {
 
   private volatile Map<String, TopicConfig> topics = Map.of();
   private volatile Map<String, SubscriptionGroup> groups = Map.of();
-  private final Map<OffsetKey, Long> offsets = new ConcurrentHashMap<>();
+  private final Map<OffsetKey, ConsumerOffset> offsets = new ConcurrentHashMap<>();
   private volatile DataVersion topicVersion = DataVersion.INITIAL;
   private volatile DataVersion groupVersion = DataVersion.INITIAL;
   private volatile DataVersion offsetVersion = DataVersion.INITIAL;
@@ -51,14 +50,17 @@ public final class ReplicatedTables {
   }
 
   public long offset(String group, String topic, int queueId) {
-    return offsets.getOrDefault(new OffsetKey(group, topic, queueId), -1L);
+    var committed = offsets.get(new OffsetKey(group, topic, queueId));
+    return committed == null ? -1 : committed.offset();
+  }
+
+  public String metadata(String group, String topic, int queueId) {
+    var committed = offsets.get(new OffsetKey(group, topic, queueId));
+    return committed == null ? "" : committed.metadata();
   }
 
   public List<ConsumerOffset> offsets() {
-    var all = new ArrayList<ConsumerOffset>();
-    offsets.forEach(
-        (key, offset) -> all.add(new ConsumerOffset(key.group, key.topic, key.queueId, offset)));
-    return all;
+    return List.copyOf(offsets.values());
   }
 
   void apply(TableChange command) {
@@ -88,7 +90,7 @@ public final class ReplicatedTables {
       }
       case TableChange.CommitOffsets(var _, var committed) -> {
         for (var one : committed) {
-          offsets.put(new OffsetKey(one.group(), one.topic(), one.queueId()), one.offset());
+          offsets.put(new OffsetKey(one.group(), one.topic(), one.queueId()), one);
         }
         offsetVersion = next(offsetVersion, time);
       }
@@ -143,7 +145,7 @@ public final class ReplicatedTables {
     }
     offsets.clear();
     for (var one : TableChange.readOffsets(in)) {
-      offsets.put(new OffsetKey(one.group(), one.topic(), one.queueId()), one.offset());
+      offsets.put(new OffsetKey(one.group(), one.topic(), one.queueId()), one);
     }
     topics = Map.copyOf(readTopics);
     groups = Map.copyOf(readGroups);

@@ -145,23 +145,30 @@ public sealed interface TableChange {
     return new SubscriptionGroup(name, readText(in));
   }
 
+  /** Writes their number, negative where each offset is followed by its metadata. */
   static void writeOffsets(DataOutputStream out, List<ConsumerOffset> offsets) throws IOException {
-    out.writeInt(offsets.size());
+    boolean metadata = offsets.stream().anyMatch(each -> !each.metadata().isEmpty());
+    out.writeInt(metadata ? -offsets.size() : offsets.size());
     for (var offset : offsets) {
       writeText(out, offset.group());
       writeText(out, offset.topic());
       out.writeInt(offset.queueId());
       out.writeLong(offset.offset());
+      if (metadata) {
+        writeText(out, offset.metadata());
+      }
     }
   }
 
   static List<ConsumerOffset> readOffsets(DataInputStream in) throws IOException {
     var offsets = new ArrayList<ConsumerOffset>();
-    for (var left = in.readInt(); left > 0; left--) {
+    var count = in.readInt();
+    for (var left = Math.abs(count); left > 0; left--) {
       var group = readText(in);
       var topic = readText(in);
       var queueId = in.readInt();
-      offsets.add(new ConsumerOffset(group, topic, queueId, in.readLong()));
+      var offset = in.readLong();
+      offsets.add(new ConsumerOffset(group, topic, queueId, offset, count < 0 ? readText(in) : ""));
     }
     return offsets;
   }
