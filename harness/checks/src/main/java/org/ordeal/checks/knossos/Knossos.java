@@ -1,22 +1,23 @@
 package org.ordeal.checks.knossos;
 
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +30,8 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.CanonicalText;
 import org.ordeal.history.format.HistorySource;
-import org.ordeal.history.format.HistoryWriter;
 
 /**
  * Knossos, loaded at run time. One instance keeps one Clojure runtime; safe for use by several
@@ -40,9 +41,6 @@ public final class Knossos {
 
   private static final Set<String> MODELS =
       Set.of("register", "cas-register", "mutex", "fifo-queue", "unordered-queue");
-
-  /** Stands for null, which Knossos takes for "any value". */
-  private static final String NIL = "ordeal/nil";
 
   /** Knossos's stack depth grows with the history. */
   private static final long STACK_BYTES = 256L << 20;
@@ -231,8 +229,7 @@ public final class Knossos {
   private record Answer(Verdict verdict, String reason) {}
 
   private Answer checkOne(
-      List<Operation> operations, String model, @Nullable Object initial, Duration left)
-      throws IOException {
+      List<Operation> operations, String model, @Nullable Object initial, Duration left) {
     if (left.isZero()) {
       return new Answer(Verdict.UNKNOWN, "the time budget is used up");
     }
@@ -241,7 +238,7 @@ public final class Knossos {
       return new Answer(Verdict.UNKNOWN, inexpressible);
     }
     String history = edn(operations);
-    String first = initial == null ? ":" + NIL : ednValue(initial);
+    String first = CanonicalText.of(initial);
     CompletableFuture<String> answer = new CompletableFuture<>();
     Thread thread =
         new Thread(
@@ -306,54 +303,32 @@ public final class Knossos {
     return open > 0 ? "the queues of Knossos have no dequeue of unknown outcome" : null;
   }
 
-  /** The operations as one EDN vector, with null as a value of its own where it is one. */
-  private static String edn(List<Operation> operations) throws IOException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (HistoryWriter writer = HistoryWriter.to(out, HistoryWriter.Format.EDN)) {
-      Map<Integer, @Nullable Object> arguments = new LinkedHashMap<>();
-      for (Operation operation : operations) {
-        Object value = operation.value();
-        if (operation.type() == OperationType.INVOKE) {
-          arguments.put(operation.process(), value);
-        } else if (!operation.f().equals("read") && !operation.f().equals("dequeue")) {
-          value = arguments.get(operation.process());
-        }
-        boolean result = operation.type() == OperationType.OK || !operation.f().equals("read");
-        writer.write(withValue(operation, result ? marked(value) : null));
+  /**
+   * Returns the operations as one EDN vector. Knossos takes nil for "any value", so that stands
+   * only for the result that a read does not have yet; null is a symbol.
+   */
+  static String edn(List<Operation> operations) {
+    StringJoiner text = new StringJoiner("\n", "[", "]");
+    Map<Integer, @Nullable Object> arguments = new HashMap<>();
+    for (Operation operation : operations) {
+      String f = operation.f();
+      Object value = operation.value();
+      if (operation.type() == OperationType.INVOKE) {
+        arguments.put(operation.process(), value);
+      } else if (!f.equals("read") && !f.equals("dequeue")) {
+        value = arguments.get(operation.process());
       }
+      boolean known = operation.type() == OperationType.OK || !f.equals("read");
+      text.add(
+          "{:index %s, :time %s, :process %s, :type :%s, :f %s, :value %s}"
+              .formatted(
+                  operation.index(),
+                  operation.time(),
+                  operation.process(),
+                  operation.type().name().toLowerCase(Locale.ROOT),
+                  f.matches("[a-z-]+") ? ":" + f : CanonicalText.of(f),
+                  known ? CanonicalText.of(value) : "nil"));
     }
-    String text = out.toString(StandardCharsets.UTF_8);
-    return "[" + text.replace("\"" + NIL + "\"", ":" + NIL) + "]";
-  }
-
-  private static @Nullable Object marked(@Nullable Object value) {
-    if (value == null) {
-      return NIL;
-    }
-    if (value instanceof List<?> list) {
-      List<@Nullable Object> marked = new ArrayList<>();
-      list.forEach(element -> marked.add(marked(element)));
-      return marked;
-    }
-    return value;
-  }
-
-  private static Operation withValue(Operation operation, @Nullable Object value) {
-    return new Operation(
-        operation.index(),
-        operation.time(),
-        operation.process(),
-        operation.type(),
-        operation.f(),
-        value,
-        null,
-        null,
-        null);
-  }
-
-  private static String ednValue(Object value) throws IOException {
-    String text =
-        edn(List.of(new Operation(0, 0, 0, OperationType.OK, "read", value, null, null, null)));
-    return text.substring(text.indexOf(":value ") + 7, text.lastIndexOf('}'));
+    return text.toString();
   }
 }

@@ -56,6 +56,22 @@ class KnossosTest {
         new Operation(history.size(), history.size(), process, type, f, value, null, null, null));
   }
 
+  @Test
+  void shouldTellNullFromTheResultThatAReadLacks() {
+    add(0, OperationType.INVOKE, "cas", Arrays.asList(null, "a\"b"));
+    add(0, OperationType.OK, "cas", null);
+    add(0, OperationType.INVOKE, "read", null);
+    add(0, OperationType.OK, "read", null);
+
+    assertThat(Knossos.edn(history))
+        .isEqualTo(
+            """
+        [{:index 0, :time 0, :process 0, :type :invoke, :f :cas, :value [null "a\\"b"]}
+        {:index 1, :time 1, :process 0, :type :ok, :f :cas, :value [null "a\\"b"]}
+        {:index 2, :time 2, :process 0, :type :invoke, :f :read, :value nil}
+        {:index 3, :time 3, :process 0, :type :ok, :f :read, :value null}]""");
+  }
+
   private Verdict verdict(String model) throws IOException {
     return knossos().check(HistorySource.of("test", history), model, null, BUDGET).verdict();
   }

@@ -1,5 +1,7 @@
 package org.ordeal.history.format;
 
+import static org.ordeal.history.format.CanonicalText.brief;
+
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.regex.Matcher;
@@ -42,7 +44,7 @@ final class ExactNumbers {
   static Object edn(String token) throws NotKept {
     if (LEADING_ZERO.matcher(token).matches()) {
       throw new NotKept(
-          "the number " + shown(token) + " begins with a zero, which Clojure may read as octal");
+          "the number " + brief(token) + " begins with a zero, which Clojure may read as octal");
     }
     Matcher whole = WHOLE.matcher(token);
     if (whole.matches()) {
@@ -60,39 +62,34 @@ final class ExactNumbers {
     if (ratio.matches()) {
       return ratio(new BigInteger(ratio.group(1)), new BigInteger(ratio.group(2)), token);
     }
-    Matcher decimal = DECIMAL.matcher(token);
-    if (decimal.matches()) {
-      try {
-        return decimal(new BigDecimal(decimal.group(1)), token);
-      } catch (NumberFormatException e) {
-        throw new NotKept(tooFine("the number " + shown(token)));
-      }
+    if (DECIMAL.matcher(token).matches()) {
+      return decimal(token);
     }
-    throw new NotKept("not a number: " + shown(token));
+    throw new NotKept("not a number: " + brief(token));
   }
 
   private static long whole(BigInteger number, String text) throws NotKept {
     if (number.bitLength() >= Long.SIZE) {
-      throw new NotKept("not a number of 64 bits: " + shown(text));
+      throw new NotKept("not a number of 64 bits: " + brief(text));
     }
     return number.longValue();
   }
 
   private static long radix(String digits, int radix, String text) throws NotKept {
     if (radix < Character.MIN_RADIX || radix > Character.MAX_RADIX) {
-      throw new NotKept("not a number: " + shown(text) + " (a radix is from 2 to 36)");
+      throw new NotKept("not a number: " + brief(text) + " (a radix is from 2 to 36)");
     }
     try {
       return whole(new BigInteger(digits, radix), text);
     } catch (NumberFormatException e) {
-      throw new NotKept("not a number: " + shown(text) + " has a digit that its radix lacks");
+      throw new NotKept("not a number: " + brief(text) + " has a digit that its radix lacks");
     }
   }
 
   private static Object ratio(BigInteger numerator, BigInteger denominator, String text)
       throws NotKept {
     if (denominator.signum() == 0) {
-      throw new NotKept("the ratio " + shown(text) + " divides by zero");
+      throw new NotKept("the ratio " + brief(text) + " divides by zero");
     }
     BigInteger divisor = numerator.gcd(denominator);
     BigInteger above = numerator.divide(divisor);
@@ -101,25 +98,21 @@ final class ExactNumbers {
   }
 
   /**
-   * The double that stands for a decimal number and for no other; there is but one zero.
-   *
-   * @param text the number as it was written, for the message
+   * Returns the double that stands for a decimal number and for no other; there is but one zero.
    */
-  static double decimal(BigDecimal number, String text) throws NotKept {
-    double nearest = number.doubleValue();
-    if (!Double.isFinite(nearest)
-        || new BigDecimal(Double.toString(nearest)).compareTo(number) != 0) {
-      throw new NotKept(tooFine("the number " + shown(text)));
+  static double decimal(String text) throws NotKept {
+    try {
+      BigDecimal number = new BigDecimal(text.replace("M", ""));
+      double nearest = number.doubleValue();
+      if (BigDecimal.valueOf(nearest).compareTo(number) == 0) {
+        return nearest + 0.0;
+      }
+    } catch (NumberFormatException infinite) {
+      // It is refused like any other.
     }
-    return nearest + 0.0;
-  }
-
-  /** Says that a number has no double of its own. */
-  static String tooFine(String number) {
-    return number + " has more digits or a wider exponent than are kept; write it as a string";
-  }
-
-  private static String shown(String text) {
-    return text.length() <= 60 ? text : text.substring(0, 57) + "...";
+    throw new NotKept(
+        "the number "
+            + brief(text)
+            + " has more digits or a wider exponent than are kept; write it as a string");
   }
 }

@@ -33,7 +33,7 @@ import org.ordeal.history.OperationStream;
 public final class HistoryReader implements OperationStream {
 
   private final Decoder decoder;
-  private final @Nullable Unpacked unpacked;
+  private final InputStream in;
   private final WellFormedness rules;
   private @Nullable Operation next;
   private boolean ended;
@@ -42,20 +42,17 @@ public final class HistoryReader implements OperationStream {
   private long operations;
 
   /** One of the formats. */
-  interface Decoder extends AutoCloseable {
+  interface Decoder {
     @Nullable Operation next(long nextIndex, long lastTime) throws IOException;
 
     long line();
 
     @Nullable String truncated();
-
-    @Override
-    void close() throws IOException;
   }
 
-  private HistoryReader(Decoder decoder, @Nullable Unpacked unpacked, String name) {
+  private HistoryReader(Decoder decoder, InputStream in, String name) {
     this.decoder = decoder;
-    this.unpacked = unpacked;
+    this.in = in;
     this.rules = new WellFormedness(name);
   }
 
@@ -86,14 +83,15 @@ public final class HistoryReader implements OperationStream {
     byte[] magic = raw.readNBytes(2);
     raw.unread(magic);
     boolean compressed = magic.length == 2 && magic[0] == (byte) 0x1f && magic[1] == (byte) 0x8b;
-    Unpacked unpacked = compressed ? new Unpacked(raw, name) : null;
-    PushbackInputStream plain = new PushbackInputStream(unpacked == null ? raw : unpacked, 64);
+    InputStream unpacked = compressed ? new Unpacked(raw, name) : raw;
+    PushbackInputStream plain = new PushbackInputStream(unpacked, 64);
     int first = firstSignificant(plain);
     Decoder decoder =
         switch (first) {
-          case '{', -1 -> startsLikeJson(plain) ? new JsonDecoder(plain, name) : edn(plain, name);
-          case '[' -> edn(notJson(plain, name), name);
-          case '(', ';', '#', '^' -> edn(plain, name);
+          case '{', -1 ->
+              startsLikeJson(plain) ? new JsonLines(plain, name) : new EdnDecoder(plain, name);
+          case '[' -> new EdnDecoder(notJson(plain, name), name);
+          case '(', ';', '#', '^' -> new EdnDecoder(plain, name);
           default -> {
             if (JepsenLog.beginsWith(head(plain))) {
               yield new JepsenLog(plain, name);
@@ -163,10 +161,6 @@ public final class HistoryReader implements OperationStream {
     return in;
   }
 
-  private static Decoder edn(InputStream in, String name) {
-    return new EdnDecoder(in, name);
-  }
-
   @Override
   public boolean hasNext() {
     if (next == null && !ended) {
@@ -200,7 +194,7 @@ public final class HistoryReader implements OperationStream {
   @Override
   public Optional<String> truncated() {
     String told = decoder.truncated();
-    if (told == null && unpacked != null && unpacked.cutOff()) {
+    if (told == null && in instanceof Unpacked unpacked && unpacked.cutOff()) {
       told = "the compressed file is cut off after line " + decoder.line();
     }
     return Optional.ofNullable(told);
@@ -208,99 +202,17 @@ public final class HistoryReader implements OperationStream {
 
   @Override
   public void close() throws IOException {
-    decoder.close();
-  }
-
-  private static final class JsonDecoder implements Decoder {
-    private final LineSource lines;
-    private final String name;
-    private final FastJson fast = new FastJson();
-    private int blanks;
-    private @Nullable String truncated;
-
-    private JsonDecoder(InputStream in, String name) {
-      this.lines = new LineSource(in, name);
-      this.name = name;
-    }
-
-    @Override
-    public @Nullable Operation next(long nextIndex, long lastTime) throws IOException {
-      while (lines.advance()) {
-        if (blank()) {
-          countBlanks();
-          continue;
-        }
-        blanks = 0;
-        Operation operation =
-            fast.parse(lines.buffer(), lines.start(), lines.end(), nextIndex, lastTime);
-        if (operation != null) {
-          return operation;
-        }
-        try {
-          return JsonOperations.parse(
-              lines.buffer(), lines.start(), lines.end(), nextIndex, lastTime);
-        } catch (JsonOperations.BadLine e) {
-          if (lines.terminated() || e.wholeObject()) {
-            throw new HistoryFormatException(name, lines.line(), e.problem());
-          }
-          truncated =
-              "line "
-                  + lines.line()
-                  + " is cut off (it has no line end and cannot be read), and was left out";
-          return null;
-        }
-      }
-      return null;
-    }
-
-    private void countBlanks() {
-      blanks += lines.bytes();
-      if (blanks > LineSource.MAX_LINE_BYTES) {
-        throw new HistoryFormatException(
-            name,
-            lines.line(),
-            "more than "
-                + LineSource.MAX_LINE_BYTES
-                + " bytes of blank lines without an operation");
-      }
-    }
-
-    private boolean blank() {
-      byte[] buffer = lines.buffer();
-      for (int i = lines.start(); i < lines.end(); i++) {
-        if (buffer[i] != ' ' && buffer[i] != '\t') {
-          return false;
-        }
-      }
-      return true;
-    }
-
-    @Override
-    public long line() {
-      return lines.line();
-    }
-
-    @Override
-    public @Nullable String truncated() {
-      return truncated;
-    }
-
-    @Override
-    public void close() throws IOException {
-      lines.close();
-    }
+    in.close();
   }
 
   private static final class EdnDecoder implements Decoder {
     private final EdnReader reader;
-    private final InputStream in;
     private boolean started;
     private int close = -1;
     private long line = 1;
     private @Nullable String truncated;
 
     private EdnDecoder(InputStream in, String name) {
-      this.in = in;
       this.reader = new EdnReader(in, name);
     }
 
@@ -335,9 +247,12 @@ public final class HistoryReader implements OperationStream {
             continue;
           }
           started = true;
-          Operation operation = EdnOperations.operation(form, reader, nextIndex, lastTime);
+          if (!(form instanceof Map<?, ?> fields)) {
+            throw reader.bad(
+                "an operation is a map, but this is " + CanonicalText.brief(String.valueOf(form)));
+          }
           reader.operationRead();
-          return operation;
+          return new OperationFields(fields, true, reader::bad).operation(nextIndex, lastTime);
         } catch (EdnReader.Unfinished e) {
           truncated = cutOff();
           return null;
@@ -376,11 +291,6 @@ public final class HistoryReader implements OperationStream {
     @Override
     public @Nullable String truncated() {
       return truncated;
-    }
-
-    @Override
-    public void close() throws IOException {
-      in.close();
     }
   }
 }

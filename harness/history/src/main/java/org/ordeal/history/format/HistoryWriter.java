@@ -1,51 +1,41 @@
 package org.ordeal.history.format;
 
-import java.io.BufferedOutputStream;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Operation;
 
 /**
- * Writes a history, one operation a line, as JSON or as Jepsen's EDN. Not thread-safe.
+ * Writes a history as JSON, one operation a line. Not thread-safe.
  *
- * <p>What {@link HistoryReader} reads back equals what was written, except that EDN keeps whole
- * numbers and fractions apart only as JSON does, and that minus zero is zero. Rules are not checked
- * here: a recorder writes what it saw.
+ * <p>What {@link HistoryReader} reads back equals what was written, except that minus zero is zero.
+ * Rules are not checked here: a recorder writes what it saw.
  */
 public final class HistoryWriter implements Closeable {
 
-  private static final int FLUSH_BYTES = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
+  private static final JsonFactory JSON = new JsonFactory().setRootValueSeparator(null);
 
-  /** Formats of a history file. */
-  public enum Format {
-    /** One JSON object a line. */
-    JSONL,
-    /** One EDN map a line, with keywords as Jepsen has them. */
-    EDN
+  private final JsonGenerator json;
+
+  private HistoryWriter(JsonGenerator json) {
+    this.json = json;
   }
 
-  private final OutputStream out;
-  private final Format format;
-  private final OperationText text = new OperationText();
-
-  private HistoryWriter(OutputStream out, Format format) {
-    this.out = out;
-    this.format = format;
-  }
-
-  /** Creates (or empties) a file; {@code .edn} and {@code .gz} at the end of its name decide. */
+  /** Creates (or empties) a file; it is compressed if its name ends with {@code .gz}. */
   public static HistoryWriter create(Path file) throws IOException {
-    String name = String.valueOf(file.getFileName());
-    boolean compressed = name.endsWith(".gz");
-    String stem = compressed ? name.substring(0, name.length() - 3) : name;
-    Format format = stem.endsWith(".edn") ? Format.EDN : Format.JSONL;
     OutputStream out = Files.newOutputStream(file);
     try {
-      return to(compressed ? new GZIPOutputStream(out, FLUSH_BYTES) : out, format);
+      return to(file.toString().endsWith(".gz") ? new GZIPOutputStream(out, BUFFER_BYTES) : out);
     } catch (IOException e) {
       out.close();
       throw e;
@@ -53,33 +43,78 @@ public final class HistoryWriter implements Closeable {
   }
 
   /** Writes to a stream, which {@link #close} closes. */
-  public static HistoryWriter to(OutputStream out, Format format) {
-    return new HistoryWriter(new BufferedOutputStream(out, FLUSH_BYTES), format);
+  public static HistoryWriter to(OutputStream out) throws IOException {
+    return new HistoryWriter(
+        JSON.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT));
   }
 
+  /**
+   * Writes one line.
+   *
+   * @throws IllegalArgumentException if the value is no plain data
+   */
   public void write(Operation operation) throws IOException {
-    if (format == Format.JSONL) {
-      text.json(operation);
-    } else {
-      text.edn(operation);
+    json.writeStartObject();
+    field("index", operation.index());
+    field("time", operation.time());
+    field("process", operation.byNemesis() ? "nemesis" : operation.process());
+    field("type", operation.type());
+    field("f", operation.f());
+    json.writeFieldName("value");
+    value(operation.value());
+    field("key", operation.key());
+    field("node", operation.node());
+    field("error", operation.error());
+    json.writeEndObject();
+    json.writeRaw('\n');
+  }
+
+  private void field(String name, @Nullable Object value) throws IOException {
+    if (value != null) {
+      json.writeFieldName(name);
+      value(value);
     }
-    if (text.length() >= FLUSH_BYTES) {
-      text.drainTo(out);
+  }
+
+  private void value(@Nullable Object value) throws IOException {
+    switch (value) {
+      case Double number when !Double.isFinite(number) ->
+          throw new IllegalArgumentException("JSON has no way to write " + number);
+      case Float number -> value(number.doubleValue());
+      case String _, Boolean _, Double _, Long _, Integer _, Short _, Byte _ ->
+          json.writeObject(value);
+      case null -> json.writeNull();
+      case Enum<?> constant -> json.writeString(constant.name().toLowerCase(Locale.ROOT));
+      case List<?> list -> {
+        json.writeStartArray();
+        for (Object element : list) {
+          value(element);
+        }
+        json.writeEndArray();
+      }
+      case Map<?, ?> map -> {
+        json.writeStartObject();
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+          json.writeFieldName(String.valueOf(entry.getKey()));
+          value(entry.getValue());
+        }
+        json.writeEndObject();
+      }
+      default ->
+          throw new IllegalArgumentException(
+              "cannot write a value of "
+                  + value.getClass()
+                  + " into a history: it is no plain data");
     }
   }
 
   /** Hands what was written so far to the operating system. */
   public void flush() throws IOException {
-    text.drainTo(out);
-    out.flush();
+    json.flush();
   }
 
   @Override
   public void close() throws IOException {
-    try {
-      text.drainTo(out);
-    } finally {
-      out.close();
-    }
+    json.close();
   }
 }

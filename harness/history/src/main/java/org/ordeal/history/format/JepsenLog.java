@@ -3,12 +3,13 @@ package org.ordeal.history.format;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 
 /**
  * Reads operations as Jepsen prints them into its log and {@code history.txt}: a process, a type, a
@@ -50,25 +51,24 @@ final class JepsenLog implements HistoryReader.Decoder {
         new String(
             lines.buffer(), lines.start(), lines.end() - lines.start(), StandardCharsets.UTF_8);
     Matcher operation = OPERATION.matcher(line);
-    OperationType type = operation.matches() ? JsonOperations.typeOf(operation.group(2)) : null;
-    if (type == null) {
+    if (!operation.matches()) {
       throw new HistoryFormatException(
           name, lines.line(), "this is no operation of Jepsen's, such as: 3 :ok :read 5");
     }
     EdnReader rest = new EdnReader(operation.group(4), name, lines.line());
     try {
-      Object value = rest.form();
-      String error = rest.remainder();
-      return new Operation(
-          nextIndex,
-          lastTime,
-          EdnOperations.process(process(operation.group(1)), rest),
-          type,
-          operation.group(3),
-          value,
-          null,
-          null,
-          error.isEmpty() ? null : error);
+      Map<String, @Nullable Object> fields =
+          new HashMap<>(
+              Map.of(
+                  "process",
+                  process(operation.group(1)),
+                  "type",
+                  operation.group(2),
+                  "f",
+                  operation.group(3)));
+      fields.put("value", rest.form());
+      fields.put("error", rest.remainder().isEmpty() ? null : rest.remainder());
+      return new OperationFields(fields, true, rest::bad).operation(nextIndex, lastTime);
     } catch (EdnReader.Unfinished e) {
       throw rest.bad("the value has no end");
     }
@@ -86,10 +86,5 @@ final class JepsenLog implements HistoryReader.Decoder {
   @Override
   public @Nullable String truncated() {
     return truncated;
-  }
-
-  @Override
-  public void close() throws IOException {
-    lines.close();
   }
 }

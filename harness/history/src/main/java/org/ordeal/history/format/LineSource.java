@@ -9,7 +9,7 @@ import org.ordeal.history.HistoryFormatException;
  * Splits a stream of bytes into lines without copying them: the current line is {@code buffer()}
  * from {@code start()} to {@code end()}, valid until the next call. Not thread-safe.
  */
-final class LineSource implements AutoCloseable {
+final class LineSource {
 
   private static final int BUFFER_BYTES = 1 << 18;
 
@@ -109,8 +109,12 @@ final class LineSource implements AutoCloseable {
     return terminated;
   }
 
-  @Override
-  public void close() throws IOException {
-    in.close();
+  /** Returns whether the current line has only spaces and tabs. */
+  boolean blank() {
+    int at = start;
+    while (at < end && (buffer[at] == ' ' || buffer[at] == '\t')) {
+      at++;
+    }
+    return at == end;
   }
 }

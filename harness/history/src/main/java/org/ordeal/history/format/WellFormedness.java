@@ -1,6 +1,5 @@
 package org.ordeal.history.format;
 
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -31,14 +30,10 @@ import org.ordeal.history.OperationType;
  */
 public final class WellFormedness {
 
-  /** Processes below this are kept in arrays, others in a map. */
-  private static final int DENSE_PROCESSES = 1 << 20;
-
   private final String source;
-  private final Map<Integer, Operation> sparse = new HashMap<>();
 
   /** By process: its open invocation, or the {@code info} with which it ended. */
-  private @Nullable Operation[] open = new Operation[64];
+  private final Map<Integer, Operation> open = new HashMap<>();
 
   /** By name: the numbers of the faults that have begun and are not over. */
   private final Map<String, Set<Integer>> activeFaults = new HashMap<>();
@@ -78,7 +73,7 @@ public final class WellFormedness {
     if (process < 0) {
       throw broken(line, "process " + process + " is negative");
     }
-    Operation current = current(process);
+    Operation current = open.get(process);
     if (operation.type() == OperationType.INVOKE) {
       invoke(operation, current, line);
     } else {
@@ -115,7 +110,7 @@ public final class WellFormedness {
           "process %s invokes %s while its %s (index %s) is still open"
               .formatted(operation.process(), operation.f(), current.f(), current.index()));
     }
-    put(operation.process(), operation);
+    open.put(operation.process(), operation);
   }
 
   private void complete(Operation operation, @Nullable Operation current, long line) {
@@ -139,37 +134,8 @@ public final class WellFormedness {
           line,
           what + " with key " + operation.key() + ", but it was invoked with " + current.key());
     }
-    put(operation.process(), operation.type() == OperationType.INFO ? operation : null);
-  }
-
-  private @Nullable Operation current(int process) {
-    if (process < open.length) {
-      return open[process];
-    }
-    return sparse.get(process);
-  }
-
-  private void put(int process, @Nullable Operation operation) {
-    if (process >= open.length && process < DENSE_PROCESSES) {
-      int length = open.length;
-      open = Arrays.copyOf(open, Math.max(process + 1, length * 2));
-      sparse.entrySet().removeIf(entry -> moveToDense(entry.getKey(), entry.getValue()));
-    }
-    if (process < open.length) {
-      open[process] = operation;
-    } else if (operation == null) {
-      sparse.remove(process);
-    } else {
-      sparse.put(process, operation);
-    }
-  }
-
-  private boolean moveToDense(int process, Operation operation) {
-    if (process < open.length) {
-      open[process] = operation;
-      return true;
-    }
-    return false;
+    open.compute(
+        operation.process(), (_, _) -> operation.type() == OperationType.INFO ? operation : null);
   }
 
   private HistoryFormatException broken(long line, String problem) {

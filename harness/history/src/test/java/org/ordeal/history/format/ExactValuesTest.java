@@ -78,7 +78,7 @@ class ExactValuesTest {
   void shouldRefuseADecimalOfJsonThatNoNumberIsWideEnoughFor() {
     assertThatThrownBy(() -> json("1e99999999999"))
         .isInstanceOf(HistoryFormatException.class)
-        .hasMessageContaining("a number has more digits or a wider exponent");
+        .hasMessageContaining("1e99999999999 has more digits or a wider exponent");
     assertThatThrownBy(() -> json("1e999999999")).isInstanceOf(HistoryFormatException.class);
   }
 
@@ -193,17 +193,25 @@ class ExactValuesTest {
   }
 
   @ParameterizedTest
-  @EnumSource(HistoryWriter.Format.class)
-  void shouldKeepHalvesOfSurrogatePairsApart(HistoryWriter.Format format) throws IOException {
+  @EnumSource(Notation.class)
+  void shouldKeepHalvesOfSurrogatePairsApart(Notation format) throws IOException {
     List<String> texts =
         List.of("\ud800", "\udbff", "\udc00", "\ufffd", "?", "\ud800\ud83d\ude00\ude00");
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (HistoryWriter writer = HistoryWriter.to(out, format)) {
-      for (int i = 0; i < texts.size(); i++) {
-        writer.write(
-            new Operation(
-                i, i, i, OperationType.INVOKE, "write", texts.get(i), texts.get(i), null, null));
-      }
+    for (int i = 0; i < texts.size(); i++) {
+      out.writeBytes(
+          format.write(
+              List.of(
+                  new Operation(
+                      i,
+                      i,
+                      i,
+                      OperationType.INVOKE,
+                      "write",
+                      texts.get(i),
+                      texts.get(i),
+                      null,
+                      null))));
     }
     List<Operation> read = HistoryReaderTest.read(out.toByteArray());
     assertThat(read).extracting(Operation::value).isEqualTo(texts);

@@ -3,7 +3,6 @@ package org.ordeal.history.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,26 +43,13 @@ class HistoryFuzzTest {
     return operations;
   }
 
-  private static byte[] written(List<Operation> operations, HistoryWriter.Format format)
-      throws IOException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (HistoryWriter writer = HistoryWriter.to(out, format)) {
-      for (Operation operation : operations) {
-        writer.write(operation);
-      }
-    }
-    return out.toByteArray();
-  }
-
   @Property
   void shouldReadDamagedHistoriesOrSayWhereTheyAreWrong(
-      @ForAll long seed,
-      @ForAll HistoryWriter.Format format,
-      @ForAll @IntRange(min = 0, max = 6) int flips)
+      @ForAll long seed, @ForAll Notation format, @ForAll @IntRange(min = 0, max = 6) int flips)
       throws IOException {
     Random random = new Random(seed);
     List<Operation> whole = history(random, 40);
-    byte[] bytes = written(whole, format);
+    byte[] bytes = format.write(whole);
     for (int i = 0; i < flips; i++) {
       bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
     }

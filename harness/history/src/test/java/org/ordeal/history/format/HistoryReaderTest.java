@@ -83,7 +83,7 @@ class HistoryReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"h.jsonl", "h.jsonl.gz", "h.edn", "h.edn.gz"})
+  @ValueSource(strings = {"h.jsonl", "h.jsonl.gz"})
   void shouldReadBackWhatWasWritten(String name) throws IOException {
     Path file = directory.resolve(name);
     try (HistoryWriter writer = HistoryWriter.create(file)) {
@@ -100,11 +100,10 @@ class HistoryReaderTest {
   }
 
   @ParameterizedTest
-  @EnumSource(HistoryWriter.Format.class)
-  void shouldReadEmptyHistories(HistoryWriter.Format format) throws IOException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    HistoryWriter.to(out, format).close();
-    assertThat(read(out.toByteArray())).isEmpty();
+  @EnumSource(Notation.class)
+  void shouldReadEmptyAndRichHistories(Notation format) throws IOException {
+    assertThat(read(format.write(List.of()))).isEmpty();
+    assertThat(read(format.write(richOperations()))).isEqualTo(richOperations());
   }
 
   @Test
@@ -148,8 +147,7 @@ class HistoryReaderTest {
   @Test
   void shouldTellACutOffCompressedFile() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (HistoryWriter writer =
-        HistoryWriter.to(new GZIPOutputStream(out), HistoryWriter.Format.JSONL)) {
+    try (HistoryWriter writer = HistoryWriter.to(new GZIPOutputStream(out))) {
       for (int i = 0; i < 5000; i++) {
         writer.write(
             new Operation(

@@ -1,0 +1,139 @@
+package org.ordeal.history.format;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.Operation;
+
+/** Reads operations as JSON, one object a line. */
+final class JsonLines implements HistoryReader.Decoder {
+
+  private static final JsonFactory JSON = new JsonFactory();
+
+  private final LineSource lines;
+  private final String name;
+  private @Nullable String truncated;
+
+  /** Why a number of the current line cannot be kept; said only if the line is whole. */
+  private @Nullable String inexact;
+
+  JsonLines(InputStream in, String name) {
+    this.lines = new LineSource(in, name);
+    this.name = name;
+  }
+
+  @Override
+  public @Nullable Operation next(long nextIndex, long lastTime) throws IOException {
+    for (long blanks = 0; lines.advance(); blanks += lines.bytes()) {
+      if (blanks > LineSource.MAX_LINE_BYTES) {
+        throw bad(
+            "more than "
+                + LineSource.MAX_LINE_BYTES
+                + " bytes of blank lines without an operation");
+      }
+      if (!lines.blank()) {
+        Map<String, @Nullable Object> fields = fields();
+        return fields == null
+            ? null
+            : new OperationFields(fields, false, this::bad).operation(nextIndex, lastTime);
+      }
+    }
+    return null;
+  }
+
+  /** Returns the fields of the current line; null if it was cut off. */
+  private @Nullable Map<String, @Nullable Object> fields() {
+    try (JsonParser parser =
+        JSON.createParser(lines.buffer(), lines.start(), lines.end() - lines.start())) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
+        throw new JsonParseException(
+            parser, "it begins with " + CanonicalText.brief(String.valueOf(parser.getText())));
+      }
+      Map<String, @Nullable Object> fields = object(parser);
+      if (parser.nextToken() != null) {
+        throw new JsonParseException(parser, "something follows the object");
+      }
+      if (inexact != null) {
+        throw bad(inexact);
+      }
+      return fields;
+    } catch (IOException e) {
+      if (lines.terminated()) {
+        throw bad(
+            "not a JSON object: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+      }
+      truncated =
+          "line "
+              + line()
+              + " is cut off (it has no line end and cannot be read), and was left out";
+      return null;
+    }
+  }
+
+  private Map<String, @Nullable Object> object(JsonParser parser) throws IOException {
+    Map<String, @Nullable Object> map = new LinkedHashMap<>();
+    for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
+      if (map.containsKey(field)) {
+        throw new JsonParseException(parser, "Duplicate field '" + field + "'");
+      }
+      parser.nextToken();
+      map.put(field, value(parser));
+    }
+    return map;
+  }
+
+  private @Nullable Object value(JsonParser parser) throws IOException {
+    return switch (parser.currentToken()) {
+      case VALUE_STRING -> parser.getText();
+      case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser);
+      case START_OBJECT -> object(parser);
+      case START_ARRAY -> {
+        List<@Nullable Object> list = new ArrayList<>(2);
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+          list.add(value(parser));
+        }
+        yield list;
+      }
+      default -> null;
+    };
+  }
+
+  private @Nullable Object number(JsonParser parser) throws IOException {
+    try {
+      if (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT) {
+        return ExactNumbers.decimal(parser.getText());
+      }
+      if (parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
+        return parser.getLongValue();
+      }
+      inexact = "the number " + CanonicalText.brief(parser.getText()) + " does not fit in 64 bits";
+    } catch (ExactNumbers.NotKept e) {
+      inexact = e.problem();
+    }
+    return null;
+  }
+
+  private HistoryFormatException bad(String problem) {
+    return new HistoryFormatException(name, line(), problem);
+  }
+
+  @Override
+  public long line() {
+    return lines.line();
+  }
+
+  @Override
+  public @Nullable String truncated() {
+    return truncated;
+  }
+}
