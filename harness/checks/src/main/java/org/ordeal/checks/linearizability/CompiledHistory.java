@@ -1,10 +1,11 @@
 package org.ordeal.checks.linearizability;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Cells;
@@ -13,6 +14,7 @@ import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.checks.linearizability.search.ValueTable;
+import org.ordeal.checks.log.LongList;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -22,10 +24,15 @@ import org.ordeal.history.OperationType;
  * history is linearizable just if each partition is.
  *
  * @param partitions in order of their first operation
+ * @param events by key: where each event of the partition stands in the history, from 0
  * @param operations how many operations clients invoked
  * @param truncated how the file was cut off, if it was
  */
-record CompiledHistory(List<Partition> partitions, long operations, Optional<String> truncated) {
+record CompiledHistory(
+    List<Partition> partitions,
+    Map<@Nullable String, LongList> events,
+    long operations,
+    Optional<String> truncated) {
 
   /** Few, since what lies before an event may be 64 MiB long. */
   private static final int EVENTS_BETWEEN_CHECKS = 1 << 6;
@@ -41,13 +48,18 @@ record CompiledHistory(List<Partition> partitions, long operations, Optional<Str
   static CompiledHistory compile(
       OperationStream stream, ObjectModel model, RemainingBudget limits) {
     Compiler compiler = new Compiler(model);
-    for (int events = 1; stream.hasNext(); events++) {
-      compiler.take(stream.next());
-      if (events % EVENTS_BETWEEN_CHECKS == 0) {
+    for (long position = 0; stream.hasNext(); position++) {
+      compiler.take(stream.next(), position);
+      if ((position + 1) % EVENTS_BETWEEN_CHECKS == 0) {
         limits.checkTime();
       }
     }
     return compiler.finish(stream.truncated());
+  }
+
+  /** Returns where each event of a partition stands in the history, from 0. */
+  LongList eventsOf(Partition partition) {
+    return Objects.requireNonNull(events.get(partition.key));
   }
 
   /** Returns whether any operation completed in a way that says something. */
@@ -55,152 +67,112 @@ record CompiledHistory(List<Partition> partitions, long operations, Optional<Str
     return partitions.stream().anyMatch(Partition::anyCompleted);
   }
 
-  /** Columns of one partition while they grow. */
-  private static final class Builder {
-    private final @Nullable String key;
-    private final ValueTable values = new ValueTable();
-    private int size;
-    private int length;
-    private byte[] f = new byte[16];
-    private int[] a = new int[16];
-    private int[] b = new int[16];
-    private int[] call = new int[16];
-    private int[] ret = new int[16];
+  /** One operation; its completion is filled in when it comes. */
+  private static final class Row {
+    private final Builder object;
+    private final Cells cells;
+    private final int call;
+    private int ret = Partition.NEVER;
 
-    Builder(@Nullable String key) {
-      this.key = key;
-    }
+    /** Whether it failed and says nothing. */
+    private boolean dropped;
 
-    int add(Cells cells) {
-      if (size == f.length) {
-        int more = size + (size >> 1);
-        f = Arrays.copyOf(f, more);
-        a = Arrays.copyOf(a, more);
-        b = Arrays.copyOf(b, more);
-        call = Arrays.copyOf(call, more);
-        ret = Arrays.copyOf(ret, more);
-      }
-      set(size, cells);
-      call[size] = length++;
-      ret[size] = Partition.NEVER;
-      return size++;
-    }
-
-    void set(int row, Cells cells) {
-      f[row] = cells.f;
-      a[row] = cells.a;
-      b[row] = cells.b;
-    }
-
-    /** Drops the rows that were marked, and those that never completed and have no effect. */
-    Partition finish(ObjectModel model) {
-      Cells cells = new Cells();
-      int kept = 0;
-      for (int row = 0; row < size; row++) {
-        if (ret[row] == DROPPED) {
-          continue;
-        }
-        cells.set(f[row], a[row], b[row]);
-        if (ret[row] == Partition.NEVER && !model.forget(cells)) {
-          continue;
-        }
-        set(kept, cells);
-        call[kept] = call[row];
-        ret[kept] = ret[row];
-        kept++;
-      }
-      return new Partition(key, model, values, kept, length, f, a, b, call, ret, null);
+    Row(Builder object, Cells cells, int call) {
+      this.object = object;
+      this.cells = cells;
+      this.call = call;
     }
   }
 
-  private static final int DROPPED = -7;
+  /** The operations on one object while they are read. */
+  private static final class Builder {
+    private final ValueTable values = new ValueTable();
+    private final List<Row> rows = new ArrayList<>();
+    private final LongList events = new LongList();
+
+    /** Adds the event at a position of the history, and returns its position in the object. */
+    int event(long position) {
+      events.add(position);
+      return events.size() - 1;
+    }
+
+    /** Leaves out the rows that were dropped, and those that never completed and have no effect. */
+    Partition finish(@Nullable String key, ObjectModel model) {
+      Partition.Rows kept = new Partition.Rows(rows.size());
+      for (Row row : rows) {
+        if (!row.dropped && (row.ret != Partition.NEVER || model.forget(row.cells))) {
+          kept.add(row.cells, row.call, row.ret);
+        }
+      }
+      return kept.partition(key, model, values, events.size());
+    }
+  }
 
   /** Takes operations in order. */
   private static final class Compiler {
     private final ObjectModel model;
-    private final Map<@Nullable String, Builder> byKey = new HashMap<>();
-    private final List<Builder> builders = new ArrayList<>();
-    private final Cells cells = new Cells();
-    private final Map<String, Integer> codes = new HashMap<>();
-    private int[] openRow = new int[64];
-    private @Nullable Builder[] openBuilder = new Builder[64];
-    private final Map<Integer, Integer> dense = new HashMap<>();
-    private @Nullable Builder last;
+    private final Map<@Nullable String, Builder> byKey = new LinkedHashMap<>();
+    private final Map<Integer, Row> openByProcess = new HashMap<>();
     private long operations;
 
     Compiler(ObjectModel model) {
       this.model = model;
     }
 
-    void take(Operation operation) {
-      if (operation.byNemesis()) {
+    void take(Operation operation, long position) {
+      if (operation.byNemesis() || model.ignores(operation.f())) {
         return;
       }
-      int process = slot(operation.process());
-      if (operation.type() == OperationType.INVOKE) {
-        if (model.ignores(operation.f())) {
-          return;
+      Row open = openByProcess.remove(operation.process());
+      byte code = code(operation);
+      try {
+        if (operation.type() == OperationType.INVOKE) {
+          invoke(operation, code, position);
+        } else if (open != null) {
+          complete(operation, open, position);
         }
-        operations++;
-        Builder builder = builder(operation.key());
-        cells.set((byte) code(operation), Partition.UNKNOWN, Partition.UNKNOWN);
-        invoke(operation, builder);
-        openRow[process] = builder.add(cells);
-        openBuilder[process] = builder;
-        return;
+      } catch (ModelMismatchException e) {
+        throw new ModelMismatchException(e.getMessage() + " (index " + operation.index() + ")");
       }
-      Builder builder = openBuilder[process];
-      if (builder == null) {
-        return;
-      }
-      int row = openRow[process];
-      openBuilder[process] = null;
-      cells.set(builder.f[row], builder.a[row], builder.b[row]);
-      int position = builder.length++;
+    }
+
+    private void invoke(Operation operation, byte code, long position) {
+      operations++;
+      Builder object = byKey.computeIfAbsent(operation.key(), _ -> new Builder());
+      Row row =
+          new Row(
+              object,
+              new Cells(code, Partition.UNKNOWN, Partition.UNKNOWN),
+              object.event(position));
+      model.invoked(row.cells, operation.value(), object.values);
+      object.rows.add(row);
+      openByProcess.put(operation.process(), row);
+    }
+
+    private void complete(Operation operation, Row row, long position) {
+      int ret = row.object.event(position);
       if (operation.type() == OperationType.OK) {
-        complete(operation, builder);
-        builder.ret[row] = position;
-      } else if (operation.type() == OperationType.FAIL) {
-        builder.ret[row] = model.failed(cells) ? position : DROPPED;
+        model.completed(row.cells, operation.value(), row.object.values);
       }
-      builder.set(row, cells);
+      row.dropped = operation.type() == OperationType.FAIL && !model.failed(row.cells);
+      row.ret = operation.type() == OperationType.INFO ? Partition.NEVER : ret;
     }
 
-    private void invoke(Operation operation, Builder builder) {
-      try {
-        model.invoked(cells, operation.value(), builder.values);
-      } catch (ModelMismatchException e) {
-        throw new ModelMismatchException(e.getMessage() + " (index " + operation.index() + ")");
+    private byte code(Operation operation) {
+      String f = operation.f();
+      int code = model.code(f);
+      if (code < 0) {
+        throw new ModelMismatchException(
+            "model %s has no operation %s (index %d), only %s; %s belongs to %s"
+                .formatted(
+                    model.name(),
+                    f,
+                    operation.index(),
+                    String.join(", ", model.operations()),
+                    f,
+                    belongsTo(f, Models.with(f))));
       }
-    }
-
-    private void complete(Operation operation, Builder builder) {
-      try {
-        model.completed(cells, operation.value(), builder.values);
-      } catch (ModelMismatchException e) {
-        throw new ModelMismatchException(e.getMessage() + " (index " + operation.index() + ")");
-      }
-    }
-
-    private int code(Operation operation) {
-      Integer code = codes.get(operation.f());
-      if (code == null) {
-        code = model.code(operation.f());
-        if (code < 0) {
-          List<String> others = Models.with(operation.f());
-          throw new ModelMismatchException(
-              "model %s has no operation %s (index %d), only %s; %s belongs to %s"
-                  .formatted(
-                      model.name(),
-                      operation.f(),
-                      operation.index(),
-                      String.join(", ", model.operations()),
-                      operation.f(),
-                      belongsTo(operation.f(), others)));
-        }
-        codes.put(operation.f(), code);
-      }
-      return code;
+      return (byte) code;
     }
 
     private static String belongsTo(String f, List<String> models) {
@@ -210,41 +182,15 @@ record CompiledHistory(List<Partition> partitions, long operations, Optional<Str
       return models.isEmpty() ? "no model" : String.join(", ", models);
     }
 
-    private Builder builder(@Nullable String key) {
-      Builder current = last;
-      if (current != null && java.util.Objects.equals(current.key, key)) {
-        return current;
-      }
-      current = byKey.get(key);
-      if (current == null) {
-        current = new Builder(key);
-        byKey.put(key, current);
-        builders.add(current);
-      }
-      last = current;
-      return current;
-    }
-
-    /** Process numbers can be any; the arrays are by the order in which they come. */
-    private int slot(int process) {
-      int slot = process;
-      if (process >= 1 << 20) {
-        slot = (1 << 20) + dense.computeIfAbsent(process, p -> dense.size());
-      }
-      if (slot >= openRow.length) {
-        int more = Math.max(slot + 1, openRow.length * 2);
-        openRow = Arrays.copyOf(openRow, more);
-        openBuilder = Arrays.copyOf(openBuilder, more);
-      }
-      return slot;
-    }
-
     CompiledHistory finish(Optional<String> truncated) {
       List<Partition> partitions = new ArrayList<>();
-      for (Builder builder : builders) {
-        partitions.add(builder.finish(model));
-      }
-      return new CompiledHistory(partitions, operations, truncated);
+      Map<@Nullable String, LongList> events = new HashMap<>();
+      byKey.forEach(
+          (key, object) -> {
+            partitions.add(object.finish(key, model));
+            events.put(key, object.events);
+          });
+      return new CompiledHistory(partitions, events, operations, truncated);
     }
   }
 }

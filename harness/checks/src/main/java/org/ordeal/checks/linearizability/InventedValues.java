@@ -2,7 +2,6 @@ package org.ordeal.checks.linearizability;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +25,15 @@ final class InventedValues {
    *
    * @param failed objects that are not linearizable
    */
-  static List<Anomaly> find(HistorySource history, List<Partition> failed) throws IOException {
+  static List<Anomaly> find(HistorySource history, CompiledHistory compiled, List<Partition> failed)
+      throws IOException {
     Map<Partition, Integer> rows = new LinkedHashMap<>();
-    Witnesses witnesses = new Witnesses();
+    Witnesses witnesses = new Witnesses(compiled);
     for (Partition partition : failed) {
       int row = partition.model instanceof RegisterModel model ? model.invented(partition) : -1;
       if (row >= 0) {
         rows.put(partition, row);
-        BitSet wanted = new BitSet();
-        wanted.set(row);
-        witnesses.want(partition, wanted);
+        witnesses.want(partition, row);
       }
     }
     List<Anomaly> anomalies = new ArrayList<>();

@@ -165,7 +165,7 @@ public class LinearizabilityCheck implements HistoryCheck {
       verdict = Verdict.UNKNOWN;
       unknown = "nothing is wrong as far as the history goes, but it was cut short";
     }
-    List<Anomaly> timed = anomalies(history, failures, limits);
+    List<Anomaly> timed = anomalies(history, compiled, failures, limits);
     OccurrenceTimes times = new OccurrenceTimes();
     for (Anomaly anomaly : timed) {
       List<Operation> operations = anomaly.operations();
@@ -176,7 +176,8 @@ public class LinearizabilityCheck implements HistoryCheck {
     Map<String, Long> counts = new TreeMap<>();
     if (!failures.isEmpty()) {
       List<Anomaly> invented =
-          InventedValues.find(history, failures.stream().map(Failure::partition).toList());
+          InventedValues.find(
+              history, compiled, failures.stream().map(Failure::partition).toList());
       counts.put(AnomalyKind.NOT_LINEARIZABLE.id(), (long) failures.size());
       invented.forEach(anomaly -> counts.merge(anomaly.kind().id(), 1L, Long::sum));
       anomalies.addAll(invented.subList(0, Math.min(invented.size(), MOST_ANOMALIES)));
@@ -204,7 +205,7 @@ public class LinearizabilityCheck implements HistoryCheck {
         counts,
         anomalies,
         details,
-        explanations(history, failures, limits),
+        explanations(history, compiled, failures, limits),
         times.list(),
         verdict == Verdict.FAIL && !unknown.isEmpty() ? "undecided: " + unknown : null,
         unknown.isEmpty() ? writes(timed) : null);
@@ -229,12 +230,16 @@ public class LinearizabilityCheck implements HistoryCheck {
 
   /** Explains failures by the faults of the history. */
   private static List<Explanation> explanations(
-      HistorySource history, List<Failure> failures, RemainingBudget limits) throws IOException {
+      HistorySource history,
+      CompiledHistory compiled,
+      List<Failure> failures,
+      RemainingBudget limits)
+      throws IOException {
     if (failures.isEmpty()) {
       return List.of();
     }
     List<Partition> failed = failures.stream().map(Failure::partition).toList();
-    return new LossesOfObjects(history, failed).explain(failed, limits);
+    return new LossesOfObjects(history, compiled).explain(failed, limits);
   }
 
   private static String forKey(Partition partition) {
@@ -244,17 +249,21 @@ public class LinearizabilityCheck implements HistoryCheck {
   private record Failure(Partition partition, Decision decision) {}
 
   private List<Anomaly> anomalies(
-      HistorySource history, List<Failure> failures, RemainingBudget limits) throws IOException {
+      HistorySource history,
+      CompiledHistory compiled,
+      List<Failure> failures,
+      RemainingBudget limits)
+      throws IOException {
     if (failures.isEmpty()) {
       return List.of();
     }
-    Witnesses witnesses = new Witnesses();
+    Witnesses witnesses = new Witnesses(compiled);
     List<Counterexample> counterexamples = new ArrayList<>();
     for (Failure failure : failures.subList(0, Math.min(failures.size(), MOST_TIMED))) {
       Counterexample counterexample =
           Counterexample.find(failure.partition, failure.decision, limits);
       counterexamples.add(counterexample);
-      witnesses.want(failure.partition, counterexample.rows());
+      counterexample.rows().stream().forEach(row -> witnesses.want(failure.partition, row));
     }
     witnesses.read(history);
     List<Anomaly> anomalies = new ArrayList<>();

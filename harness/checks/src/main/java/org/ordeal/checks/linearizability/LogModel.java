@@ -1,8 +1,10 @@
 package org.ordeal.checks.linearizability;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Automaton.Kind;
 import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.ObjectModel;
@@ -33,6 +35,8 @@ final class LogModel extends ObjectModel {
 
   /** Offsets from here on are all the same: no history has that many appends. */
   private static final int FAR = 1 << 30;
+
+  private static final int MOST_SHOWN = 8;
 
   private final long base;
 
@@ -125,7 +129,32 @@ final class LogModel extends ObjectModel {
 
   @Override
   public Automaton automaton(Partition partition, RemainingBudget limits) {
-    return new LogAutomaton(partition, limits);
+    return new NumberingAutomaton<List<Integer>>(
+        List.of(), LogModel::step, log -> show(log, partition.values), limits);
+  }
+
+  private static List<List<Integer>> step(List<Integer> log, Kind kind) {
+    int offset = kind.b();
+    boolean fits =
+        offset != Partition.IMPOSSIBLE
+            && switch (kind.f()) {
+              case APPEND -> offset == Partition.UNKNOWN || offset == log.size();
+              case MAX_OFFSET -> offset == log.size();
+              default -> kind.a() == (offset < log.size() ? log.get(offset) : ValueTable.NULL);
+            };
+    if (!fits) {
+      return List.of();
+    }
+    return List.of(
+        kind.f() == APPEND ? Stream.concat(log.stream(), Stream.of(kind.a())).toList() : log);
+  }
+
+  private static String show(List<Integer> log, ValueTable values) {
+    String last = values.show(log.subList(Math.max(0, log.size() - MOST_SHOWN), log.size()));
+    return "the log has "
+        + log.size()
+        + " entries"
+        + (log.isEmpty() ? "" : ", the last of them " + last);
   }
 
   @Override

@@ -3,23 +3,19 @@ package org.ordeal.checks.linearizability;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Explanations;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.FaultTimeline.LossWindow;
 import org.ordeal.checks.explanation.Suspects;
+import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.checks.log.LongList;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 
@@ -39,29 +35,14 @@ final class LossesOfObjects {
 
   private final FaultTimeline faults = new FaultTimeline();
 
-  /** By key of an object: the positions of its events in the history. */
-  private final Map<@Nullable String, LongList> events = new HashMap<>();
+  private final CompiledHistory compiled;
 
-  /** Reads the faults of a history, and the events of the objects that failed. */
-  LossesOfObjects(HistorySource history, List<Partition> failed) throws IOException {
-    failed.forEach(partition -> events.put(partition.key, new LongList()));
-    Map<Integer, @Nullable String> openKeys = new HashMap<>();
+  /** Reads the faults of a history. */
+  LossesOfObjects(HistorySource history, CompiledHistory compiled) throws IOException {
+    this.compiled = compiled;
     try (OperationStream stream = history.open()) {
       for (long position = 0; stream.hasNext(); position++) {
-        Operation operation = stream.next();
-        faults.take(operation, position);
-        if (!operation.byNemesis()) {
-          String key = operation.key();
-          if (operation.type() == OperationType.INVOKE) {
-            openKeys.put(operation.process(), key);
-          } else {
-            key = openKeys.remove(operation.process());
-          }
-          LongList positions = events.get(key);
-          if (positions != null) {
-            positions.add(position);
-          }
-        }
+        faults.take(stream.next(), position);
       }
     }
   }
@@ -82,7 +63,7 @@ final class LossesOfObjects {
   /** Returns sets of faults: one fault of each explains the failure; empty where nothing does. */
   private List<Suspects> explaining(
       Partition partition, List<LossWindow> windows, RemainingBudget limits) {
-    LongList positions = events.getOrDefault(partition.key, new LongList());
+    LongList positions = compiled.eventsOf(partition);
     if (!(partition.model instanceof RegisterModel || partition.model instanceof LogModel)) {
       // What began after the object had gone wrong explains nothing.
       return windows.stream()
@@ -166,7 +147,7 @@ final class LossesOfObjects {
     /** Room for a loss between any two events. */
     private static final int SPACE = 4;
 
-    private record Row(byte f, int a, int b, int call, int ret) {}
+    private record Row(Cells cells, int call, int ret) {}
 
     Partition relaxed() {
       List<Row> rows = new ArrayList<>();
@@ -175,29 +156,22 @@ final class LossesOfObjects {
         Window window = windows.get(i);
         restored[i] = restored(window);
         rows.add(
-            new Row(RollbackModel.LOSS, i, 0, SPACE * window.began, SPACE * window.settled + 1));
+            new Row(
+                new Cells(RollbackModel.LOSS, i, 0),
+                SPACE * window.began,
+                SPACE * window.settled + 1));
       }
       for (int row = 0; row < partition.size; row++) {
         add(rows, row);
       }
       rows.sort(java.util.Comparator.comparingInt(Row::call));
-      int size = rows.size();
-      byte[] f = new byte[size];
-      for (int i = 0; i < size; i++) {
-        f[i] = rows.get(i).f;
-      }
-      return new Partition(
+      Partition.Rows sorted = new Partition.Rows(rows.size());
+      rows.forEach(row -> sorted.add(row.cells, row.call, row.ret));
+      return sorted.partition(
           partition.key,
           new RollbackModel(register, restored),
           partition.values,
-          size,
-          SPACE * partition.length + SPACE,
-          f,
-          rows.stream().mapToInt(Row::a).toArray(),
-          rows.stream().mapToInt(Row::b).toArray(),
-          rows.stream().mapToInt(Row::call).toArray(),
-          rows.stream().mapToInt(Row::ret).toArray(),
-          null);
+          SPACE * partition.length + SPACE);
     }
 
     private void add(List<Row> rows, int row) {
@@ -213,9 +187,7 @@ final class LossesOfObjects {
       }
       rows.add(
           new Row(
-              partition.f[row],
-              partition.a[row],
-              partition.b[row],
+              partition.cells(row),
               SPACE * partition.call[row] + 2,
               ret == Partition.NEVER ? ret : SPACE * ret + 2));
     }

@@ -18,9 +18,6 @@ final class MutexModel extends ObjectModel {
   static final byte ACQUIRE = 0;
   static final byte RELEASE = 1;
 
-  private static final int FREE = 0;
-  private static final int HELD = 1;
-
   MutexModel() {
     super("mutex", List.of("acquire", "release"));
   }
@@ -47,27 +44,10 @@ final class MutexModel extends ObjectModel {
 
   @Override
   public Automaton automaton(Partition partition, RemainingBudget limits) {
-    return new Automaton() {
-      @Override
-      public int initial() {
-        return FREE;
-      }
-
-      @Override
-      public int next(int state, Kind kind, int n) {
-        if (n > 0) {
-          return NONE;
-        }
-        if (kind.f() == ACQUIRE) {
-          return state == FREE ? HELD : NONE;
-        }
-        return state == HELD ? FREE : NONE;
-      }
-
-      @Override
-      public String show(int state) {
-        return state == FREE ? "the lock is free" : "the lock is held";
-      }
-    };
+    return new NumberingAutomaton<>(
+        false,
+        (held, kind) -> held == (kind.f() == RELEASE) ? List.of(!held) : List.of(),
+        held -> held ? "the lock is held" : "the lock is free",
+        limits);
   }
 }

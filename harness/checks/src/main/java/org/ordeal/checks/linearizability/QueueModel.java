@@ -1,8 +1,11 @@
 package org.ordeal.checks.linearizability;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton;
+import org.ordeal.checks.linearizability.search.Automaton.Kind;
 import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.ObjectModel;
@@ -25,6 +28,8 @@ final class QueueModel extends ObjectModel {
 
   /** Cell {@code a}: the value, {@link ValueTable#NULL} for empty, or {@link Partition#UNKNOWN}. */
   static final byte DEQUEUE = 1;
+
+  private static final int MOST_SHOWN = 12;
 
   final boolean fifo;
 
@@ -68,7 +73,41 @@ final class QueueModel extends ObjectModel {
 
   @Override
   public Automaton automaton(Partition partition, RemainingBudget limits) {
-    return new QueueAutomaton(partition, fifo, limits);
+    return new NumberingAutomaton<List<Integer>>(
+        List.of(), this::step, queue -> show(queue, partition.values), limits);
+  }
+
+  /** A state is what is in the queue: in order of age, or in order of number if unordered. */
+  private List<List<Integer>> step(List<Integer> queue, Kind kind) {
+    if (kind.f() == ENQUEUE) {
+      Stream<Integer> longer = Stream.concat(queue.stream(), Stream.of(kind.a()));
+      return List.of((fifo ? longer : longer.sorted()).toList());
+    }
+    if (kind.a() == ValueTable.NULL) {
+      return queue.isEmpty() ? List.of(queue) : List.of();
+    }
+    return queue.stream()
+        .limit(fifo ? 1 : queue.size())
+        .filter(value -> kind.a() == Partition.UNKNOWN || kind.a() == value)
+        .distinct()
+        .map(value -> without(queue, value))
+        .toList();
+  }
+
+  private static List<Integer> without(List<Integer> queue, Integer value) {
+    List<Integer> shorter = new ArrayList<>(queue);
+    shorter.remove(/* element */ value);
+    return shorter;
+  }
+
+  private String show(List<Integer> queue, ValueTable values) {
+    if (queue.isEmpty()) {
+      return "the queue is empty";
+    }
+    int more = Math.max(0, queue.size() - MOST_SHOWN);
+    return (fifo ? "the queue holds, oldest first, " : "it holds ")
+        + values.show(queue.subList(0, queue.size() - more))
+        + (more == 0 ? "" : " and " + more + " more");
   }
 
   @Override

@@ -64,6 +64,25 @@ class SemanticsTest {
     return list;
   }
 
+  @Test
+  void shouldShowTheRightOperationsBehindThoseThatTheModelIgnores() {
+    CheckResult result =
+        check(
+            "log",
+            """
+        1 invoke poll 0
+        1 ok poll 0
+        0 invoke append a
+        0 ok append 0,a
+        0 invoke read 0,nil
+        0 ok read 0,nil
+        """);
+
+    assertThat(result.anomalies().getFirst().operations())
+        .extracting(Operation::index)
+        .containsExactly(2L, 3L, 4L, 5L);
+  }
+
   private static CheckResult check(String model, String lines) {
     try {
       return new LinearizabilityCheck(model)

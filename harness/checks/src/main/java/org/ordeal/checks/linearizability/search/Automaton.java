@@ -37,10 +37,5 @@ public interface Automaton {
    * @param b second cell
    * @param observer whether it never changes the state
    */
-  record Kind(byte f, int a, int b, boolean observer) {
-
-    boolean is(byte code, int first, int second) {
-      return f == code && a == first && b == second;
-    }
-  }
+  record Kind(byte f, int a, int b, boolean observer) {}
 }

@@ -1,15 +1,15 @@
 package org.ordeal.checks.linearizability.search;
 
-/** Encoded operation of a model: a code and two numbers. Mutable, used within a loop. */
+/** Encoded operation of a model: a code and two numbers. A model fills it in. */
 public final class Cells {
 
   public byte f;
   public int a;
   public int b;
 
-  public void set(byte newF, int newA, int newB) {
-    f = newF;
-    a = newA;
-    b = newB;
+  public Cells(byte f, int a, int b) {
+    this.f = f;
+    this.a = a;
+    this.b = b;
   }
 }

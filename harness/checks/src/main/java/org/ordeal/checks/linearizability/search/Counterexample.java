@@ -189,13 +189,12 @@ public record Counterexample(
 
     private static BitSet explaining(Partition prefix, BitSet kept, BitSet dropped) {
       BitSet shown = new BitSet(prefix.size);
-      Cells cells = new Cells();
+
       int count = 0;
       for (int row = dropped.nextSetBit(0);
           row >= 0 && count < MOST_LOOSENED_SHOWN;
           row = dropped.nextSetBit(row + 1)) {
-        cells.set(prefix.f[row], prefix.a[row], prefix.b[row]);
-        if (!prefix.model.observer(cells) && related(prefix, row, kept)) {
+        if (!prefix.model.observer(prefix.cells(row)) && related(prefix, row, kept)) {
           shown.set(row);
           count++;
         }

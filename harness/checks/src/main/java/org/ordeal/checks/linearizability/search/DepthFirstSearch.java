@@ -56,10 +56,9 @@ final class DepthFirstSearch {
     this.retOf = new int[size];
     this.events = new int[2 * size + 1];
     int count = 0;
-    Cells cells = new Cells();
+
     for (int row = 0; row < size; row++) {
-      cells.set(partition.f[row], partition.a[row], partition.b[row]);
-      kinds[row] = new Kind(cells.f, cells.a, cells.b, partition.model.observer(cells));
+      kinds[row] = partition.kind(row);
       if (partition.call[row] == Partition.ALWAYS) {
         events[++count] = 2 * row;
         callOf[row] = count;

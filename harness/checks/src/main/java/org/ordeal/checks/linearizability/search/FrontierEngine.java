@@ -3,6 +3,7 @@ package org.ordeal.checks.linearizability.search;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.checks.linearizability.search.Automaton.Kind;
@@ -163,28 +164,12 @@ public final class FrontierEngine {
     usages.release();
   }
 
-  /** Numbers the kinds by a table of our own, since no object is to be made for each row. */
   private Kind[] numberKinds() {
-    List<Kind> found = new ArrayList<>();
-    int[] table = new int[Integer.highestOneBit(Math.max(8, partition.size)) << 2];
-    Cells cells = new Cells();
+    Map<Kind, Integer> numbers = new LinkedHashMap<>();
     for (int row = 0; row < partition.size; row++) {
-      byte f = partition.f[row];
-      int a = partition.a[row];
-      int b = partition.b[row];
-      int hash = (f * 31 + a) * 0x9E3779B9 ^ b * 0x85EBCA6B;
-      int at = (hash ^ (hash >>> 15)) & (table.length - 1);
-      while (table[at] != 0 && !found.get(table[at] - 1).is(f, a, b)) {
-        at = (at + 1) & (table.length - 1);
-      }
-      if (table[at] == 0) {
-        cells.set(f, a, b);
-        found.add(new Kind(f, a, b, partition.model.observer(cells)));
-        table[at] = found.size();
-      }
-      kindOf[row] = table[at] - 1;
+      kindOf[row] = numbers.computeIfAbsent(partition.kind(row), _ -> numbers.size());
     }
-    return found.toArray(new Kind[0]);
+    return numbers.keySet().toArray(new Kind[0]);
   }
 
   private int mostOpen() {

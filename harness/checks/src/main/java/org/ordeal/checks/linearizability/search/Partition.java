@@ -45,32 +45,31 @@ public final class Partition {
   public final int[] call;
   public final int[] ret;
 
-  /** By row, the row of the partition that this one was cut from; null if it was not. */
-  private final int @Nullable [] origin;
+  /** By row, the row of the partition that this one was cut from. */
+  private final int[] origin;
 
-  public Partition(
-      @Nullable String key,
-      ObjectModel model,
-      ValueTable values,
-      int size,
-      int length,
-      byte[] f,
-      int[] a,
-      int[] b,
-      int[] call,
-      int[] ret,
-      int @Nullable [] origin) {
+  private Partition(
+      @Nullable String key, ObjectModel model, ValueTable values, int length, Rows rows) {
     this.key = key;
     this.model = model;
     this.values = values;
-    this.size = size;
+    this.size = rows.count;
     this.length = length;
-    this.f = f;
-    this.a = a;
-    this.b = b;
-    this.call = call;
-    this.ret = ret;
-    this.origin = origin;
+    this.f = rows.f;
+    this.a = rows.a;
+    this.b = rows.b;
+    this.call = rows.call;
+    this.ret = rows.ret;
+    this.origin = rows.origin;
+  }
+
+  /** Returns the code and the cells of a row, as a copy. */
+  public Cells cells(int row) {
+    return new Cells(f[row], a[row], b[row]);
+  }
+
+  Automaton.Kind kind(int row) {
+    return new Automaton.Kind(f[row], a[row], b[row], model.observer(cells(row)));
   }
 
   public boolean completed(int row) {
@@ -83,7 +82,7 @@ public final class Partition {
 
   /** The row of the original partition. */
   int originOf(int row) {
-    return origin == null ? row : origin[row];
+    return origin[row];
   }
 
   /**
@@ -105,19 +104,18 @@ public final class Partition {
 
   /** Returns the operations and completions known just after the event at the given position. */
   public Partition prefix(int position) {
-    Selection selection = new Selection(size);
-    Cells cells = new Cells();
+    Rows selection = new Rows(size);
     for (int row = 0; row < size; row++) {
       if (call[row] > position) {
         continue;
       }
-      cells.set(f[row], a[row], b[row]);
+      Cells cells = cells(row);
       boolean open = ret[row] > position && ret[row] != NEVER;
       if (!open || model.forget(cells)) {
-        selection.add(row, cells, call[row], open ? NEVER : ret[row]);
+        selection.add(origin[row], cells, call[row], open ? NEVER : ret[row]);
       }
     }
-    return selection.partition(position + 1);
+    return selection.partition(key, model, values, position + 1);
   }
 
   /**
@@ -126,64 +124,66 @@ public final class Partition {
    * one is not either.
    */
   public Partition loosened(BitSet rows) {
-    Selection selection = new Selection(size);
-    Cells cells = new Cells();
+    Rows selection = new Rows(size);
     for (int row = rows.nextSetBit(0); row >= 0 && row < size; row = rows.nextSetBit(row + 1)) {
-      cells.set(f[row], a[row], b[row]);
+      Cells cells = cells(row);
       if (!model.observer(cells)) {
-        selection.add(row, cells, ALWAYS, NEVER);
+        selection.add(origin[row], cells, ALWAYS, NEVER);
       }
     }
     for (int row = rows.nextClearBit(0); row < size; row = rows.nextClearBit(row + 1)) {
-      cells.set(f[row], a[row], b[row]);
-      selection.add(row, cells, call[row], ret[row]);
+      selection.add(origin[row], cells(row), call[row], ret[row]);
     }
-    return selection.partition(length);
+    return selection.partition(key, model, values, length);
   }
 
   /** Only the given rows. */
   public Partition only(BitSet rows) {
-    Selection selection = new Selection(size);
-    Cells cells = new Cells();
+    Rows selection = new Rows(size);
     for (int row = rows.nextSetBit(0); row >= 0 && row < size; row = rows.nextSetBit(row + 1)) {
-      cells.set(f[row], a[row], b[row]);
-      selection.add(row, cells, call[row], ret[row]);
+      selection.add(origin[row], cells(row), call[row], ret[row]);
     }
-    return selection.partition(length);
+    return selection.partition(key, model, values, length);
   }
 
-  /** Rows being gathered. */
-  private final class Selection {
-    private final byte[] newF;
-    private final int[] newA;
-    private final int[] newB;
-    private final int[] newCall;
-    private final int[] newRet;
-    private final int[] newOrigin;
+  /** Rows being gathered, in order of invocation. Not thread-safe. */
+  public static final class Rows {
+    private final byte[] f;
+    private final int[] a;
+    private final int[] b;
+    private final int[] call;
+    private final int[] ret;
+    private final int[] origin;
     private int count;
 
-    Selection(int capacity) {
-      newF = new byte[capacity];
-      newA = new int[capacity];
-      newB = new int[capacity];
-      newCall = new int[capacity];
-      newRet = new int[capacity];
-      newOrigin = new int[capacity];
+    /** Makes room for at most so many rows. */
+    public Rows(int capacity) {
+      f = new byte[capacity];
+      a = new int[capacity];
+      b = new int[capacity];
+      call = new int[capacity];
+      ret = new int[capacity];
+      origin = new int[capacity];
     }
 
-    void add(int row, Cells cells, int newCallAt, int newRetAt) {
-      newF[count] = cells.f;
-      newA[count] = cells.a;
-      newB[count] = cells.b;
-      newCall[count] = newCallAt;
-      newRet[count] = newRetAt;
-      newOrigin[count] = originOf(row);
-      count++;
+    /** Adds an operation with the positions of its invocation and its completion. */
+    public void add(Cells cells, int callAt, int retAt) {
+      add(count, cells, callAt, retAt);
     }
 
-    Partition partition(int newLength) {
-      return new Partition(
-          key, model, values, count, newLength, newF, newA, newB, newCall, newRet, newOrigin);
+    private void add(int from, Cells cells, int callAt, int retAt) {
+      f[count] = cells.f;
+      a[count] = cells.a;
+      b[count] = cells.b;
+      call[count] = callAt;
+      ret[count] = retAt;
+      origin[count++] = from;
+    }
+
+    /** Returns the rows as a partition whose positions are below {@code length}. */
+    public Partition partition(
+        @Nullable String key, ObjectModel model, ValueTable values, int length) {
+      return new Partition(key, model, values, length, this);
     }
   }
 }
