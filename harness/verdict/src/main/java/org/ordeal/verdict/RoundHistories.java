@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,6 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
-import org.ordeal.history.format.DerivedStream;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.model.run.RunEvidence;
 
@@ -53,41 +51,7 @@ final class RoundHistories implements AutoCloseable {
 
   /** Returns a history without its reviews. */
   static HistorySource withoutReviews(HistorySource history) {
-    return new HistorySource() {
-      @Override
-      public String name() {
-        return history.name();
-      }
-
-      @Override
-      public OperationStream open() throws IOException {
-        return new Unreviewed(history.open());
-      }
-    };
-  }
-
-  private static final class Unreviewed extends DerivedStream {
-    private @Nullable Operation ahead;
-
-    Unreviewed(OperationStream all) {
-      super(all);
-    }
-
-    @Override
-    public boolean hasNext() {
-      while (ahead == null && operations.hasNext()) {
-        Operation next = operations.next();
-        ahead = LogOperations.reviews(next.f()) ? null : next;
-      }
-      return ahead != null;
-    }
-
-    @Override
-    public Operation next() {
-      Operation next = hasNext() ? ahead : null;
-      ahead = null;
-      return Optional.ofNullable(next).orElseThrow();
-    }
+    return history.only(event -> !LogOperations.reviews(event.f()));
   }
 
   /** Returns the history of the next round. */

@@ -17,6 +17,7 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.ordeal.checks.delivery.Subscription.Filter;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 
@@ -32,8 +33,8 @@ import org.ordeal.workloads.control.Request;
  */
 public record WholeMessage(String value, int bytes) {
 
-  /** Every message has one of these tags. Brokers filter by hash codes, which have both signs. */
-  public static final List<String> TAGS = List.of("A", "shipped", "refunded", "已付款");
+  /** Every message has one of these tags. */
+  public static final List<String> TAGS = Filter.ALL_TAGS;
 
   /** Prefix of what {@code read} returns for a damaged message. */
   public static final String CORRUPT = "corrupt:";
@@ -64,7 +65,7 @@ public record WholeMessage(String value, int bytes) {
 
   /** Returns one of {@link #TAGS}. */
   public String tag() {
-    return TAGS.get(Math.floorMod(flag(), TAGS.size()));
+    return Filter.tag(value);
   }
 
   /** Returns the number that an application may give a message, and a broker must keep. */
@@ -72,11 +73,15 @@ public record WholeMessage(String value, int bytes) {
     return MessageBody.crc(MessageBody.utf8(MessageBody.head(value, bytes)));
   }
 
-  /** Returns the properties as they are sent: tag, keys and up to three of the application. */
+  /**
+   * Returns the properties as they are sent: tag, keys, rank and up to three more of the
+   * application.
+   */
   public Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
     properties.put(MessageConst.PROPERTY_TAGS, tag());
     properties.put(MessageConst.PROPERTY_KEYS, value + " " + MessageBody.head(value, bytes));
+    properties.put(PROPERTY + "rank", Integer.toString(Filter.rank(value)));
     Random random = new Random(flag());
     for (int left = random.nextInt(4); left > 0; left--) {
       StringBuilder text = new StringBuilder("<");

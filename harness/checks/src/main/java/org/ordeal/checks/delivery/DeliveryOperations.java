@@ -1,6 +1,9 @@
 package org.ordeal.checks.delivery;
 
-/** The words for operations on deliveries; values are told by the checks that read them. */
+/**
+ * The words for operations on deliveries. The key of a consumer's operation may begin with its
+ * group: see {@link Subscription#key}.
+ */
 public final class DeliveryOperations {
 
   /**
@@ -30,6 +33,21 @@ public final class DeliveryOperations {
 
   /** The process that popped a message says that it is done with it; value the message's. */
   public static final String ACKNOWLEDGE = "acknowledge";
+
+  /** The process that popped a message hides it anew; value {@code [value, milliseconds]}. */
+  public static final String HIDE = "hide";
+
+  /** A consumer joins the group that is the key; value its {@link Subscription}. */
+  public static final String JOIN = "join";
+
+  /** A consumer leaves the group that is the key. */
+  public static final String LEAVE = "leave";
+
+  /** The offsets of the group that is the key go back; value by how many milliseconds. */
+  public static final String RESET = "reset";
+
+  /** A message was read from the dead letters of the group that is the key; value the message's. */
+  public static final String DEAD_LETTER = "dead-letter";
 
   /** The local transaction decided; value {@code [value, decision]}. */
   public static final String END = "end";

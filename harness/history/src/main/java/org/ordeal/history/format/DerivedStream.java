@@ -1,7 +1,11 @@
 package org.ordeal.history.format;
 
 import java.io.IOException;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 
 /** A stream that is made of another one: it is cut short where that is, and closes it. */
@@ -11,6 +15,32 @@ public abstract class DerivedStream implements OperationStream {
 
   protected DerivedStream(OperationStream operations) {
     this.operations = operations;
+  }
+
+  /** Returns the events of a stream that a test accepts. */
+  static OperationStream filtered(OperationStream all, Predicate<Operation> wanted) {
+    return new DerivedStream(all) {
+      private @Nullable Operation ahead;
+
+      @Override
+      public boolean hasNext() {
+        while (ahead == null && operations.hasNext()) {
+          Operation next = operations.next();
+          ahead = wanted.test(next) ? next : null;
+        }
+        return ahead != null;
+      }
+
+      @Override
+      public Operation next() {
+        Operation next = hasNext() ? ahead : null;
+        if (next == null) {
+          throw new NoSuchElementException();
+        }
+        ahead = null;
+        return next;
+      }
+    };
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 
@@ -80,5 +81,21 @@ public interface HistorySource {
 
     @Override
     public void close() {}
+  }
+
+  /** Returns the events that a test accepts, with the indexes that they have here. */
+  default HistorySource only(Predicate<Operation> wanted) {
+    HistorySource all = this;
+    return new HistorySource() {
+      @Override
+      public String name() {
+        return all.name();
+      }
+
+      @Override
+      public OperationStream open() throws IOException {
+        return DerivedStream.filtered(all.open(), wanted);
+      }
+    };
   }
 }
