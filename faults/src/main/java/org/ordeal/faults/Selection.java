@@ -55,6 +55,8 @@ public final class Selection {
               FaultTarget.LEADERS,
               "the leader of a group and the leading controller, together",
               true),
+          new TargetOption(FaultTarget.PROXY, "a proxy drawn from the seed (--proxies)", true),
+          new TargetOption(FaultTarget.PROXIES, "every proxy", true),
           new TargetOption(FaultTarget.CLIENT, "a client node drawn from the seed", true),
           new TargetOption(FaultTarget.CLIENTS, "every client node", true));
 
@@ -115,12 +117,13 @@ public final class Selection {
       List<PlannedNode> members, FaultTarget target, RandomGenerator random) {
     List<PlannedNode> candidates = of(members, target.kind());
     return switch (target) {
-      case ONE, NAMESERVER, CLIENT ->
+      case ONE, NAMESERVER, PROXY, CLIENT ->
           List.of(candidates.get(random.nextInt(candidates.size())).name());
       case LEADER, FOLLOWER, OTHERS, ANOTHER, NEW_LEADER, CONTROLLER_LEADER, LEADERS -> List.of();
       case MINORITY -> share(members, random, size -> (size - 1) / 2);
       case MAJORITY -> share(members, random, size -> size / 2 + 1);
-      case ALL, NAMESERVERS, CLIENTS -> candidates.stream().map(PlannedNode::name).toList();
+      case ALL, NAMESERVERS, PROXIES, CLIENTS ->
+          candidates.stream().map(PlannedNode::name).toList();
       default -> throw new IllegalArgumentException(unknown(target, OPTIONS));
     };
   }

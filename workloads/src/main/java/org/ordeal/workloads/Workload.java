@@ -57,6 +57,11 @@ public interface Workload {
     return false;
   }
 
+  /** Returns whether its clients go through the proxies of a cluster that has any. */
+  default boolean speaksGrpc() {
+    return false;
+  }
+
   /**
    * Makes the part that runs in a client node.
    *

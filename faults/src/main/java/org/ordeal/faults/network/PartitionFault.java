@@ -36,7 +36,8 @@ import org.ordeal.history.NodeKind;
  *   majorities-ring  a&lt;-b&lt;-c&lt;-a         each broker hears a majority, and no two the same one
  *   one-way          a -/-&gt; b c         what a drawn broker says is lost, what it hears is not
  *   nameservers      brokers | ns       no broker and NameServer hear each other
- *   clients          c0 | brokers       a drawn client and the brokers do not hear each other
+ *   clients          c0 | brokers       a drawn client reaches no broker and no proxy
+ *   proxy            p0 | brokers       a drawn proxy and the brokers do not hear each other
  *   sites            a ns0 c0 | b c ... brokers, NameServers and clients, each in two parts
  *   leader-site      L ns0 c0 | b c ... the same, with the leader in the smaller site
  *   to-controllers   L -/-&gt; controllers what the leader says to the controllers is lost
@@ -74,8 +75,10 @@ public final class PartitionFault extends DescribedFault {
             FaultTarget.NAMESERVERS, "brokers and NameServers do not hear each other", true),
         new TargetOption(
             FaultTarget.CLIENTS,
-            "a drawn client node and the brokers do not hear each other",
+            "a drawn client node hears no broker and no proxy, nor they it",
             true),
+        new TargetOption(
+            FaultTarget.PROXY, "a drawn proxy and the brokers do not hear each other", true),
         new TargetOption(
             FaultTarget.TO_CONTROLLERS, "what the leader says to the controllers is lost", true),
         new TargetOption(
@@ -117,6 +120,7 @@ public final class PartitionFault extends DescribedFault {
       List<PlannedNode> members, FaultTarget target, RandomGenerator random) {
     return switch (target) {
       case ONE, ONE_WAY -> Selection.choose(members, FaultTarget.ONE, random);
+      case PROXY -> Selection.choose(members, target, random);
       case LEADER, LEADER_SITE, TO_CONTROLLERS, FROM_CONTROLLERS -> List.of();
       case CLIENTS -> Selection.choose(members, FaultTarget.CLIENT, random);
       case NAMESERVERS -> Selection.choose(members, FaultTarget.NAMESERVERS, random);
@@ -128,6 +132,7 @@ public final class PartitionFault extends DescribedFault {
         site.addAll(smallerHalf(Selection.of(members, NodeKind.NAMESERVER), random));
         site.addAll(smallerHalf(Selection.of(members, NodeKind.CLIENT), random));
         site.addAll(smallerHalf(Selection.of(members, NodeKind.CONTROLLER), random));
+        site.addAll(smallerHalf(Selection.of(members, NodeKind.PROXY), random));
         yield site;
       }
       case HALVES, BRIDGE, MAJORITIES_RING -> {
@@ -192,7 +197,14 @@ public final class PartitionFault extends DescribedFault {
         Selection.of(members, NodeKind.BROKER).stream().map(PlannedNode::name).toList();
     Set<DirectedLink> ways = new LinkedHashSet<>();
     switch (target) {
-      case NAMESERVERS, CLIENTS -> ways.addAll(DirectedLink.between(nodes, brokers));
+      case NAMESERVERS, PROXY -> ways.addAll(DirectedLink.between(nodes, brokers));
+      case CLIENTS -> {
+        ways.addAll(DirectedLink.between(nodes, brokers));
+        ways.addAll(
+            DirectedLink.between(
+                nodes,
+                Selection.of(members, NodeKind.PROXY).stream().map(PlannedNode::name).toList()));
+      }
       case TO_CONTROLLERS, FROM_CONTROLLERS -> {
         for (PlannedNode controller : Selection.controllers(members)) {
           for (String broker : nodes) {

@@ -44,7 +44,7 @@ public final class ClockFault extends ProcessFault {
 
   @Override
   public List<TargetOption> options() {
-    return Stream.of(NodeKind.BROKER, NodeKind.NAMESERVER)
+    return Stream.of(NodeKind.BROKER, NodeKind.NAMESERVER, NodeKind.PROXY)
         .flatMap(kind -> Selection.options(kind).stream())
         .toList();
   }

@@ -27,7 +27,8 @@ public final class RollingRestartFault extends ProcessFault {
 
   @Override
   public List<TargetOption> options() {
-    return Selection.options(FaultTarget.ALL, FaultTarget.NAMESERVERS, FaultTarget.CLIENTS);
+    return Selection.options(
+        FaultTarget.ALL, FaultTarget.NAMESERVERS, FaultTarget.PROXIES, FaultTarget.CLIENTS);
   }
 
   @Override

@@ -43,7 +43,9 @@ public final class UpgradeFault extends ProcessFault {
   /** Every broker, where no target is named. */
   @Override
   public List<TargetOption> options() {
-    return Selection.options(FaultTarget.ALL, FaultTarget.ONE, FaultTarget.NAMESERVERS).stream()
+    return Selection.options(
+            FaultTarget.ALL, FaultTarget.ONE, FaultTarget.NAMESERVERS, FaultTarget.PROXIES)
+        .stream()
         .map(
             each ->
                 new TargetOption(

@@ -37,6 +37,20 @@ class PartitionShapesTest {
   }
 
   @Test
+  void shouldSeparateAProxyFromTheBrokersAndAClientFromBoth() {
+    List<PlannedNode> members = cluster(1, 1);
+    assertThat(partition.refusal(members, FaultTarget.PROXY))
+        .contains("The target proxy selects nobody: the cluster has no proxy.");
+    members.add(new PlannedNode("p0", NodeKind.PROXY, "proxy"));
+
+    assertThat(ways(members, FaultTarget.PROXY, "p0"))
+        .containsExactlyInAnyOrder(new DirectedLink("p0", "n0"), new DirectedLink("n0", "p0"));
+    assertThat(ways(members, FaultTarget.CLIENTS, "c0"))
+        .contains(new DirectedLink("c0", "p0"), new DirectedLink("c0", "n0"))
+        .doesNotContain(new DirectedLink("p0", "n0"));
+  }
+
+  @Test
   void shouldSeparateOneBrokerBothWays() {
     assertThat(ways(cluster(1, 3), FaultTarget.ONE, "n1"))
         .containsExactlyInAnyOrder(
@@ -123,8 +137,10 @@ class PartitionShapesTest {
         continue;
       }
       for (var target : fault.targets()) {
-        assertThat(fault.choose(cluster(2, 3), target, new Random(5)))
-            .isEqualTo(fault.choose(cluster(2, 3), target, new Random(5)));
+        List<PlannedNode> members = cluster(2, 3);
+        members.add(new PlannedNode("p0", NodeKind.PROXY, "proxy"));
+        assertThat(fault.choose(members, target, new Random(5)))
+            .isEqualTo(fault.choose(members, target, new Random(5)));
       }
     }
   }

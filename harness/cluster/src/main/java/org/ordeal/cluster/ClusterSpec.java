@@ -19,6 +19,7 @@ import org.ordeal.model.configuration.Topology;
  * @param groups replication groups, 1 to 10
  * @param nodes brokers in each group, 1 to 9
  * @param nameServers 1 to 9; also the number of controllers, where the topology has any
+ * @param proxies Apache's proxies in front of the brokers, 0 to 9
  * @param clients client nodes, 0 to 20
  * @param brokerProperties properties laid over every broker's own
  * @param nameServerProperties properties laid over every NameServer's and controller's own
@@ -29,6 +30,7 @@ public record ClusterSpec(
     int groups,
     int nodes,
     int nameServers,
+    int proxies,
     int clients,
     Map<String, String> brokerProperties,
     Map<String, String> nameServerProperties) {
@@ -38,6 +40,9 @@ public record ClusterSpec(
 
   /** Most NameServers that one cluster can have. */
   public static final int MAX_NAME_SERVERS = 9;
+
+  /** Most proxies that one cluster can have. */
+  public static final int MAX_PROXIES = 9;
 
   /** Most client nodes that one cluster can have. */
   public static final int MAX_CLIENTS = 20;
@@ -53,6 +58,9 @@ public record ClusterSpec(
         nameServers >= 1 && nameServers <= MAX_NAME_SERVERS,
         "A cluster has 1 to %d NameServers, not %d.".formatted(MAX_NAME_SERVERS, nameServers));
     require(
+        proxies >= 0 && proxies <= MAX_PROXIES,
+        "A cluster has 0 to %d proxies, not %d.".formatted(MAX_PROXIES, proxies));
+    require(
         clients >= 0 && clients <= MAX_CLIENTS,
         "A cluster has 0 to %d client nodes, not %d.".formatted(MAX_CLIENTS, clients));
     require(
@@ -67,7 +75,29 @@ public record ClusterSpec(
     nameServerProperties = Map.copyOf(nameServerProperties);
   }
 
-  /** Returns all nodes by number: brokers, then NameServers, controllers and clients. */
+  /** Specifies a cluster without proxies. */
+  public ClusterSpec(
+      Topology topology,
+      Flush flush,
+      int groups,
+      int nodes,
+      int nameServers,
+      int clients,
+      Map<String, String> brokerProperties,
+      Map<String, String> nameServerProperties) {
+    this(
+        topology,
+        flush,
+        groups,
+        nodes,
+        nameServers,
+        0,
+        clients,
+        brokerProperties,
+        nameServerProperties);
+  }
+
+  /** Returns all nodes by number: brokers, then NameServers, controllers, proxies and clients. */
   public List<PlannedNode> members() {
     List<PlannedNode> members = new ArrayList<>();
     for (int broker = 0; broker < groups * nodes; broker++) {
@@ -81,6 +111,9 @@ public record ClusterSpec(
     for (int controller = 0; standaloneControllers() && controller < nameServers; controller++) {
       members.add(
           new PlannedNode(NodeKind.CONTROLLER.node(controller), NodeKind.CONTROLLER, "controller"));
+    }
+    for (int proxy = 0; proxy < proxies; proxy++) {
+      members.add(new PlannedNode(NodeKind.PROXY.node(proxy), NodeKind.PROXY, "proxy"));
     }
     for (int client = 0; client < clients; client++) {
       members.add(new PlannedNode(NodeKind.CLIENT.node(client), NodeKind.CLIENT, "client"));

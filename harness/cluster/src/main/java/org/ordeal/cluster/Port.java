@@ -45,6 +45,9 @@ public record Port(
     REMOTING,
     /** SOFABolt, which JRaft speaks. */
     BOLT,
+    /** gRPC, which is HTTP/2. */
+    GRPC,
+
     /** A protocol without a harmless request, such as the master's stream to its slaves. */
     OPAQUE
   }

@@ -49,7 +49,7 @@ public record FaultProof(
     FOLLOWER,
     /** A broker that did not answer, or whose role the history does not tell. */
     UNKNOWN,
-    /** A NameServer, a controller or a client. */
+    /** A NameServer, a controller, a proxy or a client. */
     NO_BROKER;
 
     /** Returns the spelling in documents, such as {@code no-broker}. */

@@ -28,6 +28,8 @@ public enum FaultTarget {
   LEADERS(Role.LEADER, Role.CONTROLLER_LEADER),
   CLIENT(Role.CLIENT),
   CLIENTS(Role.CLIENT),
+  PROXY(Role.PROXY),
+  PROXIES(Role.PROXY),
   HALVES,
   BRIDGE,
   MAJORITIES_RING,
@@ -78,6 +80,9 @@ public enum FaultTarget {
   public NodeKind kind() {
     if (roles.contains(Role.NAMESERVER) || roles.contains(Role.CONTROLLER_LEADER)) {
       return NodeKind.NAMESERVER;
+    }
+    if (roles.contains(Role.PROXY)) {
+      return NodeKind.PROXY;
     }
     return hitsBrokers() ? NodeKind.BROKER : NodeKind.CLIENT;
   }

@@ -8,6 +8,9 @@ public enum NodeKind {
   NAMESERVER("ns", "NameServer"),
   /** Elects masters, in a process apart from the NameServers. */
   CONTROLLER("ctl", "controller"),
+  /** Passes the requests of gRPC clients on to the brokers, and stores nothing. */
+  PROXY("p", "proxy"),
+
   /** Sends and receives on behalf of the workload. */
   CLIENT("c", "client node");
 
@@ -31,7 +34,17 @@ public enum NodeKind {
 
   /** Returns whether a name is known not to be a broker's; a live broker may have any name. */
   public static boolean isNoBroker(String node) {
-    return NAMESERVER.names(node) || CONTROLLER.names(node) || CLIENT.names(node);
+    return NAMESERVER.names(node) || CONTROLLER.names(node) || isClientOfBrokers(node);
+  }
+
+  /** Returns whether a name is that of a node which only sends requests to the brokers. */
+  public static boolean isClientOfBrokers(String node) {
+    return CLIENT.names(node) || PROXY.names(node);
+  }
+
+  /** Returns whether such a node only sends requests: it neither stores nor elects. */
+  public boolean isClientOfBrokers() {
+    return this == CLIENT || this == PROXY;
   }
 
   /** Returns the number in a name that {@link #node} gave. */

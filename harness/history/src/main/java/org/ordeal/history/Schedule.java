@@ -178,7 +178,9 @@ public record Schedule(long seed, long durationMillis, List<Entry> faults) {
     /** The NameServer whose controller leads. */
     CONTROLLER_LEADER,
     /** A client node. */
-    CLIENT
+    CLIENT,
+    /** A proxy. */
+    PROXY
   }
 
   /**

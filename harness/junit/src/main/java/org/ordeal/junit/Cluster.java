@@ -34,6 +34,9 @@ public @interface Cluster {
   /** NameServers. */
   int nameServers() default 3;
 
+  /** Apache's proxies in front of the brokers, for gRPC clients. */
+  int proxies() default 0;
+
   /**
    * For a {@link TestRun}: {@code process} or {@code container}. Property {@code ordeal.runtime}.
    */

@@ -24,6 +24,7 @@ final class Options {
     options.add("--groups=" + cluster.groups());
     options.add("--nameservers=" + cluster.nameServers());
     addPositive(options, "--nodes=", cluster.nodes());
+    addPositive(options, "--proxies=", cluster.proxies());
     if (cluster.properties().length > 0) {
       options.add("--conf=" + Files.write(conf, List.of(cluster.properties())));
     }

@@ -38,7 +38,7 @@ public final class JunitTest {
         flush = %4$s,
         nodes = %5$d,
         groups = %6$d,
-        nameServers = %7$d,
+        nameServers = %7$d,%17$s
         runtime = %8$s,
         properties = {%9$s})
     class ReproductionTest {
@@ -74,7 +74,10 @@ public final class JunitTest {
             request.faults().recovery().toMillis(),
             attribute("topics", request.load().shape().topics())
                 + attribute("queues", request.load().shape().queues())
-                + attribute("messageBytes", request.load().shape().messageBytes()));
+                + attribute("messageBytes", request.load().shape().messageBytes()),
+            request.cluster().proxies() == 0
+                ? ""
+                : "\n    proxies = %d,".formatted(request.cluster().proxies()));
   }
 
   private static String attribute(String name, @Nullable Integer value) {

@@ -51,11 +51,14 @@ final class FaultWindow {
     }
   }
 
-  /** Returns whether it can take data by a cause. Any fault of a server can cause a fail-over. */
+  /**
+   * Returns whether it can take data by a cause. A fault of any other node than a client or a proxy
+   * can cause a fail-over.
+   */
   boolean takes(LossCause cause) {
     return switch (cause) {
       case UNSYNCED -> traits.takes(cause) || traits.has(Trait.ENDS_PROCESS);
-      case UNREPLICATED -> nodes.isEmpty() || !nodes.stream().allMatch(NodeKind.CLIENT::names);
+      case UNREPLICATED -> nodes.isEmpty() || !nodes.stream().allMatch(NodeKind::isClientOfBrokers);
       case DAMAGED -> traits.takes(cause);
     };
   }

@@ -19,6 +19,7 @@ import org.ordeal.cluster.StoreDisks;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.NodeClock;
+import org.ordeal.cluster.systems.ProxiedSystem;
 import org.ordeal.cluster.wire.RouteGateway;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.history.NodeKind;
@@ -89,7 +90,7 @@ final class ClusterKeepCommand extends Subcommand {
     return Runtimes.named("process")
         .launch(
             new Launch(
-                system,
+                ProxiedSystem.of(system, options.spec(), err::println),
                 options.spec(),
                 ClientPrograms.ofTheUser(),
                 directory,

@@ -56,6 +56,7 @@ final class ClusterOptions {
           size.groups,
           each == null ? tested.topology.defaultNodes() : each,
           size.nameServers,
+          size.proxies,
           1,
           GivenProperties.ofBrokers(properties),
           GivenProperties.ofNameServers(properties));

@@ -151,10 +151,7 @@ public record AdoptedProperties(
       assumed.add(
           "Your stores are deleted with their pods; here a killed broker keeps its own. The fault disk-loss is like that.");
     }
-    if (files.features().contains(Deployment.Feature.PROXY)) {
-      assumed.add(
-          "Your proxy is left out: clients dial the brokers here, with the remoting protocol. Nothing is shown of the proxy or of gRPC clients.");
-    }
+
     if (!files.alike()) {
       assumed.add(
           "Your groups differ in topology or promise; here all are like %s, which promises least. Test the files of the others too."

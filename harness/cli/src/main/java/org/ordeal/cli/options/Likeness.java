@@ -42,6 +42,7 @@ record Likeness(
    *
    * @param given the command line
    * @param workload the properties that the workload's checks rest on
+   * @param grpc whether the workload can go through a proxy
    * @param time length of the load
    * @throws UsageException where the files cannot be read, or the command line contradicts them
    */
@@ -51,6 +52,7 @@ record Likeness(
       SizeOptions size,
       ParseResult given,
       Map<String, String> workload,
+      boolean grpc,
       Duration time) {
     for (String option : List.of("--topology", "--flush", "--groups", "--nodes")) {
       if (given.hasMatchedOption(option)) {
@@ -82,6 +84,14 @@ record Likeness(
       }
     }
     caveats.addAll(otherSizes(files, size.nameServers));
+    if (files.features().contains(Deployment.Feature.PROXY)) {
+      size.proxies = grpc && !given.hasMatchedOption("--proxies") ? 1 : size.proxies;
+      caveats.add(
+          size.proxies == 0
+              ? "Your proxy is left out: clients dial the brokers here, with the remoting protocol. The workload application goes through it, with gRPC clients."
+              : "Your proxies' number, mode and settings are not taken over: here %d run%s in cluster mode (--proxies)."
+                  .formatted(size.proxies, size.proxies == 1 ? "s" : ""));
+    }
     caveats.addAll(AdoptedProperties.assumptions(files));
     errors(paths, system.release()).ifPresent(caveats::add);
     AdoptedProperties adopted = AdoptedProperties.of(files, workload, time);

@@ -49,6 +49,7 @@ public final class MemberOptions {
               size,
               spec.commandLine().getParseResult(),
               Member.SMALL_STORE,
+              false,
               Duration.ZERO);
       properties.putAll(likeness.properties());
       properties.keySet().removeAll(Member.SMALL_STORE.keySet());

@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
@@ -189,14 +190,17 @@ public final class RunOptions {
     }
     Map<String, String> properties = new TreeMap<>();
     if (!like.isEmpty()) {
-      Map<String, String> ofWorkload =
-          Workloads.all().stream()
-              .filter(known -> known.name().equals(workload))
-              .findFirst()
-              .map(Workload::brokerProperties)
-              .orElse(Map.of());
+      Optional<Workload> chosen =
+          Workloads.all().stream().filter(known -> known.name().equals(workload)).findFirst();
       likeness =
-          Likeness.adopt(like, tested, size, spec.commandLine().getParseResult(), ofWorkload, time);
+          Likeness.adopt(
+              like,
+              tested,
+              size,
+              spec.commandLine().getParseResult(),
+              chosen.map(Workload::brokerProperties).orElse(Map.of()),
+              chosen.filter(Workload::speaksGrpc).isPresent(),
+              time);
       properties.putAll(likeness.properties());
     }
     properties.putAll(tested.properties());
@@ -213,6 +217,7 @@ public final class RunOptions {
                 size.nodes,
                 size.groups,
                 size.nameServers,
+                size.proxies,
                 runtime,
                 properties),
             new RunSpec.Load(

@@ -26,4 +26,10 @@ public final class SizeOptions {
       defaultValue = "3",
       description = "NameServers. Default: ${DEFAULT-VALUE}.")
   public int nameServers;
+
+  @Option(
+      names = "--proxies",
+      paramLabel = "N",
+      description = "Apache's proxies in front of the brokers, for gRPC clients. Default: none.")
+  public int proxies;
 }

@@ -25,7 +25,6 @@ import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.cluster.runtime.Teardown;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
-import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.testcontainers.containers.GenericContainer;
@@ -140,7 +139,7 @@ public final class ContainerRuntime implements ClusterRuntime {
         Files.getAttribute(directory, "unix:uid") + ":" + Files.getAttribute(directory, "unix:gid");
     String image =
         images.java(
-            member.kind() == NodeKind.CLIENT ? "client" : launch.system().name(),
+            member.kind().isClientOfBrokers() ? member.group() : launch.system().name(),
             program.classPath());
     GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
     engine.describe(container, "node", "ordeal-%s-%s".formatted(run, member.name()));

@@ -49,6 +49,7 @@ final class Capacity {
         (long) spec.groups() * spec.nodes() * BROKER_MEBIBYTES
             + (long) (spec.nameServers() + spec.members(NodeKind.CONTROLLER).size())
                 * NAME_SERVER_MEBIBYTES
+            + (long) spec.proxies() * BROKER_MEBIBYTES
             + (long) spec.clients() * CLIENT_MEBIBYTES;
 
     if (available.isPresent() && available.get() < needed) {
@@ -91,11 +92,9 @@ final class Capacity {
               : wanted);
     } catch (IOException e) {
       throw new EnvironmentException(
-          "%s %s needs the port %d (%s) at %s, and it cannot be had: %s. Another program may hold it; 'ss -ltnp' shows which."
+          "The %s %s needs the port %d (%s) at %s, and it cannot be had: %s. Another program may hold it; 'ss -ltnp' shows which."
               .formatted(
-                  member.kind() == NodeKind.BROKER
-                      ? "The broker"
-                      : member.kind() == NodeKind.CONTROLLER ? "The controller" : "The NameServer",
+                  member.kind().words(),
                   member.name(),
                   wanted.getPort(),
                   port.name(),

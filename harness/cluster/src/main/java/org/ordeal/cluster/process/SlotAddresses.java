@@ -81,6 +81,7 @@ final class SlotAddresses implements Addresses {
           case NAMESERVER -> 40;
           case CONTROLLER -> 55;
           case CLIENT -> 70;
+          case PROXY -> 100;
         };
     return first + node.number();
   }

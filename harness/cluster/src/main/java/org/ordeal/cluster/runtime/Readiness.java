@@ -24,16 +24,20 @@ record Readiness(Launch launch, ServingCluster cluster) {
   void startAndAwait() throws ClusterException, InterruptedException {
     long begun = System.nanoTime();
     // A broker that finds no NameServer at its start registers only 10 s later.
-    start(kind -> kind != NodeKind.BROKER, begun);
+    start(kind -> kind != NodeKind.BROKER && kind != NodeKind.PROXY, begun);
     start(kind -> kind == NodeKind.BROKER, begun);
     launch
         .progress()
         .accept(
             "%d nodes serve after %.1f s, waiting for a route to every group"
-                .formatted(cluster.nodes().size(), (System.nanoTime() - begun) / 1e9));
+                .formatted(
+                    cluster.nodes().size() - launch.spec().proxies(),
+                    (System.nanoTime() - begun) / 1e9));
     for (String group : cluster.groups()) {
       awaitRoute(group, begun);
     }
+    // A proxy ends at once if it cannot create its own topic.
+    start(kind -> kind == NodeKind.PROXY, begun);
   }
 
   private void start(Predicate<NodeKind> kinds, long begun)
@@ -89,12 +93,12 @@ record Readiness(Launch launch, ServingCluster cluster) {
   }
 
   private static boolean ended(ClusterNode node) {
-    return node.state() == NodeState.GONE;
+    return node.state() == NodeState.GONE && node.member().kind() != NodeKind.PROXY;
   }
 
   private ClusterException failed(PlannedNode member, String what) {
     var node = cluster.node(member.name());
-    boolean gone = ended(node);
+    boolean gone = node.state() == NodeState.GONE;
     StringBuilder sentence = new StringBuilder();
     sentence.append(
         gone

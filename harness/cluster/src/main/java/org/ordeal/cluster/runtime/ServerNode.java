@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
+import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.WallClock;
+import org.ordeal.history.NodeKind;
 
 /** A node that runs a program of ours, which serves once its ports are open. */
 public abstract class ServerNode implements ClusterNode {
@@ -68,8 +70,34 @@ public abstract class ServerNode implements ClusterNode {
     return ports.stream().findFirst();
   }
 
+  /**
+   * {@inheritDoc}
+   *
+   * <p>Apache's proxy gives up its start with the exit code 1 while it finds no broker ({@code
+   * AbstractSystemMessageSyncer.createSysTopic}). It is started again, as a supervisor would do.
+   */
   @Override
   public boolean awaitServing(Duration atMost) throws InterruptedException {
+    long deadline = System.nanoTime() + atMost.toNanos();
+    while (!awaitPorts(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
+      if (member.kind() != NodeKind.PROXY || System.nanoTime() > deadline || !gaveUp()) {
+        return false;
+      }
+      try {
+        start();
+      } catch (FaultException refused) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean gaveUp() throws InterruptedException {
+    // The exit code is known shortly after the exit.
+    return Polling.until(Duration.ofSeconds(1), () -> exitCode().orElse(0) == 1);
+  }
+
+  private boolean awaitPorts(Duration atMost) throws InterruptedException {
     return Polling.until(
             atMost,
             () ->

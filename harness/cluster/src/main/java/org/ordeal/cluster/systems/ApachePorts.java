@@ -94,7 +94,7 @@ record ApachePorts(boolean wildcards, Protocol raftProtocol) {
         }
       }
       case NAMESERVER -> open.add(nameServer());
-      case CONTROLLER, CLIENT -> {
+      case CONTROLLER, PROXY, CLIENT -> {
         // No ports but those of a controller.
       }
     }

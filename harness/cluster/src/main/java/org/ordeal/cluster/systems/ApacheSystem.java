@@ -85,7 +85,7 @@ record ApacheSystem(
     this(name, digest, jars, Map.of(), null);
   }
 
-  private boolean hasJar(String prefix) {
+  boolean hasJar(String prefix) {
     return jars.stream().anyMatch(jar -> String.valueOf(jar.getFileName()).startsWith(prefix));
   }
 
@@ -96,6 +96,9 @@ record ApacheSystem(
 
   @Override
   public Optional<String> refusal(ClusterSpec spec) {
+    if (spec.proxies() > 0 && version4()) {
+      return Optional.of("%s has no proxy: it came with 5.0.0.".formatted(name));
+    }
     if (spec.topology() == Topology.CONTROLLER && version4()) {
       return Optional.of("%s has no topology controller: it came with 5.0.0.".formatted(name));
     }
@@ -157,7 +160,8 @@ record ApacheSystem(
           case CONTROLLER ->
               new Startup(
                   "controller", "ControllerStartup", properties.controller(spec, node, addresses));
-          case CLIENT -> throw new IllegalArgumentException(node.name() + " is no server.");
+          case PROXY, CLIENT ->
+              throw new IllegalArgumentException(node.name() + " is no part of " + name + ".");
         };
     String file = startup.module() + ".conf";
     Map<String, String> files = files();

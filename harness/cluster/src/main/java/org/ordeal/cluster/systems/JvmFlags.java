@@ -49,12 +49,21 @@ final class JvmFlags {
           QUICK_COMPILER,
           "-XX:CompileThresholdScaling=8");
 
+  /** A proxy holds several copies of each message that passes. */
+  private static final List<String> PROXY =
+      List.of("-Xmx320m", "-XX:MaxDirectMemorySize=512m", QUICK_COMPILER);
+
   private JvmFlags() {}
 
   /** Returns the flags that every node of that kind gets, and the system's own. */
   static List<String> of(NodeKind kind, List<String> own) {
     List<String> flags = new ArrayList<>(ALWAYS);
-    flags.addAll(kind == NodeKind.BROKER ? BROKER : NAME_SERVER);
+    flags.addAll(
+        switch (kind) {
+          case BROKER -> BROKER;
+          case PROXY -> PROXY;
+          case NAMESERVER, CONTROLLER, CLIENT -> NAME_SERVER;
+        });
     flags.addAll(own);
     return List.copyOf(flags);
   }

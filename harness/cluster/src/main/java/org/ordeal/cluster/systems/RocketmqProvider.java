@@ -69,17 +69,34 @@ public final class RocketmqProvider implements SystemProvider {
           "The system 'rocketmq:%s' has no version that could exist. Known: %s."
               .formatted(version, String.join(", ", known())));
     }
-    // A snapshot may have a newer build each time.
     List<Path> jars =
-        paths(
-            version.endsWith("SNAPSHOT")
-                ? fetch(version, progress)
-                : Remembered.ofUser()
-                    .answer(
-                        "jars of %s with %s".formatted(version, MavenCentral.configuration()),
-                        RocketmqProvider::paths,
-                        () -> fetch(version, progress)));
+        jars(
+            version,
+            version.startsWith("4.")
+                ? List.of("namesrv", "broker")
+                : List.of("namesrv", "broker", "controller"),
+            progress);
     return new ApacheSystem(nameOf(version), Digests.of(jars), jars);
+  }
+
+  /** Returns the jars of the proxy of a system: of the same release, or else of the newest. */
+  List<Path> proxyFor(String system, Consumer<String> progress) {
+    String release = system.startsWith(nameOf("")) ? system.substring(nameOf("").length()) : NEWEST;
+    return jars(release, List.of("proxy"), progress);
+  }
+
+  private List<Path> jars(String version, List<String> modules, Consumer<String> progress) {
+    List<String> artifacts =
+        modules.stream().map(module -> GROUP + "rocketmq-" + module + ":" + version).toList();
+    // A snapshot may have a newer build each time.
+    return paths(
+        version.endsWith("SNAPSHOT")
+            ? fetch(version, artifacts, progress)
+            : Remembered.ofUser()
+                .answer(
+                    "jars of %s with %s".formatted(artifacts, MavenCentral.configuration()),
+                    RocketmqProvider::paths,
+                    () -> fetch(version, artifacts, progress)));
   }
 
   private static List<Path> paths(String lines) {
@@ -87,17 +104,10 @@ public final class RocketmqProvider implements SystemProvider {
   }
 
   /** Returns the jars of a release, one on each line. */
-  private String fetch(String version, Consumer<String> progress) {
+  private String fetch(String version, List<String> artifacts, Consumer<String> progress) {
     try (MavenCentral central = new MavenCentral(progress)) {
       try {
-        return central
-            .resolve(
-                Stream.of("rocketmq-namesrv", "rocketmq-broker", "rocketmq-controller")
-                    .filter(
-                        artifact -> !version.startsWith("4.") || !artifact.endsWith("controller"))
-                    .map(artifact -> GROUP + artifact + ":" + version)
-                    .toList())
-            .stream()
+        return central.resolve(artifacts).stream()
             .map(jar -> jar.toAbsolutePath().toString())
             .collect(Collectors.joining("\n"));
       } catch (DependencyResolutionException e) {

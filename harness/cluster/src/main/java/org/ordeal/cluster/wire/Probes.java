@@ -1,5 +1,6 @@
 package org.ordeal.cluster.wire;
 
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import org.ordeal.cluster.Port;
@@ -23,6 +25,12 @@ public final class Probes {
 
   private static final int BOLT_REQUEST_HEADER_BYTES = 22;
   private static final int BOLT_ANSWER_HEADER_BYTES = 20;
+
+  private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
+  private static final int HTTP2_LONGEST_FRAME = 16_384;
+  private static final int HTTP2_SETTINGS = 4;
+  private static final int HTTP2_PING = 6;
+  private static final int HTTP2_UNASSIGNED = 0xee;
 
   private Probes() {}
 
@@ -43,6 +51,7 @@ public final class Probes {
         case REMOTING ->
             WireConnection.call(address, UNSERVED, Map.of(), new byte[payloadBytes], atMost);
         case BOLT -> heartbeat(address, payloadBytes, atMost);
+        case GRPC -> ping(address, payloadBytes, atMost);
         case OPAQUE -> {
           return new Link.Probe(Outcome.NOT_PROBED, 0);
         }
@@ -60,6 +69,35 @@ public final class Probes {
       outcome = Outcome.CLOSED;
     }
     return new Link.Probe(outcome, System.nanoTime() - start);
+  }
+
+  /**
+   * Sends a PING of HTTP/2 and waits for its echo. The payload goes before it, in frames of a type
+   * that a server must ignore. A frame is {@code length(int24) type flags stream(int32) content}.
+   * Source: RFC 9113, sections 3.4, 4.1 and 6.7.
+   */
+  private static void ping(InetSocketAddress address, int payloadBytes, Duration atMost)
+      throws IOException {
+    ByteArrayOutputStream request = new ByteArrayOutputStream();
+    request.write(HTTP2_PREFACE.getBytes(StandardCharsets.US_ASCII));
+    request.write(frame(HTTP2_SETTINGS, 0));
+    for (int left = payloadBytes; left > 0; left -= HTTP2_LONGEST_FRAME) {
+      request.write(frame(HTTP2_UNASSIGNED, Math.min(left, HTTP2_LONGEST_FRAME)));
+    }
+    request.write(frame(HTTP2_PING, Long.BYTES));
+    try (Socket socket = WireConnection.dial(address, atMost)) {
+      request.writeTo(socket.getOutputStream());
+      DataInputStream answer = new DataInputStream(socket.getInputStream());
+      int lengthAndType;
+      do {
+        lengthAndType = answer.readInt();
+        answer.skipNBytes(Byte.BYTES + Integer.BYTES + (long) (lengthAndType >>> 8));
+      } while ((lengthAndType & 0xff) != HTTP2_PING);
+    }
+  }
+
+  private static byte[] frame(int type, int length) {
+    return ByteBuffer.allocate(9 + length).putInt(length << 8 | type).array();
   }
 
   /**

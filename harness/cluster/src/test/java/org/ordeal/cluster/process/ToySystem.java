@@ -57,7 +57,7 @@ record ToySystem(String broken) implements SystemUnderTest {
       case NAMESERVER ->
           List.of(
               new Port("listen", 9876, Port.Protocol.REMOTING, EVERYBODY, Port.Binding.ADDRESS));
-      case CONTROLLER, CLIENT -> List.of();
+      case CONTROLLER, PROXY, CLIENT -> List.of();
     };
   }
 

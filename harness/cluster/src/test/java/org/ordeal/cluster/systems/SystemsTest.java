@@ -223,6 +223,39 @@ class SystemsTest {
   }
 
   @Test
+  void shouldPutAProxyBetweenClientsAndServers() {
+    ClusterSpec spec =
+        new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 2, 1, 1, Map.of(), Map.of());
+    var system = new ProxiedSystem(new ApacheSystem("rocketmq:test", "0", List.of()), List.of());
+    PlannedNode proxy = spec.members(NodeKind.PROXY).getFirst();
+    PlannedNode broker = spec.members().getFirst();
+
+    assertThat(ProxyLinks.dialled(system, spec, spec.members().getLast(), proxy))
+        .extracting(Port::name)
+        .containsExactly("grpc");
+    assertThat(ProxyLinks.dialled(system, spec, proxy, broker))
+        .extracting(Port::name)
+        .containsExactly("listen", "vip");
+    assertThat(ProxyLinks.dialled(system, spec, broker, proxy)).isEmpty();
+    assertThat(system.program(spec, proxy, new Here(directory)).files().get("proxy.json"))
+        .contains("ns0:9876;ns1:9876", "OrdealCluster");
+    assertThat(new ApacheSystem("rocketmq:4.9.7", "0", List.of()).refusal(spec))
+        .contains("rocketmq:4.9.7 has no proxy: it came with 5.0.0.");
+  }
+
+  @Test
+  void shouldHideNothingOfASystemBehindAProxy() throws NoSuchMethodException {
+    for (var method : org.ordeal.cluster.SystemUnderTest.class.getMethods()) {
+      assertThat(
+              ProxiedSystem.class
+                  .getMethod(method.getName(), method.getParameterTypes())
+                  .isDefault())
+          .as(method.getName())
+          .isFalse();
+    }
+  }
+
+  @Test
   void shouldLetControllersTellABrokerItsRole() throws IOException {
     for (Topology topology : List.of(Topology.CONTROLLER, Topology.DLEDGER)) {
       ClusterSpec spec = spec(topology, Map.of());

@@ -47,7 +47,7 @@ public record Deployment(
     List<String> assumptions,
     Set<Feature> features) {
 
-  /** Something that a deployment may have, and that the cluster of a run lacks. */
+  /** Something that a deployment may have beside its brokers. */
   public enum Feature {
     /** The store of some broker is deleted with its pod. */
     PASSING_STORE,

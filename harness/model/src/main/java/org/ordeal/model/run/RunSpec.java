@@ -1,5 +1,6 @@
 package org.ordeal.model.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.util.List;
@@ -92,6 +93,7 @@ public record RunSpec(
    * The servers of a run.
    *
    * @param nodes brokers of each group; null for what the topology needs
+   * @param proxies Apache's proxies in front of the brokers
    * @param runtime name of what makes the nodes, such as {@code process}
    * @param properties of the servers, laid over the topology's own
    */
@@ -101,11 +103,24 @@ public record RunSpec(
       @Nullable Integer nodes,
       int groups,
       int nameServers,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int proxies,
       String runtime,
       Map<String, String> properties) {
 
     public Cluster {
       properties = Map.copyOf(properties);
+    }
+
+    /** Creates a cluster without proxies. */
+    public Cluster(
+        Topology topology,
+        Flush flush,
+        @Nullable Integer nodes,
+        int groups,
+        int nameServers,
+        String runtime,
+        Map<String, String> properties) {
+      this(topology, flush, nodes, groups, nameServers, 0, runtime, properties);
     }
 
     /** Returns one group and three NameServers, as processes, with the system's own settings. */
@@ -114,19 +129,23 @@ public record RunSpec(
     }
 
     public Cluster withNodes(@Nullable Integer other) {
-      return new Cluster(topology, flush, other, groups, nameServers, runtime, properties);
+      return new Cluster(topology, flush, other, groups, nameServers, proxies, runtime, properties);
     }
 
     public Cluster withNameServers(int other) {
-      return new Cluster(topology, flush, nodes, groups, other, runtime, properties);
+      return new Cluster(topology, flush, nodes, groups, other, proxies, runtime, properties);
+    }
+
+    public Cluster withProxies(int other) {
+      return new Cluster(topology, flush, nodes, groups, nameServers, other, runtime, properties);
     }
 
     public Cluster withRuntime(String other) {
-      return new Cluster(topology, flush, nodes, groups, nameServers, other, properties);
+      return new Cluster(topology, flush, nodes, groups, nameServers, proxies, other, properties);
     }
 
     public Cluster withProperties(Map<String, String> other) {
-      return new Cluster(topology, flush, nodes, groups, nameServers, runtime, other);
+      return new Cluster(topology, flush, nodes, groups, nameServers, proxies, runtime, other);
     }
   }
 

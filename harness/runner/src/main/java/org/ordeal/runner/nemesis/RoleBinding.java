@@ -64,7 +64,7 @@ final class RoleBinding {
         case LEADER -> exchange(name, leader(entry, group).orElse(name));
         case CONTROLLER_LEADER -> exchange(name, environment.controllerLeader().orElse(name));
         case FOLLOWER -> avoidLeader(name, group, entry.nodes());
-        case NAMESERVER, CLIENT -> {
+        case NAMESERVER, PROXY, CLIENT -> {
           // These nodes are interchangeable, so each keeps its own name.
         }
       }
@@ -149,6 +149,7 @@ final class RoleBinding {
           entry.target().roles().contains(Role.CONTROLLER_LEADER)
               ? Role.CONTROLLER_LEADER
               : Role.NAMESERVER;
+      case PROXY -> Role.PROXY;
       case CLIENT -> Role.CLIENT;
     };
   }

@@ -83,6 +83,11 @@ public record RunPlan(
                         request.load().workload(),
                         workloads.stream().map(Workload::name).toList()));
     ClusterSpec spec = spec(request, workload);
+    if (spec.proxies() > 0 && !workload.speaksGrpc()) {
+      throw new ImpossibleException(
+          "The workload %s dials the brokers and would pass no proxy: take the workload application, or drop --proxies."
+              .formatted(workload.name()));
+    }
     GivenProperties.check(
         request.cluster().properties(),
         spec.topology(),
@@ -308,6 +313,7 @@ public record RunPlan(
               ? request.cluster().topology().defaultNodes()
               : request.cluster().nodes(),
           request.cluster().nameServers(),
+          request.cluster().proxies(),
           clients,
           properties,
           GivenProperties.ofNameServers(request.cluster().properties()));

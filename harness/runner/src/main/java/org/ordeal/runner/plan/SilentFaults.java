@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 
 /**
@@ -33,7 +32,7 @@ public final class SilentFaults {
       Schedule.Entry entry = result.faults().get(i);
       long lacking = least.toMillis() - entry.durationMillis();
       boolean silent =
-          entry.traits().has(Trait.SILENCES) && entry.target().kind() != NodeKind.CLIENT;
+          entry.traits().has(Trait.SILENCES) && !entry.target().kind().isClientOfBrokers();
       if (silent && seen.add(List.of(entry.fault(), entry.target())) && lacking > 0) {
         result = insert(result, entry.atMillis() + entry.durationMillis() / 2, lacking);
       }

@@ -41,6 +41,7 @@ public record Invocation(List<String> command, Path store) {
     option(words, "--nodes", cluster.nodes());
     option(words, "--groups", cluster.groups());
     option(words, "--nameservers", cluster.nameServers());
+    option(words, "--proxies", cluster.proxies() == 0 ? null : cluster.proxies());
     option(words, "--clients", load.clients());
     option(words, "--rate", load.rate());
     if (load.full() && load.rate() == null) {

@@ -11,6 +11,7 @@ import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.ProxiedSystem;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.CheckResult;
@@ -104,10 +105,15 @@ public final class Run {
       Progress progress,
       Interruption interruption) {
     var upgrade =
-        plan.needs().upgradeTo().map(name -> Systems.resolve(name, progress::say)).orElse(null);
+        plan.needs()
+            .upgradeTo()
+            .map(name -> Systems.resolve(name, progress::say))
+            .map(other -> ProxiedSystem.of(other, plan.spec(), progress::say))
+            .orElse(null);
     return new Run(
         plan,
-        RunContext.ofClassPath(runtime, system, upgrade),
+        RunContext.ofClassPath(
+            runtime, ProxiedSystem.of(system, plan.spec(), progress::say), upgrade),
         progress,
         interruption,
         RunClock.startingNow());

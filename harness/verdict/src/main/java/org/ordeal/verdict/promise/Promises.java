@@ -313,17 +313,17 @@ public final class Promises {
     return traits.has(Trait.ENDS_PROCESS) ? FaultImpact.KILL_ONE : FaultImpact.FAIL_OVER;
   }
 
-  /** Returns whether a fault hits clients alone. */
+  /** Returns whether a fault hits clients and proxies alone. */
   static boolean missesServers(FaultTarget target, Collection<String> nodes) {
-    return target.kind() == NodeKind.CLIENT
-        || (!nodes.isEmpty() && nodes.stream().allMatch(NodeKind.CLIENT::names));
+    return target.kind().isClientOfBrokers()
+        || (!nodes.isEmpty() && nodes.stream().allMatch(NodeKind::isClientOfBrokers));
   }
 
   private static boolean missesBrokers(Schedule.Entry entry) {
     return missesBrokers(entry.target(), entry.nodes());
   }
 
-  /** Returns whether a fault hits clients, name servers and controllers alone. */
+  /** Returns whether a fault hits no broker. */
   static boolean missesBrokers(FaultTarget target, Collection<String> nodes) {
     return !target.hitsBrokers()
         || (!nodes.isEmpty() && nodes.stream().allMatch(NodeKind::isNoBroker));

@@ -85,14 +85,15 @@ class ExcusesTest {
     }
   }
 
-  @Test
-  void shouldNotExcuseAStaleReadOfApacheByAFaultOfAClient() {
+  @ParameterizedTest
+  @CsvSource({"CLIENT, c0", "PROXY, p0"})
+  void shouldNotExcuseAStaleReadOfApacheByAFaultOfAClientOrAProxy(FaultTarget target, String node) {
     FaultRecord client =
         new FaultRecord(
             "partition",
             OlderFaults.traits("partition", Map.of()),
-            FaultTarget.CLIENT,
-            List.of("c0"),
+            target,
+            List.of(node),
             Map.of(),
             10 * SECOND,
             null,

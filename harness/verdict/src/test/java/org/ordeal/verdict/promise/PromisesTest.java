@@ -306,6 +306,8 @@ class PromisesTest {
             "controller with SYNC_FLUSH and allAckInSyncStateSet=false may lose acknowledged"
                 + " messages under a fail-over.");
     assertThat(documented(defaults, entry(1, "kill", "client", "c0")).keeps()).isTrue();
+    assertThat(documented(defaults, entry(1, "kill", "proxy", "p0")).keeps()).isTrue();
+    assertThat(documented(defaults, entry(1, "partition", "proxy", "p0")).keeps()).isTrue();
     assertThat(documented(defaults).keeps()).isTrue();
   }
 

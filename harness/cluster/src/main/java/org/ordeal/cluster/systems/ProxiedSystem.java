@@ -1,0 +1,191 @@
+package org.ordeal.cluster.systems;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.ordeal.cluster.Addresses;
+import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.Port;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.NodeClock;
+import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.disk.StoreLayout;
+import org.ordeal.history.NodeKind;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.store.Documents;
+
+/** Any system with Apache's proxy in front of it, in cluster mode. Immutable. */
+public final class ProxiedSystem implements SystemUnderTest {
+
+  private static final Port GRPC =
+      new Port("grpc", 8081, Port.Protocol.GRPC, Set.of(NodeKind.CLIENT), Port.Binding.ADDRESS);
+
+  /** No node dials it, but the proxy always opens it. */
+  private static final Port REMOTING =
+      new Port("remoting", 8080, Port.Protocol.REMOTING, Set.of(), Port.Binding.ADDRESS);
+
+  /**
+   * Times that are 5 to 60 s by default, so that a run would measure nothing else: until a proxy
+   * knows a new master, a restarted broker knows the producers of transactions, and a message that
+   * a killed proxy had popped comes again.
+   */
+  private static final Map<String, Integer> TIMES =
+      Map.of(
+          "topicRouteServiceCacheRefreshSeconds", 1,
+          "topicConfigCacheRefreshSeconds", 1,
+          "subscriptionGroupConfigCacheRefreshSeconds", 1,
+          "transactionHeartbeatPeriodSecond", 1,
+          "grpcClientConsumerMinLongPollingTimeoutMillis", 1_000,
+          "grpcClientConsumerMaxLongPollingTimeoutMillis", 3_000,
+          "minInvisibleTimeMillsForRecv", 1_000,
+          "defaultInvisibleTimeMills", 10_000,
+          "renewAheadTimeMillis", 2_000,
+          "renewSchedulePeriodMillis", 1_000);
+
+  /** The proxy makes three throw-away certificates at each start, which takes half of its time. */
+  private static final String SHORT_KEYS = "io.netty.handler.ssl.util.selfSignedKeyStrength=1024";
+
+  private final SystemUnderTest system;
+  private final List<Path> jars;
+
+  ProxiedSystem(SystemUnderTest system, List<Path> jars) {
+    this.system = system;
+    this.jars = List.copyOf(jars);
+  }
+
+  /**
+   * Returns a system that can run the proxies of a cluster too. The proxy is that of the system's
+   * own build or release; any other system gets that of the newest release that was tested.
+   *
+   * @param progress takes a line for each download
+   * @throws EnvironmentException if the proxy's jars cannot be fetched
+   */
+  public static SystemUnderTest of(
+      SystemUnderTest system, ClusterSpec spec, Consumer<String> progress) {
+    if (spec.proxies() == 0 || system.refusal(spec).isPresent()) {
+      return system;
+    }
+    return new ProxiedSystem(
+        system,
+        system instanceof ApacheSystem build && build.hasJar("rocketmq-proxy-")
+            ? build.jars()
+            : new RocketmqProvider().proxyFor(system.name(), progress));
+  }
+
+  @Override
+  public List<Port> ports(ClusterSpec spec, PlannedNode node) {
+    return node.kind() == NodeKind.PROXY
+        ? List.of(GRPC, REMOTING)
+        : system.ports(spec, node).stream().map(ProxiedSystem::alsoForProxies).toList();
+  }
+
+  private static Port alsoForProxies(Port port) {
+    if (!port.dialledBy().contains(NodeKind.CLIENT)) {
+      return port;
+    }
+    Set<NodeKind> diallers = EnumSet.copyOf(port.dialledBy());
+    diallers.add(NodeKind.PROXY);
+    return new Port(port.name(), port.number(), port.protocol(), diallers, port.binding());
+  }
+
+  @Override
+  public NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses) {
+    if (node.kind() != NodeKind.PROXY) {
+      return system.program(spec, node, addresses);
+    }
+    Map<String, Object> settings = new TreeMap<>(TIMES);
+    settings.put("rocketMQClusterName", BrokerProperties.CLUSTER);
+    settings.put("proxyName", node.name());
+    settings.put("localServeAddr", addresses.bindAddress(node));
+    settings.put("grpcServerPort", addresses.bound(node, GRPC));
+    settings.put("remotingListenPort", addresses.bound(node, REMOTING));
+    // A route names the addresses that the client dialled; in containers their ports differ.
+    settings.put("useEndpointPortFromRequest", true);
+    settings.put(
+        "namesrvAddr",
+        String.join(
+            ";",
+            spec.members(NodeKind.NAMESERVER).stream()
+                .map(
+                    server ->
+                        server.name()
+                            + ":"
+                            + addresses.seen(node, server, ports(spec, server).getFirst()))
+                .toList()));
+
+    Path home = addresses.directory(node);
+    Map<String, String> environment = new HashMap<>(binding(node, addresses));
+    environment.put("ROCKETMQ_HOME", home.toString());
+    return new NodeProgram(
+        "org.apache.rocketmq.proxy.ProxyStartup",
+        jars,
+        JvmFlags.of(
+            NodeKind.PROXY,
+            List.of(
+                "-Duser.home=" + home, "-Dio.grpc.netty.shaded." + SHORT_KEYS, "-D" + SHORT_KEYS)),
+        List.of("-pm", "cluster", "-pc", home.resolve("proxy.json").toString()),
+        environment,
+        Map.of("proxy.json", Documents.text(settings)),
+        null);
+  }
+
+  /** Keeps a proxy on its own address: it has no setting for that, and asks for no password. */
+  private static Map<String, String> binding(PlannedNode node, Addresses addresses) {
+    String address = addresses.bindAddress(node);
+    try {
+      return address.startsWith("127.")
+          ? NodeClock.binding(addresses.directory(node), address)
+          : Map.of();
+    } catch (IOException e) {
+      throw new EnvironmentException(
+          "%s could not be given an address of its own: %s.".formatted(node.name(), e), e);
+    }
+  }
+
+  @Override
+  public SystemUnderTest trained(Consumer<String> progress) throws InterruptedException {
+    return new ProxiedSystem(system.trained(progress), jars);
+  }
+
+  @Override
+  public String name() {
+    return system.name();
+  }
+
+  @Override
+  public String digest() {
+    return system.digest();
+  }
+
+  @Override
+  public Optional<String> refusal(ClusterSpec spec) {
+    return system.refusal(spec);
+  }
+
+  @Override
+  public Map<String, String> settings(ClusterSpec spec) {
+    return system.settings(spec);
+  }
+
+  @Override
+  public StoreLayout layout() {
+    return system.layout();
+  }
+
+  @Override
+  public Optional<GroupCommands> commands(
+      ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
+    return system.commands(spec, addresses);
+  }
+}
