@@ -3,6 +3,7 @@ package org.ordeal.cluster.runtime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
@@ -18,6 +19,9 @@ record Readiness(Launch launch, ServingCluster cluster) {
 
   /** Time-out from launch until every node serves and every group has a registered leader. */
   private static final Duration READY_BOUND = Duration.ofMinutes(2);
+
+  /** Time in which a broker that serves has usually registered. */
+  private static final Duration REGISTRATION = Duration.ofMillis(700);
 
   private static final int LOG_LINES = 25;
 
@@ -69,12 +73,14 @@ record Readiness(Launch launch, ServingCluster cluster) {
 
   private void awaitRoute(String group, long begun) throws ClusterException, InterruptedException {
     for (PlannedNode server : launch.spec().members(NodeKind.NAMESERVER)) {
-      boolean routed =
-          Polling.until(
-              remaining(begun),
-              () ->
-                  cluster.namedLeader(server, group).isPresent()
-                      || cluster.nodes().stream().anyMatch(Readiness::ended));
+      BooleanSupplier known =
+          () ->
+              cluster.namedLeader(server, group).isPresent()
+                  || cluster.nodes().stream().anyMatch(Readiness::ended);
+      while (!Polling.until(REGISTRATION, known) && !remaining(begun).isZero()) {
+        cluster.urgeRegistration(group);
+      }
+      boolean routed = known.getAsBoolean();
       for (var node : cluster.nodes()) {
         if (ended(node)) {
           throw failed(node.member(), "ended");

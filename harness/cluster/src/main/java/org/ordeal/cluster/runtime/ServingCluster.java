@@ -4,6 +4,8 @@ import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,6 +48,7 @@ import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.HarnessSetting;
+import org.ordeal.model.configuration.Topology;
 
 /** A running cluster of either runtime, which asks its nodes over the wire. */
 public final class ServingCluster implements RunningCluster {
@@ -238,11 +241,7 @@ public final class ServingCluster implements RunningCluster {
   @Override
   public void copyToSlaves(Collection<String> topics) {
     for (String group : groups()) {
-      List<InetSocketAddress> brokers =
-          spec().members(NodeKind.BROKER).stream()
-              .filter(broker -> broker.group().equals(group))
-              .map(this::dialled)
-              .toList();
+      List<InetSocketAddress> brokers = brokers(group).stream().map(this::dialled).toList();
       BrokerTopics.copy(brokers.getFirst(), brokers.subList(1, brokers.size()), topics, ROLE_BOUND);
     }
   }
@@ -254,23 +253,47 @@ public final class ServingCluster implements RunningCluster {
         || Boolean.parseBoolean(spec().brokerProperties().getOrDefault(key, "true"))) {
       return;
     }
-    byte[] line = (key + "=" + open).getBytes(StandardCharsets.US_ASCII);
-    for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
+    spec().members(NodeKind.BROKER).forEach(broker -> configure(broker, key + "=" + open));
+  }
+
+  /**
+   * Has a fixed master register, by telling it the permission that it has. From an AOT cache,
+   * Apache's broker can be ready before its first scan for NameServers; it then registers with none
+   * of them, and tries again only after 10 s.
+   */
+  void urgeRegistration(String group) {
+    PlannedNode master = brokers(group).getFirst();
+    if (spec().topology() == Topology.SINGLE || spec().topology().hasFixedMaster()) {
+      String key = "brokerPermission";
+      Path file = node(master.name()).directory().resolve("broker.conf");
       try {
-        WireConnection.call(dialled(broker), UPDATE_BROKER_CONFIG, Map.of(), line, CHANGE_BOUND);
-      } catch (IOException silent) {
-        // Whoever reads this broker will find that it does not answer.
+        byte[] written = Files.readAllBytes(file);
+        configure(master, key + "=" + spec().brokerProperties().getOrDefault(key, "6"));
+        Files.write(file, written); // the broker has replaced it by a list of all its properties
+      } catch (IOException notOurFile) {
+        // It registers by itself, only later.
       }
     }
   }
 
+  private void configure(PlannedNode broker, String property) {
+    byte[] line = property.getBytes(StandardCharsets.US_ASCII);
+    try {
+      WireConnection.call(dialled(broker), UPDATE_BROKER_CONFIG, Map.of(), line, CHANGE_BOUND);
+    } catch (IOException silent) {
+      // Whoever asks this broker next will find that it does not answer.
+    }
+  }
+
+  private List<PlannedNode> brokers(String group) {
+    return spec().members(NodeKind.BROKER).stream()
+        .filter(broker -> broker.group().equals(group))
+        .toList();
+  }
+
   @Override
   public Optional<String> leader(String group) throws InterruptedException {
-    List<RoleReport> reports =
-        roles(
-            spec().members(NodeKind.BROKER).stream()
-                .filter(member -> member.group().equals(group))
-                .toList());
+    List<RoleReport> reports = roles(brokers(group));
     Optional<RoleReport> leader = RoleReport.leader(reports, group);
     if (leader.isPresent()) {
       return leader.map(RoleReport::node);

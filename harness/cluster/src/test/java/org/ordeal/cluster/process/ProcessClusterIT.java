@@ -61,11 +61,16 @@ class ProcessClusterIT {
 
   private static RunningCluster launch(String broken, Path run)
       throws ClusterException, InterruptedException {
+    return launch(broken, Topology.DLEDGER, 3, run);
+  }
+
+  private static RunningCluster launch(String broken, Topology topology, int brokers, Path run)
+      throws ClusterException, InterruptedException {
     return new ProcessRuntime()
         .launch(
             new Launch(
                 new ToySystem(broken),
-                new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 1, Map.of(), Map.of()),
+                new ClusterSpec(topology, Flush.SYNC, 1, brokers, 1, 1, Map.of(), Map.of()),
                 (client, addresses) -> ToySystem.idle(addresses, client),
                 run,
                 System.nanoTime(),
@@ -125,6 +130,19 @@ class ProcessClusterIT {
     assertThat(n1)
         .containsPattern("127\\.\\d+\\.2\\.10 n0\n")
         .containsPattern("127\\.\\d+\\.0\\.11 n1\n");
+  }
+
+  @Test
+  void shouldUrgeAMasterThatHasNotRegisteredAndKeepItsProperties(@TempDir Path run)
+      throws Exception {
+    Path n0 = Files.createDirectories(run.resolve("nodes/n0"));
+    Files.createFile(n0.resolve("unregistered"));
+    Files.writeString(n0.resolve("broker.conf"), "ours");
+
+    launch("", Topology.SINGLE, 1, run).close();
+
+    assertThat(n0.resolve("unregistered")).doesNotExist();
+    assertThat(n0.resolve("broker.conf")).hasContent("ours");
   }
 
   @Test

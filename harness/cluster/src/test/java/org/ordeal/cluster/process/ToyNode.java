@@ -21,6 +21,9 @@ final class ToyNode {
   /** Beginning of the name of a file in its directory that stops the version named by the rest. */
   static final String UNREADABLE_BY = "unreadable-by-";
 
+  /** While this file exists, NameServers know no broker. */
+  private static final Path UNREGISTERED = Path.of("../n0/unregistered");
+
   private static final int REFUSED = 3;
 
   private ToyNode() {}
@@ -65,7 +68,10 @@ final class ToyNode {
               role.equals("leader")
                   ? "brokerRole=ASYNC_MASTER\nbrokerId=0\n"
                   : "brokerRole=SLAVE\nbrokerId=1\n";
-        } else if (text.contains("\"code\":106,")) {
+        } else if (text.endsWith("brokerPermission=6")) {
+          Files.deleteIfExists(UNREGISTERED);
+          Files.writeString(Path.of("broker.conf"), "all its properties");
+        } else if (text.contains("\"code\":106,") && !Files.exists(UNREGISTERED)) {
           body = "{\"brokerAddrTable\":{\"g0\":{\"brokerAddrs\":{0:\"n0:10911\",1:\"n1:10911\"}}}}";
         }
         // Whoever tells the time reads the clock.
