@@ -38,13 +38,19 @@ public final class CacheTraining {
 
   private CacheTraining() {}
 
-  /** Trains in a temporary directory, removes it and ends the JVM. Takes no arguments. */
+  /**
+   * Trains in a temporary directory, removes it and ends the JVM. With any argument it trains only
+   * the commands that scripts poll, for a cache of their own: a JVM loads all classes of its cache.
+   */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("ordeal-training");
     System.setProperty("user.home", directory.toString()); // for the Apache client's log
     int exit = 1;
     try {
-      train(directory);
+      status(directory);
+      if (arguments.length == 0) {
+        train(directory);
+      }
       exit = 0;
     } catch (IOException | RuntimeException failed) {
       System.err.println("The training for the ahead-of-time cache broke off: " + failed);
@@ -58,9 +64,7 @@ public final class CacheTraining {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Main.execute(nowhere, nowhere, "cluster", "--help");
     Main.execute(nowhere, nowhere, "run", WORKLOAD, "--faults", "kill,partition", "--dry-run");
-    Main.execute(nowhere, nowhere, "--version");
     Main.execute(nowhere, nowhere, "--help");
-    status(directory, nowhere);
     HttpClient.newHttpClient().close();
     try (EmbeddedToxiproxy proxies = EmbeddedToxiproxy.start(LOOPBACK, 0)) {
       // Nothing can listen on port 0, so the proxy accepts each connection and closes it.
@@ -75,7 +79,9 @@ public final class CacheTraining {
   /**
    * Asks for the status of a cluster that this process claims to keep, and whose broker is gone.
    */
-  private static void status(Path directory, PrintWriter out) throws IOException {
+  static void status(Path directory) throws IOException {
+    PrintWriter out = new PrintWriter(Writer.nullWriter());
+    Main.execute(out, out, "--version");
     ProcessHandle self = ProcessHandle.current();
     long started = self.info().startInstant().orElse(Instant.EPOCH).toEpochMilli();
     ClusterFile.Entry broker =

@@ -100,14 +100,18 @@ public final class Main implements Runnable {
     if (System.getProperty(ClusterCommand.CLIENT_LOG) == null) {
       System.setProperty(ClusterCommand.CLIENT_LOG, "org/ordeal/cli/no-client-log.xml");
     }
-    System.exit(
+    int code =
         guarded(
             System.err,
             () ->
                 execute(
                     new PrintWriter(System.out, true, System.out.charset()),
                     new PrintWriter(System.err, true, System.err.charset()),
-                    arguments)));
+                    arguments));
+    // System.exit looks for a logger in every jar, which is a fifth of a short command's time.
+    if (code != 0 || Thread.activeCount() > 1) {
+      System.exit(code);
+    }
   }
 
   /**
