@@ -1,6 +1,7 @@
 package org.ordeal.workloads.client;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
@@ -38,6 +39,9 @@ final class LoadGenerator {
   private static final Logger log = LoggerFactory.getLogger(LoadGenerator.class);
 
   private record Due(ClientProgram.Step step, long atNanos) {}
+
+  /** Wakes a process that waits for an operation, at the end of the load. */
+  private static final Due END = new Due(_ -> {}, 0);
 
   private final Recorder recorder;
   private final Request.Load load;
@@ -140,15 +144,12 @@ final class LoadGenerator {
     while (!stopped) {
       Due due;
       try {
-        due = lane.poll(100, TimeUnit.MILLISECONDS);
+        due = lane.take();
       } catch (InterruptedException e) {
         return;
       }
-      if (due == null) {
-        if (!pacing && lane.isEmpty()) {
-          return;
-        }
-        continue;
+      if (due.equals(END)) {
+        return;
       }
       if (held) {
         continue;
@@ -214,13 +215,16 @@ final class LoadGenerator {
     stopped = true;
     LockSupport.unpark(pacer);
     pacer.join();
+    for (int lane = 0; lane < lanes.size(); lane++) {
+      skipped.add(lanes.get(lane).drainTo(new ArrayList<>()));
+      lanes.get(lane).addAll(Collections.nCopies(traffic.lanes().get(lane), END));
+    }
     Objects.requireNonNull(readers).stop();
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
     for (Thread worker : workers) {
       worker.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));
     }
     readers.await(deadline);
-    lanes.forEach(lane -> skipped.add(lane.size()));
     lanes.forEach(BlockingQueue::clear);
     return progress();
   }
