@@ -99,8 +99,11 @@ public record Series(Schedule schedule, List<Integer> starts) {
 
   /** Returns a round as the schedule of a run of its own. */
   public Schedule round(int round) {
+    return round(round, Math.max(firstMillis(schedule.faults()), Planner.WRITE_BACK));
+  }
+
+  private Schedule round(int round, long lead) {
     List<Schedule.Entry> entries = schedule.faults().subList(starts.get(round), end(round));
-    long lead = Math.max(firstMillis(schedule.faults()), Planner.WRITE_BACK);
     long earlier = Math.max(0, firstMillis(entries) - lead);
     List<Schedule.Entry> moved =
         schedule.only(entries).faults().stream().map(f -> f.at(f.atMillis() - earlier)).toList();
@@ -173,10 +176,14 @@ public record Series(Schedule schedule, List<Integer> starts) {
               .formatted(count, all.size()));
     }
     Duration reaction = plan.traits().reactionToSilence(plan.configuration()).orElse(Duration.ZERO);
+    long lead =
+        Math.max(
+            plan.workload().beforeFaults().toMillis(),
+            plan.needs().disks() == null ? LEAST_GAP_MILLIS : Planner.WRITE_BACK);
     return join(
         run,
         IntStream.range(0, count)
-            .mapToObj(all::round)
+            .mapToObj(round -> all.round(round, lead))
             // The steps of mixed faults wait for events, not for the clock.
             .map(r -> r.faults().size() > 1 ? r : SilentFaults.outlasting(r, reaction))
             .toList());

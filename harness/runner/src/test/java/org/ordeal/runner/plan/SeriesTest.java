@@ -6,16 +6,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.ordeal.cluster.Runtimes;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Pace;
+import org.ordeal.workloads.Workloads;
 
 class SeriesTest {
 
@@ -59,6 +63,22 @@ class SeriesTest {
         .singleElement()
         .extracting(Schedule::faults)
         .isEqualTo(round.faults());
+  }
+
+  @Test
+  void shouldBeginDrawnRoundsAtOnceHoweverManyTheyAre() {
+    RunSpec run =
+        RunSpec.of("durability")
+            .withFaults(FaultRequest.parse(List.of("kill:leader")), Duration.ofSeconds(30));
+    Function<RunSpec, RunPlan> planner =
+        spec ->
+            RunPlan.of(
+                spec, Workloads.all(), FaultCatalogue.ofClassPath(), Runtimes.named("process"));
+
+    RunPlan plan = planner.apply(Series.drawn(run, 20, planner));
+
+    assertThat(plan.series().size()).isEqualTo(20);
+    assertThat(Series.firstMillis(plan.schedule().faults())).isEqualTo(1_000);
   }
 
   private static Entry at(long millis) {
