@@ -1,10 +1,14 @@
 package org.ordeal.reports;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.Templates;
 
 /**
  * Result of a comparison with Apache RocketMQ. Written as {@code conformance.json}.
@@ -54,6 +58,10 @@ public record ConformanceReport(String system, String startedAt, double seconds,
     /** Returns its area and name. */
     public String id() {
       return area + "/" + name;
+    }
+
+    public Outcome outcome() {
+      return comparison.outcome();
     }
 
     /** Returns a line, and more where an answer differed that was not to. */
@@ -119,8 +127,15 @@ public record ConformanceReport(String system, String startedAt, double seconds,
     }
   }
 
+  /** Writes {@code junit.xml} and {@code report.html} into a directory, and returns the page. */
+  public Path write(Path directory) throws IOException {
+    Map<String, Object> model = Map.of("report", this);
+    Templates.write(directory.resolve("junit.xml"), "reports/conformance.xml", model);
+    return Templates.write(directory.resolve("report.html"), "reports/conformance.html", model);
+  }
+
   public List<Case> with(Outcome outcome) {
-    return cases.stream().filter(each -> each.comparison().outcome() == outcome).toList();
+    return cases.stream().filter(each -> each.outcome() == outcome).toList();
   }
 
   /** Returns for each version how many cases are answered like it, as sentences. */

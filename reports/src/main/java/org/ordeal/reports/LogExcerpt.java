@@ -62,7 +62,7 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
    */
   record Line(
       Instant time, boolean wholeSecond, String node, String file, long number, String text) {
-    boolean warns() {
+    public boolean warns() {
       return text.startsWith("WARN") || text.startsWith("ERROR");
     }
   }

@@ -1,8 +1,12 @@
 package org.ordeal.reports;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.html.Templates;
 
 /**
  * Result of a matrix of runs: topology and flush mode against fault. Written as {@code
@@ -28,13 +32,24 @@ public record MatrixReport(
     rows = List.copyOf(rows);
   }
 
+  /** Writes {@code junit.xml} and {@code matrix.html} into a directory, and returns the page. */
+  public Path write(Path directory) throws IOException {
+    Map<String, Object> model = Map.of("matrix", this);
+    Templates.write(directory.resolve("junit.xml"), "reports/matrix.xml", model);
+    return Templates.write(directory.resolve("matrix.html"), "reports/matrix.html", model);
+  }
+
+  /** Returns the cells of all rows. */
+  public List<Cell> cells() {
+    return rows.stream().flatMap(row -> row.cells().stream()).toList();
+  }
+
   /**
    * Fails where a promise was broken; is unknown where a cell is inconclusive or not shown, or
    * nothing ran at all.
    */
   public Verdict verdict() {
-    List<Outcome> outcomes =
-        rows.stream().flatMap(row -> row.cells().stream()).map(Cell::outcome).toList();
+    List<Outcome> outcomes = cells().stream().map(Cell::outcome).toList();
     if (outcomes.contains(Outcome.BROKEN)) {
       return Verdict.FAIL;
     }
@@ -100,6 +115,16 @@ public record MatrixReport(
       this.words = words;
     }
 
+    /** Returns the sign of the outcome; null where it has none. */
+    public @Nullable Verdict verdict() {
+      return switch (this) {
+        case HELD -> Verdict.PASS;
+        case BROKEN -> Verdict.FAIL;
+        case NOT_SHOWN, INCONCLUSIVE -> Verdict.UNKNOWN;
+        case LOSS_SHOWN, SKIPPED -> null;
+      };
+    }
+
     /** Returns the outcome in words. */
     public String words() {
       return words;
@@ -138,6 +163,20 @@ public record MatrixReport(
       @Nullable Cost cost) {
     public Cell {
       reports = List.copyOf(reports);
+    }
+
+    /**
+     * Returns its colour. A cell in which messages were lost is never green: whoever chooses a
+     * configuration must see that they are gone, also where that is permitted.
+     */
+    public String tone() {
+      return switch (outcome) {
+        case HELD -> lost > 0 || runsWithLoss > 0 ? "loss" : "good";
+        case BROKEN -> "bad";
+        case LOSS_SHOWN -> "loss";
+        case NOT_SHOWN, INCONCLUSIVE -> "unsure";
+        case SKIPPED -> "plain";
+      };
     }
   }
 

@@ -18,7 +18,7 @@ import org.ordeal.history.Results;
  * @param results {@code results.json}
  */
 record RunFiles(Path directory, RunHeading info, Results results) {
-  private static final ObjectMapper JSON =
+  static final ObjectMapper JSON =
       JsonMapper.builder()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.USE_LONG_FOR_INTS)
@@ -34,15 +34,6 @@ record RunFiles(Path directory, RunHeading info, Results results) {
         directory,
         read(directory.resolve("run.json"), RunHeading.class),
         read(directory.resolve("results.json"), Results.class));
-  }
-
-  /** The run that a directory holds; empty where it holds none that can be read. */
-  static Optional<RunFiles> tryRead(Path directory) {
-    try {
-      return Optional.of(read(directory));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
   }
 
   /** The history, packed or plain; empty where there is none. */
@@ -62,7 +53,16 @@ record RunFiles(Path directory, RunHeading info, Results results) {
     return Files.isRegularFile(file) ? Optional.of(file) : Optional.empty();
   }
 
-  static <T> T read(Path file, Class<T> type) throws IOException {
+  /** Returns a document; empty where it is missing or cannot be read. */
+  static <T> Optional<T> tryRead(Path file, Class<T> type) {
+    try {
+      return Optional.of(read(file, type));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static <T> T read(Path file, Class<T> type) throws IOException {
     try {
       T document = JSON.readValue(Files.readAllBytes(file), type);
       if (document == null) {

@@ -3,8 +3,6 @@ package org.ordeal.reports;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -14,255 +12,128 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import org.ordeal.history.FaultRecord;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
-import org.ordeal.reports.html.AtomicFile;
-import org.ordeal.reports.html.Badges;
-import org.ordeal.reports.html.Figures;
-import org.ordeal.reports.html.FileLinks;
-import org.ordeal.reports.html.Html;
-import org.ordeal.reports.html.Page;
-import org.ordeal.reports.html.ScrollingTables;
+import org.ordeal.reports.html.Templates;
 
-/** The index of a store: every run, newest first, failed ones easy to find. Stateless. */
+/** The pages of a store: every run, newest first, and the files of a directory. Stateless. */
 public final class StoreIndex {
+
   private static final int MOST_RUNS = 2_000;
   private static final String EXPLORATION = "exploration.json";
-  private static final String MATRIX = "matrix.html";
 
   /** Start times of processes move with adjustments of the clock. */
   private static final Duration CLOCK_STEP = Duration.ofSeconds(5);
 
   private StoreIndex() {}
 
-  private record Entry(Path directory, String path, Optional<RunFiles> run) {}
+  /**
+   * A run.
+   *
+   * @param path relative to the store
+   * @param page the file that its link opens; empty for the directory
+   * @param info null where it cannot be read
+   * @param results null for a run in progress, or one that was cut short
+   */
+  record Run(String path, String page, @Nullable RunHeading info, @Nullable Results results) {
+
+    static Run of(Path store, Path directory) {
+      RunHeading info =
+          RunFiles.tryRead(directory.resolve("run.json"), RunHeading.class).orElse(null);
+      Results results =
+          info == null
+              ? null
+              : RunFiles.tryRead(directory.resolve("results.json"), Results.class).orElse(null);
+      boolean report = results != null && Files.isRegularFile(directory.resolve("report.html"));
+      return new Run(
+          store.relativize(directory).toString(), report ? "report.html" : "", info, results);
+    }
+
+    public @Nullable Verdict verdict() {
+      return results == null ? null : results.verdict();
+    }
+
+    /** Returns whether the process that carries it out is still there. */
+    public boolean goesOn() {
+      try {
+        return info != null
+            && ProcessHandle.of(Long.parseLong(info.machine().getOrDefault("process", "0")))
+                .flatMap(process -> process.info().startInstant())
+                .filter(start -> start.isBefore(Instant.parse(info.startedAt()).plus(CLOCK_STEP)))
+                .isPresent();
+      } catch (NumberFormatException | DateTimeParseException unknown) {
+        return false;
+      }
+    }
+  }
+
+  /** An exploration, with its results as a tree; these are empty where they are corrupt. */
+  record Exploration(String path, JsonNode results) {
+
+    static Exploration of(Path store, Path directory) {
+      return new Exploration(
+          store.relativize(directory).toString(),
+          RunFiles.tryRead(directory.resolve(EXPLORATION), JsonNode.class)
+              .orElse(MissingNode.getInstance()));
+    }
+
+    /** Returns the text at a JSON pointer. */
+    public String text(String pointer) {
+      return results.at(pointer).asText();
+    }
+
+    public Verdict verdict() {
+      return Stream.of(Verdict.values())
+          .filter(one -> one.name().equalsIgnoreCase(text("/verdict")))
+          .findFirst()
+          .orElse(Verdict.UNKNOWN);
+    }
+  }
 
   /** Writes {@code index.html} into a store, and returns the file. */
   public static Path write(Path store) throws IOException {
-    return AtomicFile.write(store.resolve("index.html"), out -> write(store, out));
+    return Templates.write(store.resolve("index.html"), "reports/store.html", model(store));
   }
 
-  /** Writes the index of a store elsewhere; its links are relative to the store. */
-  public static void write(Path store, Writer out) throws IOException {
-    List<Entry> entries = entries(store);
-    List<String> matrices =
-        directories(store).stream()
-            .filter(directory -> Files.isRegularFile(directory.resolve(MATRIX)))
-            .map(directory -> String.valueOf(directory.getFileName()))
-            .sorted()
+  /** Returns the index of a store; its links are relative to the store. */
+  public static String page(Path store) throws IOException {
+    return Templates.fill("reports/store.html", model(store));
+  }
+
+  /** Returns a page with links to the files of a directory, relative to the directory. */
+  public static String files(Path directory, String title) throws IOException {
+    List<String> names =
+        list(directory, _ -> true).stream()
+            .map(file -> file.getFileName() + (Files.isDirectory(file) ? "/" : ""))
             .toList();
-    Page.write(out, "Runs", Map.of(), html -> body(html, entries, matrices, store));
+    return Templates.fill("reports/files.html", Map.of("title", title, "names", names));
   }
 
-  private static void matrices(Html html, List<String> names) throws IOException {
-    if (names.isEmpty()) {
-      return;
+  private static Map<String, Object> model(Path store) throws IOException {
+    Predicate<Path> directory = file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
+    List<Path> kinds = list(store, directory);
+    List<Path> all = new ArrayList<>();
+    for (Path kind : kinds) {
+      all.addAll(list(kind, directory));
     }
-    html.open("p", "class", "lead").text("Matrices: ");
-    String separator = "";
-    for (String name : names) {
-      html.text(separator).element("a", name, "href", FileLinks.relative(name + "/" + MATRIX));
-      separator = ", ";
-    }
-    html.close("p");
+    all.sort(Comparator.comparing(Path::getFileName).reversed());
+    return Map.of(
+        "runs", having(all, "run.json").limit(MOST_RUNS).map(run -> Run.of(store, run)).toList(),
+        "explorations", having(all, EXPLORATION).map(one -> Exploration.of(store, one)).toList(),
+        "matrices", having(kinds, "matrix.html").map(Path::getFileName).toList());
   }
 
-  private static List<Entry> entries(Path store) throws IOException {
-    List<Entry> entries = new ArrayList<>();
-    for (Path workload : directories(store)) {
-      for (Path run : directories(workload)) {
-        if (Files.isRegularFile(run.resolve("run.json"))) {
-          String path = workload.getFileName() + "/" + run.getFileName();
-          entries.add(new Entry(run, path, RunFiles.tryRead(run)));
-        }
-      }
-    }
-    entries.sort(
-        Comparator.comparing((Entry entry) -> String.valueOf(entry.directory().getFileName()))
-            .reversed());
-    return entries.subList(0, Math.min(MOST_RUNS, entries.size()));
+  private static Stream<Path> having(List<Path> directories, String file) {
+    return directories.stream().filter(directory -> Files.isRegularFile(directory.resolve(file)));
   }
 
-  private static List<Path> directories(Path parent) throws IOException {
-    List<Path> found = new ArrayList<>();
-    try (DirectoryStream<Path> children =
-        Files.newDirectoryStream(
-            parent, child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS))) {
-      children.forEach(found::add);
+  private static List<Path> list(Path directory, Predicate<Path> wanted) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.filter(wanted).sorted().toList();
     }
-    return found;
-  }
-
-  private static void body(Html html, List<Entry> entries, List<String> matrices, Path store)
-      throws IOException {
-    long failed = count(entries, Verdict.FAIL);
-    long unknown = count(entries, Verdict.UNKNOWN);
-    html.open("header", "class", "verdict plain").open("div", "class", "inner");
-    html.element("p", "Ordeal", "class", "eyebrow");
-    html.element("h1", "Runs", "class", "neutral");
-    html.element(
-        "p",
-        entries.size()
-            + (entries.size() == 1 ? " run: " : " runs: ")
-            + failed
-            + " failed, "
-            + unknown
-            + " inconclusive, "
-            + count(entries, Verdict.PASS)
-            + " passed.",
-        "class",
-        "reason");
-    html.close("div").close("header").open("main", "id", "main").open("section");
-    matrices(html, matrices);
-    html.open("div", "class", "panel");
-    ScrollingTables.open(
-        html,
-        "Runs",
-        "Verdict",
-        "Workload",
-        "System",
-        "Topology",
-        "Faults",
-        "#Acknowledged",
-        "#Lost",
-        "#Undecided",
-        "#Seed",
-        "Started",
-        "Why");
-    for (Entry entry : entries) {
-      row(html, entry);
-    }
-    ScrollingTables.close(html);
-    html.close("div").close("section");
-    explorations(html, store);
-    html.close("main");
-  }
-
-  /** Lists explorations apart from runs: an image is no run. */
-  private static void explorations(Html html, Path store) throws IOException {
-    List<Path> found = new ArrayList<>();
-    for (Path kind : directories(store)) {
-      directories(kind).stream()
-          .filter(each -> Files.exists(each.resolve(EXPLORATION)))
-          .forEach(found::add);
-    }
-    if (found.isEmpty()) {
-      return;
-    }
-    found.sort(Comparator.comparing(Path::getFileName).reversed());
-    html.section("explorations", "Explorations");
-    ScrollingTables.open(
-        html, "Explorations", "Verdict", "System", "Member of", "#Images", "Started", "Why");
-    for (Path directory : found) {
-      JsonNode results;
-      Verdict verdict;
-      try {
-        results = RunFiles.read(directory.resolve(EXPLORATION), JsonNode.class);
-        verdict = Verdict.valueOf(results.path("verdict").asText().toUpperCase(Locale.ROOT));
-      } catch (IOException | IllegalArgumentException corrupt) {
-        results = MissingNode.getInstance();
-        verdict = Verdict.UNKNOWN;
-      }
-      JsonNode spec = results.at("/subject/spec");
-      String page = FileLinks.relative(store.relativize(directory) + "/report.html");
-      html.open("tr").open("td");
-      Badges.verdict(html, verdict);
-      html.close("td").open("th", "scope", "row");
-      html.element("a", spec.path("system").asText("unreadable"), "href", page).close("th");
-      html.element(
-          "td",
-          spec.at("/configuration/topology").asText()
-              + ", "
-              + spec.at("/configuration/flush").asText());
-      html.numberCell(Figures.count(results.at("/effort/images").asLong()));
-      html.element("td", results.at("/subject/startedAt").asText(), "class", "when");
-      html.element("td", Figures.brief(results.path("reason").asText(), 160)).close("tr");
-    }
-    ScrollingTables.close(html);
-    html.close("section");
-  }
-
-  private static long count(List<Entry> entries, Verdict verdict) {
-    return entries.stream()
-        .filter(entry -> entry.run().map(run -> run.results().verdict() == verdict).orElse(false))
-        .count();
-  }
-
-  /** A run in progress, or one that was cut short. */
-  private static void withoutResults(Html html, Entry entry) throws IOException {
-    Optional<RunHeading> known = info(entry.directory());
-    String state = known.filter(StoreIndex::goesOn).isPresent() ? "running" : "no results";
-    html.open("td").element("span", state, "class", "badge plain").close("td");
-    html.open("th", "scope", "row")
-        .element(
-            "a",
-            known.map(RunHeading::workload).orElse(entry.path()),
-            "href",
-            FileLinks.relative(entry.path() + "/"))
-        .close("th");
-    if (known.isPresent()) {
-      RunHeading info = known.get();
-      html.element("td", info.system()).element("td", info.topology() + ", " + info.flush());
-      html.element("td", "", "colspan", "4");
-      html.numberCell(String.valueOf(info.seed()));
-      html.element("td", info.startedAt(), "class", "when").element("td", "");
-    } else {
-      html.element("td", "", "colspan", "9");
-    }
-    html.close("tr");
-  }
-
-  private static Optional<RunHeading> info(Path directory) {
-    try {
-      return Optional.of(RunFiles.read(directory.resolve("run.json"), RunHeading.class));
-    } catch (IOException cut) {
-      return Optional.empty();
-    }
-  }
-
-  /** Returns whether the process that carries a run out is still there. */
-  private static boolean goesOn(RunHeading info) {
-    try {
-      return ProcessHandle.of(Long.parseLong(info.machine().getOrDefault("process", "0")))
-          .flatMap(process -> process.info().startInstant())
-          .filter(start -> start.isBefore(Instant.parse(info.startedAt()).plus(CLOCK_STEP)))
-          .isPresent();
-    } catch (NumberFormatException | DateTimeParseException unknown) {
-      return false;
-    }
-  }
-
-  private static void row(Html html, Entry entry) throws IOException {
-    html.open("tr");
-    if (entry.run().isEmpty()) {
-      withoutResults(html, entry);
-      return;
-    }
-    RunHeading info = entry.run().get().info();
-    Results results = entry.run().get().results();
-    html.open("td");
-    Badges.verdict(html, results.verdict());
-    html.close("td").open("th", "scope", "row");
-    boolean report = Files.isRegularFile(entry.directory().resolve("report.html"));
-    html.element(
-        "a",
-        info.workload(),
-        "href",
-        FileLinks.relative(entry.path() + (report ? "/report.html" : "/")));
-    html.close("th").element("td", info.system());
-    html.element("td", info.topology() + ", " + info.flush());
-    List<String> faults =
-        results.faults().stream().map(FaultRecord::fault).distinct().limit(6).toList();
-    html.element("td", faults.isEmpty() ? "none" : String.join(", ", faults));
-    html.numberCell(Figures.count(results.messages().acknowledged()));
-    html.numberCell(Figures.count(results.messages().lost()));
-    html.numberCell(Figures.count(results.messages().undecided()));
-    html.numberCell(String.valueOf(info.seed()));
-    html.element("td", info.startedAt(), "class", "when");
-    html.element("td", Figures.brief(results.reason(), 160)).close("tr");
   }
 }

@@ -12,8 +12,7 @@
  * scripts. The script only adds a cursor and read-outs.
  *
  * <p>Everything in a run directory may come from a hostile broker. No string of it reaches a page
- * but through {@link org.ordeal.reports.html.Html}, which escapes it, or {@link
- * org.ordeal.reports.html.PageData}, which writes JSON that cannot end a script element.
+ * but through {@link org.ordeal.reports.html.Templates}, which escapes it.
  *
  * <p>A history may have millions of operations. It is read once, in a stream; what is kept is a
  * fixed number of time bins, see {@link org.ordeal.reports.timeline.TimeBins}.

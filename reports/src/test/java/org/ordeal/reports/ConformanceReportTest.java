@@ -57,7 +57,7 @@ class ConformanceReportTest {
 
   @Test
   void shouldTellTheDifferenceOfAnUnsteadyCaseOnThePage() throws Exception {
-    Path page = ConformancePage.write(report(Outcome.UNSTEADY), directory.resolve("report.html"));
+    Path page = report(Outcome.UNSTEADY).write(directory);
 
     assertThat(page).content().contains("<h2>Unsteady</h2>", "timers/second", TRIES);
   }
@@ -65,8 +65,7 @@ class ConformanceReportTest {
   @Test
   void shouldTellTheDifferenceOfAnUnsteadyCaseInXmlAsAnError() throws Exception {
     String xml =
-        Files.readString(
-            ConformanceXml.write(report(Outcome.UNSTEADY), directory.resolve("junit.xml")));
+        Files.readString(report(Outcome.UNSTEADY).write(directory).resolveSibling("junit.xml"));
 
     assertThat(xml)
         .contains(
@@ -80,8 +79,7 @@ class ConformanceReportTest {
   @Test
   void shouldTellADifferenceInXmlAsAFailure() throws Exception {
     String xml =
-        Files.readString(
-            ConformanceXml.write(report(Outcome.DIFFERENT), directory.resolve("junit.xml")));
+        Files.readString(report(Outcome.DIFFERENT).write(directory).resolveSibling("junit.xml"));
 
     assertThat(xml)
         .contains("failures=\"1\"", "<failure message=\"Another case.\">" + TRIES, DIFFERENCE)

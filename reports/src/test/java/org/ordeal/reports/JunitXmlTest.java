@@ -17,7 +17,7 @@ final class JunitXmlTest {
   JunitXmlTest() {}
 
   private Document write(SampleRun sample) throws Exception {
-    Path file = JunitXml.write(sample.write(scratch.resolve("run")));
+    Path file = ReportWriter.writeXml(sample.write(scratch.resolve("run")));
     return DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().parse(file.toFile());
   }
 
@@ -34,6 +34,7 @@ final class JunitXmlTest {
     assertThat(suite.getAttribute("errors")).isEqualTo("0");
     assertThat(suite.getAttribute("name"))
         .isEqualTo("ordeal.durability.rocketmq:5_1_0.dledger-sync");
+    assertThat(suite.getAttribute("time")).matches("\\d+\\.\\d{3}");
     assertThat(suite.getAttribute("timestamp")).isEqualTo("2026-11-24T02:14:07");
     assertThat(document.getElementsByTagName("testcase").getLength()).isEqualTo(5);
   }
@@ -44,7 +45,7 @@ final class JunitXmlTest {
     assertThat(first(document, "testsuite").getAttribute("failures")).isEqualTo("3");
     assertThat(first(document, "failure").getAttribute("message")).contains("3 of 35 241");
     assertThat(first(document, "testsuite").getTextContent())
-        .contains("never came back: [n0]")
+        .contains("\nnever came back: [n0]\n")
         .contains("lost at orders-3: m-17-8201 was acknowledged");
   }
 

@@ -2,18 +2,17 @@ package org.ordeal.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Verdict;
-import org.ordeal.reports.html.PageData;
+import org.ordeal.reports.html.Templates;
 
 /** Loads pages in a real browser: what its console says, what its script does, what one sees. */
 @Timeout(400)
@@ -81,9 +80,12 @@ final class ReportInChromiumIT {
 
   @Test
   void shouldShowALiveClusterAndTakeItsNamesForText() throws Exception {
-    StringWriter page = new StringWriter();
-    LivePage.write(page, Map.of("faults", List.of()));
-    String name = PageData.json(ReportPageTest.HOSTILE);
+    String page = Templates.livePage(List.of());
+    String name =
+        ReportPageTest.HOSTILE
+            .chars()
+            .mapToObj("\\u%04x"::formatted)
+            .collect(Collectors.joining("", "\"", "\""));
     // A copy without the policy: the test's own scripts play the server.
     String server =
         "<script>EventSource = class { constructor() { window.events = this; } };</script>";
@@ -102,8 +104,7 @@ final class ReportInChromiumIT {
         """
             .formatted(name);
     String text =
-        page.toString()
-            .replaceFirst("<meta http-equiv=\"Content-Security-Policy\"[^>]*>", server)
+        page.replaceFirst("<meta http-equiv=\"Content-Security-Policy\"[^>]*>", server)
             .replace("</body>", event + "</body>");
     Path copy = Files.writeString(scratch.resolve("live.html"), text);
     String said = Chromium.run(scratch, copy, "--dump-dom");

@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Verdict;
-import org.ordeal.reports.html.FileLinks;
-import org.ordeal.reports.html.RateScale;
+import org.ordeal.reports.html.Templates;
 
 @Timeout(300)
 final class ReportPageTest {
@@ -60,6 +59,8 @@ final class ReportPageTest {
         .contains("Writes after each fault", "Lost messages", "acknowledged, lost later")
         .containsPattern("20[^<]* to 21[^<]*: acknowledged, lost later")
         .contains("Latency by percentile", "during faults", "99.99 %")
+        .containsPattern(
+            "(?s)id=\"after\".*<th scope=\"row\">kill leader</th>.*class=\"number\">\\d+ ms<")
         .contains("process 4711 is gone, exit code 137")
         .contains("was acknowledged at offset 1404", "[1404,&quot;m-17-8201&quot;]")
         .contains("class=\"operation failing\"", "Never came back")
@@ -118,9 +119,16 @@ final class ReportPageTest {
   }
 
   @Test
-  void shouldClipNothingWithoutABurstOrWithoutSuccesses() {
-    assertThat(RateScale.of(new double[] {40, 50}, new double[] {0, 100}).clips(100)).isFalse();
-    assertThat(RateScale.of(new double[] {0, 0}, new double[] {1, 900}).clips(900)).isFalse();
+  void shouldLinkNowhereElse() throws Exception {
+    String page =
+        Templates.fill(
+            "reports/files.html",
+            Map.of(
+                "title", "\ud800", "names", List.of("javascript:alert(1)//\"x", "//elsewhere/x")));
+
+    assertThat(page)
+        .contains("href=\"./javascript:", "<title>\\ud800")
+        .doesNotContainPattern("href=\"(?!#|data:|\\.\\.?/)");
   }
 
   @Test
@@ -223,22 +231,19 @@ final class ReportPageTest {
             1,
             List.of("kill"),
             List.of(new MatrixReport.Row("single", "sync", List.of(cell))));
-    String page = Files.readString(MatrixPage.write(matrix, scratch.resolve("matrix.html")));
+    String page = Files.readString(matrix.write(scratch));
     assertThat(page.contains("99 % of sends within")).isEqualTo(told);
     assertThat(page).contains("longest outage 100");
   }
 
   @Test
   void shouldDrawAMatrix() throws Exception {
-    String page =
-        Files.readString(MatrixPage.write(SampleMatrix.matrix(), scratch.resolve("matrix.html")));
+    String page = Files.readString(SampleMatrix.matrix().write(scratch));
     assertThat(page)
         .contains("Promises were broken", "7 of 10 runs lost", "1 never came back")
         .contains("messages lost, as documented", "no loss seen", "inconclusive", "power-loss:all");
     // Nothing that was lost is green.
     assertThat(page).contains("<div class=\"loss\"><b>messages lost");
-    assertThat(FileLinks.relative("javascript:alert(1)//\"x")).startsWith("./javascript:");
-    assertThat(FileLinks.relative("//elsewhere/x")).startsWith("./");
   }
 
   @Test

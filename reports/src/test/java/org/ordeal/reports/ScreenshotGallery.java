@@ -15,7 +15,7 @@ final class ScreenshotGallery {
     for (Verdict verdict : List.of(Verdict.FAIL, Verdict.PASS, Verdict.UNKNOWN)) {
       String name = verdict.name().toLowerCase(Locale.ROOT);
       Path run = SampleRun.of(verdict).write(directory.resolve("store/durability/" + name));
-      JunitXml.write(run);
+      ReportWriter.writeXml(run);
       Path page = ReportWriter.write(run);
       boolean all = verdict == Verdict.FAIL;
       shoot(directory, page, name + "-wide-light", 1400, all ? 4600 : 1500, false);
@@ -28,7 +28,7 @@ final class ScreenshotGallery {
       }
     }
     shoot(directory, StoreIndex.write(directory.resolve("store")), "index", 1400, 500, false);
-    Path matrix = MatrixPage.write(SampleMatrix.matrix(), directory.resolve("matrix.html"));
+    Path matrix = SampleMatrix.matrix().write(directory);
     shoot(directory, matrix, "matrix-wide", 1400, 1000, false);
     shoot(directory, matrix, "matrix-phone-dark", 500, 900, true);
   }

@@ -3,8 +3,9 @@ package org.ordeal.reports.html;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Verdict;
 
 /** Numbers, times and verdicts as people read them. */
 public final class Figures {
@@ -16,10 +17,14 @@ public final class Figures {
   }
 
   /** Lists counts in the order of their keys, such as {@code duplicated 2, lost 7}. */
-  public static <K> String counts(Map<K, Long> counts, Function<K, String> name) {
+  static String counts(Map<?, Long> counts) {
     return new TreeMap<>(counts)
         .entrySet().stream()
-            .map(one -> name.apply(one.getKey()) + " " + count(one.getValue()))
+            .map(
+                one ->
+                    (one.getKey() instanceof AnomalyKind kind ? kind.id() : one.getKey())
+                        + " "
+                        + count(one.getValue()))
             .collect(Collectors.joining(", "));
   }
 
@@ -69,7 +74,7 @@ public final class Figures {
     return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 
-  public static String verdict(org.ordeal.history.Verdict verdict) {
+  public static String verdict(Verdict verdict) {
     return switch (verdict) {
       case PASS -> "Pass";
       case FAIL -> "Fail";
@@ -78,7 +83,7 @@ public final class Figures {
   }
 
   /** The class of a verdict's colours. */
-  public static String tone(org.ordeal.history.Verdict verdict) {
+  public static String tone(Verdict verdict) {
     return switch (verdict) {
       case PASS -> "good";
       case FAIL -> "bad";

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +16,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistoryReader;
+import org.ordeal.reports.html.Figures;
 
 /**
  * Summary of a history for a report: counts per operation, rates over time, who led when. Made in
@@ -40,7 +40,8 @@ public final class HistorySummary {
   private HistorySummary() {}
 
   /** Span of time in which a node had a role. */
-  record RoleSpan(String node, String group, BrokerRole role, String term, long from, long to) {}
+  public record RoleSpan(
+      String node, String group, BrokerRole role, String term, long from, long to) {}
 
   /** A summary of nothing, with the reason why. */
   public static HistorySummary none(String why) {
@@ -101,11 +102,12 @@ public final class HistorySummary {
       totals.put(operation.f(), counts);
     }
     counts.merge(operation.type(), 1L, Long::sum);
-    bins.count(series(operation.f(), operation.type()), operation.time() - startNanos);
+    bins.count(
+        series(operation.f(), operation.type() == OperationType.OK), operation.time() - startNanos);
   }
 
-  private static String series(String f, OperationType type) {
-    return f + "/" + type.name().toLowerCase(Locale.ROOT);
+  private static String series(String f, boolean ok) {
+    return f + "/" + ok;
   }
 
   private void role(Operation operation, RoleChanged change) {
@@ -169,9 +171,20 @@ public final class HistorySummary {
     return totals.getOrDefault(f, Map.of()).getOrDefault(type, 0L);
   }
 
-  /** Completions of one kind per second, one value per bin from {@link #startNanos}. */
-  double[] rates(String f, OperationType type) {
-    return bins.rates(series(f, type));
+  /** Returns how the operations of one kind ended, in words. */
+  public String totals(String f) {
+    return "%s ok, %s failed, %s indeterminate"
+        .formatted(
+            Figures.count(count(f, OperationType.OK)),
+            Figures.count(count(f, OperationType.FAIL)),
+            Figures.count(count(f, OperationType.INFO)));
+  }
+
+  /**
+   * Returns the successful completions a second, or the others, by bin from {@link #startNanos}.
+   */
+  double[] rates(String f, boolean ok) {
+    return bins.rates(series(f, ok));
   }
 
   long binNanos() {
@@ -179,7 +192,7 @@ public final class HistorySummary {
   }
 
   /** Spans of roles in order of their end; every node has at least one. */
-  List<RoleSpan> roles() {
+  public List<RoleSpan> roles() {
     return spans;
   }
 }

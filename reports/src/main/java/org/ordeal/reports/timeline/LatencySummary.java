@@ -3,14 +3,20 @@ package org.ordeal.reports.timeline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.timeline.Chart.Curve;
+import org.ordeal.reports.timeline.Chart.LogScale;
 
 /**
  * Summary of {@code latency.hlog} for a report: a histogram per operation and phase, and
@@ -22,6 +28,14 @@ public final class LatencySummary {
   static final List<String> PHASES = List.of("before", "during", "after", "all");
   private static final int MOST_POINTS = 240;
   private static final int MOST_KINDS = 20;
+
+  /** 99.999 %, as the number of nines. */
+  private static final double NINES = 5;
+
+  private static final double[] PERCENTILES = {
+    0, 10, 25, 50, 60, 70, 75, 80, 85, 90, 92, 94, 95, 96, 97, 98, 98.5, 99, 99.3, 99.5, 99.7, 99.8,
+    99.9, 99.95, 99.98, 99.99, 99.995, 99.999
+  };
 
   private final Map<String, Map<String, Histogram>> byPhase = new TreeMap<>();
   private final Map<String, Map<Long, Histogram>> overTime = new TreeMap<>();
@@ -35,7 +49,13 @@ public final class LatencySummary {
    *
    * @param nanos middle of the interval, since the start of the run
    */
-  record Point(long nanos, long p50, long p99, long max) {}
+  record Point(long nanos, long p50, long p99, long max) {
+    /** Returns it as the page's script reads it. */
+    List<Object> data() {
+      return List.of(
+          nanos / 1e9, Figures.duration(p50), Figures.duration(p99), Figures.duration(max));
+    }
+  }
 
   public static LatencySummary none() {
     return new LatencySummary();
@@ -116,7 +136,7 @@ public final class LatencySummary {
   /** Histograms of an operation by phase, in the order of {@link #PHASES}. */
   public Map<String, Histogram> phases(String kind) {
     Map<String, Histogram> found = byPhase.getOrDefault(kind, Map.of());
-    Map<String, Histogram> ordered = new java.util.LinkedHashMap<>();
+    Map<String, Histogram> ordered = new LinkedHashMap<>();
     for (String phase : PHASES) {
       Histogram histogram = found.get(phase);
       if (histogram != null) {
@@ -124,6 +144,32 @@ public final class LatencySummary {
       }
     }
     return ordered;
+  }
+
+  /** Returns the latency of an operation by percentile, with a curve for each phase. */
+  public Chart percentiles(String kind) {
+    Map<String, Histogram> phases = phases(kind);
+    LogScale scale =
+        LogScale.over(
+            phases.values().stream()
+                .flatMapToLong(
+                    one -> LongStream.of(one.getValueAtPercentile(0), one.getMaxValue())));
+    List<Curve> curves = new ArrayList<>();
+    phases.forEach(
+        (phase, histogram) -> {
+          double seen = 100 - 100.0 / histogram.getTotalCount();
+          List<Chart.Point> points = new ArrayList<>();
+          Arrays.stream(PERCENTILES)
+              .filter(percentile -> percentile <= seen)
+              .forEach(at -> points.add(scale.point(x(at), histogram.getValueAtPercentile(at))));
+          points.add(scale.point(x(seen), histogram.getMaxValue()));
+          curves.add(Curve.through("line phase-" + phase, points));
+        });
+    return new Chart(curves, scale.levels());
+  }
+
+  private static double x(double percentile) {
+    return -Math.log10(1 - percentile / 100) / NINES;
   }
 
   /** Percentiles of an operation over time. */

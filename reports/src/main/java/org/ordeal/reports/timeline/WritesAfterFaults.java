@@ -1,19 +1,14 @@
 package org.ordeal.reports.timeline;
 
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
-import org.ordeal.reports.html.Figures;
-import org.ordeal.reports.html.Html;
-import org.ordeal.reports.html.ScrollingTables;
 
 /**
  * Tells for each fault how soon a write was acknowledged that began after it, and how many writes
@@ -29,7 +24,8 @@ public final class WritesAfterFaults {
   /** Open writes: a process has one at most. */
   private final Map<Integer, Long> invoked = new HashMap<>();
 
-  private static final class Entry {
+  /** The writes after one fault. */
+  public static final class Entry {
     private final FaultRecord fault;
     private long firstNanos = -1;
     private long failed;
@@ -37,6 +33,23 @@ public final class WritesAfterFaults {
 
     Entry(FaultRecord fault) {
       this.fault = fault;
+    }
+
+    public FaultRecord fault() {
+      return fault;
+    }
+
+    /** Returns the time from the fault to the end of that first write; null if there is none. */
+    public @Nullable Long firstWriteNanos() {
+      return firstNanos < 0 ? null : firstNanos - fault.startNanos();
+    }
+
+    public long failed() {
+      return failed;
+    }
+
+    public long indeterminate() {
+      return indeterminate;
     }
 
     boolean covers(long nanos) {
@@ -76,48 +89,7 @@ public final class WritesAfterFaults {
     }
   }
 
-  /** Time from a fault to the end of the first acknowledged write that began after it. */
-  OptionalLong firstWriteNanos(int fault) {
-    Entry entry = entries.get(fault);
-    return entry.firstNanos < 0
-        ? OptionalLong.empty()
-        : OptionalLong.of(entry.firstNanos - entry.fault.startNanos());
-  }
-
-  public void write(Html html) throws IOException {
-    if (entries.isEmpty()) {
-      return;
-    }
-    html.section("after", "Writes after each fault");
-    ScrollingTables.open(
-        html,
-        "Writes after each fault",
-        "Fault",
-        "Nodes",
-        "#At",
-        "#Lasted",
-        "#First write after",
-        "#Refused meanwhile",
-        "#Unknown meanwhile");
-    for (int i = 0; i < entries.size(); i++) {
-      Entry entry = entries.get(i);
-      FaultRecord fault = entry.fault;
-      OptionalLong first = firstWriteNanos(i);
-      html.open("tr")
-          .element("th", fault.fault() + " " + fault.target(), "scope", "row")
-          .element("td", String.join(", ", fault.nodes()), "class", "mono")
-          .numberCell(Figures.at(fault.startNanos()))
-          .numberCell(lasted(fault.endNanos(), fault.startNanos()))
-          .numberCell(first.isPresent() ? Figures.duration(first.getAsLong()) : "none")
-          .numberCell(Figures.count(entry.failed))
-          .numberCell(Figures.count(entry.indeterminate))
-          .close("tr");
-    }
-    ScrollingTables.close(html);
-    html.close("section");
-  }
-
-  private static String lasted(@Nullable Long end, long start) {
-    return end == null ? "to the end" : Figures.duration(end - start);
+  public List<Entry> entries() {
+    return entries;
   }
 }

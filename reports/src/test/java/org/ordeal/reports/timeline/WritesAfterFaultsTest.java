@@ -2,7 +2,6 @@ package org.ordeal.reports.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -11,7 +10,6 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
-import org.ordeal.reports.html.Html;
 
 class WritesAfterFaultsTest {
 
@@ -43,15 +41,13 @@ class WritesAfterFaultsTest {
     write(2, 120, 130, OperationType.OK, "read");
     write(3, 150, 400, OperationType.FAIL, "send");
     write(4, 160, 700, OperationType.INFO, "send");
-    assertThat(writes.firstWriteNanos(0)).isEmpty();
+    assertThat(writes.entries().getFirst().firstWriteNanos()).isNull();
     write(5, 500, 600, OperationType.OK, "send");
     write(6, 700, 710, OperationType.OK, "send");
     write(7, 950, 960, OperationType.FAIL, "send"); // after it was healed
-    assertThat(writes.firstWriteNanos(0)).hasValue(500 * MILLI);
-    StringWriter page = new StringWriter();
-    writes.write(new Html(page));
-    assertThat(page.toString())
-        .contains("<th scope=\"row\">kill leader</th>")
-        .contains(">500 ms</td><td class=\"number\">1</td><td class=\"number\">1</td>");
+    WritesAfterFaults.Entry after = writes.entries().getFirst();
+    assertThat(after.firstWriteNanos()).isEqualTo(500 * MILLI);
+    assertThat(after.failed()).isOne();
+    assertThat(after.indeterminate()).isOne();
   }
 }

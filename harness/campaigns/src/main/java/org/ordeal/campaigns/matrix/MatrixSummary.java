@@ -1,7 +1,6 @@
 package org.ordeal.campaigns.matrix;
 
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,15 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import javax.xml.stream.XMLOutputFactory;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamWriter;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.store.Documents;
-import org.ordeal.reports.JunitXml;
-import org.ordeal.reports.MatrixPage;
 import org.ordeal.reports.MatrixReport;
 import org.ordeal.reports.MatrixReport.Cell;
 import org.ordeal.reports.MatrixReport.Outcome;
@@ -135,48 +129,6 @@ public final class MatrixSummary {
   public static void write(MatrixReport report, Path directory) throws IOException {
     Files.createDirectories(directory);
     Documents.write(directory.resolve("matrix.json"), report);
-    try (Writer out = Files.newBufferedWriter(directory.resolve("junit.xml"))) {
-      junit(report, out);
-    }
-    MatrixPage.write(report, directory.resolve("matrix.html"));
-  }
-
-  private static void junit(MatrixReport report, Writer out) throws IOException {
-    try {
-      XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(out);
-      xml.writeStartDocument("UTF-8", "1.0");
-      xml.writeStartElement("testsuite");
-      xml.writeAttribute("name", "ordeal matrix " + report.system());
-      for (MatrixReport.Row row : report.rows()) {
-        for (int i = 0; i < row.cells().size(); i++) {
-          testCase(xml, row, report.faults().get(i), row.cells().get(i));
-        }
-      }
-      xml.writeEndElement();
-      xml.writeEndDocument();
-      xml.flush();
-    } catch (XMLStreamException e) {
-      throw new IOException("junit.xml cannot be written: " + e.getMessage(), e);
-    }
-  }
-
-  private static void testCase(XMLStreamWriter xml, MatrixReport.Row row, String fault, Cell cell)
-      throws XMLStreamException {
-    xml.writeStartElement("testcase");
-    xml.writeAttribute("classname", "ordeal.matrix." + row.topology() + "." + row.flush());
-    xml.writeAttribute("name", fault);
-    String element =
-        switch (cell.outcome()) {
-          case BROKEN -> "failure";
-          case NOT_SHOWN, INCONCLUSIVE -> "error";
-          case SKIPPED -> "skipped";
-          case HELD, LOSS_SHOWN -> "";
-        };
-    if (!element.isEmpty()) {
-      xml.writeStartElement(element);
-      xml.writeAttribute("message", JunitXml.clean(cell.note()));
-      xml.writeEndElement();
-    }
-    xml.writeEndElement();
+    report.write(directory);
   }
 }

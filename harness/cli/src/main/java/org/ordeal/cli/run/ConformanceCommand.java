@@ -25,10 +25,8 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
-import org.ordeal.reports.ConformancePage;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
-import org.ordeal.reports.ConformanceXml;
 import org.ordeal.workloads.control.HostPort;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -235,8 +233,7 @@ public final class ConformanceCommand extends Subcommand {
   private void write(ConformanceReport report, Path directory) {
     Documents.save(directory.resolve("conformance.json"), report);
     try {
-      ConformanceXml.write(report, directory.resolve("junit.xml"));
-      Path page = ConformancePage.write(report, directory.resolve("report.html"));
+      Path page = report.write(directory);
       PrintWriter summary = json ? err() : out();
       summary.println();
       summary.println(report.headline() + " " + report.versions());

@@ -19,10 +19,14 @@ public record Timeline(int from, int crash, long millis, List<Row> rows) {
     LOST("written, and lost or torn"),
     AFFECTED("acknowledged, and affected");
 
-    final String legend;
+    private final String legend;
 
     Sign(String legend) {
       this.legend = legend;
+    }
+
+    public String legend() {
+      return legend;
     }
   }
 

@@ -11,11 +11,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +22,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.reports.LivePage;
+import org.ordeal.reports.html.Templates;
 
 /**
  * Serves the live page of one cluster. Safe for use by several threads.
@@ -82,10 +80,11 @@ public final class LiveServer implements AutoCloseable {
   private void answer(HttpExchange exchange, String name) throws IOException {
     boolean get = exchange.getRequestMethod().equals("GET");
     if (get && name.isEmpty()) {
-      StringWriter page = new StringWriter();
-      LivePage.write(
-          page, Map.of("faults", view.control().map(LiveView.Control::faults).orElse(List.of())));
-      send(exchange, 200, HTML, page.toString());
+      send(
+          exchange,
+          200,
+          HTML,
+          Templates.livePage(view.control().map(LiveView.Control::faults).orElse(List.of())));
     } else if (get && name.equals("events")) {
       events(exchange);
     } else if (exchange.getRequestMethod().equals("POST")) {

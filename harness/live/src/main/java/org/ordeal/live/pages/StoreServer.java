@@ -7,7 +7,6 @@ import static org.ordeal.live.pages.LoopbackServer.send;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -16,7 +15,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.reports.FileList;
 import org.ordeal.reports.StoreIndex;
 
 /**
@@ -77,12 +75,11 @@ public final class StoreServer implements AutoCloseable {
 
   private void answer(HttpExchange exchange, String path) throws IOException {
     Path file = inside(path);
-    StringWriter page = new StringWriter();
+
     if (!exchange.getRequestMethod().equals("GET")) {
       send(exchange, 405, TEXT, "Only GET is answered.");
     } else if (path.isEmpty()) {
-      StoreIndex.write(store, page);
-      send(exchange, 200, HTML, page.toString());
+      send(exchange, 200, HTML, StoreIndex.page(store));
     } else if (file == null) {
       send(exchange, 404, TEXT, "Not in the store.");
     } else if (madePrivate(file)) {
@@ -94,8 +91,7 @@ public final class StoreServer implements AutoCloseable {
           .set("Location", exchange.getRequestURI().getRawPath().replaceFirst("^/+", "/") + "/");
       exchange.sendResponseHeaders(302, -1);
     } else if (Files.isDirectory(file)) {
-      FileList.write(file, "/" + path, page);
-      send(exchange, 200, HTML, page.toString());
+      send(exchange, 200, HTML, StoreIndex.files(file, "/" + path));
     } else {
       exchange.getResponseHeaders().set("Content-Type", type(file));
       long length = Files.size(file);

@@ -15,7 +15,6 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.reports.JunitXml;
 import org.ordeal.reports.ReportWriter;
 import org.ordeal.verdict.Judge;
 
@@ -30,7 +29,7 @@ public record RunResults(
     RunDirectory run, Map<String, HistoryCheck> checks, List<Report> reports, Progress progress) {
 
   /** The reports that every run gets. */
-  public static final List<Report> REPORTS = List.of(ReportWriter::write, JunitXml::write);
+  public static final List<Report> REPORTS = List.of(ReportWriter::write, ReportWriter::writeXml);
 
   /** Writes one report of a finished run into its directory. */
   @FunctionalInterface

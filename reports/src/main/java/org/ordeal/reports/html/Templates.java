@@ -1,0 +1,121 @@
+package org.ordeal.reports.html;
+
+import io.pebbletemplates.pebble.PebbleEngine;
+import io.pebbletemplates.pebble.loader.ClasspathLoader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * Fills <a href="https://pebbletemplates.io">Pebble</a> templates of HTML and XML. Thread-safe.
+ *
+ * <p>A template is a resource below {@code org/ordeal}. Every value is escaped, in texts and in
+ * attributes, and a name that the model lacks is an error. Templates have the {@link Filters}.
+ */
+public final class Templates {
+
+  /** Longer than the longest curve of a chart; nobody could read such a text. */
+  private static final int MOST_TEXT = 16_000;
+
+  /**
+   * Characters that XML cannot hold, or that would change how their surroundings read: controls,
+   * halves of surrogate pairs, line and paragraph separators, directional overrides.
+   */
+  private static final String MISLEADING =
+      "[\\p{Cc}&&[^\\n\\t]]|[\\p{Cs}\\u2028-\\u202e\\u2066-\\u2069\\ufeff\\ufffe\\uffff]";
+
+  private static final Pattern IN_MARKUP = Pattern.compile("[&<>\"']|" + MISLEADING);
+  private static final Pattern IN_SCRIPT = Pattern.compile("[&<>]|" + MISLEADING);
+  private static final Map<String, String> ENTITIES =
+      Map.of("&", "&amp;", "<", "&lt;", ">", "&gt;", "\"", "&quot;", "'", "&#39;");
+
+  private static final PebbleEngine ENGINE = engine();
+
+  private Templates() {}
+
+  private static PebbleEngine engine() {
+    ClasspathLoader loader = new ClasspathLoader(Templates.class.getClassLoader());
+    loader.setPrefix("org/ordeal");
+    return new PebbleEngine.Builder()
+        .loader(loader)
+        .methodAccessValidator((_, _) -> true) // All templates are our own.
+        .strictVariables(true)
+        .defaultLocale(Locale.ROOT)
+        .addEscapingStrategy(
+            "markup", text -> escape(IN_MARKUP, Figures.brief(text, MOST_TEXT), ENTITIES))
+        .defaultEscapingStrategy("markup")
+        .extension(new Filters())
+        .build();
+  }
+
+  private static String escape(Pattern special, String text, Map<String, String> entities) {
+    return special
+        .matcher(text)
+        .replaceAll(
+            found ->
+                entities.getOrDefault(
+                    found.group(), "\\\\u%04x".formatted((int) found.group().charAt(0))));
+  }
+
+  /**
+   * Returns a document, such as a page that extends {@code reports/html/page.html}.
+   *
+   * @param model what the template shows. The page's script may read its entry {@code data}, which
+   *     is plain data.
+   */
+  public static String fill(String template, Map<String, ?> model) throws IOException {
+    return fill(template, model, resource("report.css"), resource("report.js"));
+  }
+
+  private static String fill(String template, Map<String, ?> model, String style, String script)
+      throws IOException {
+    Map<String, Object> all = new HashMap<>(model);
+    // Outside strings JSON has none of these characters, so that an escape is always right.
+    all.put("data", escape(IN_SCRIPT, Filters.json(all.getOrDefault("data", Map.of())), Map.of()));
+    all.put("style", style);
+    all.put("script", script);
+    StringWriter out = new StringWriter();
+    ENGINE.getTemplate(template).evaluate(out, all);
+    return out.toString();
+  }
+
+  /**
+   * Returns the page of a running cluster; it is the same whatever the state of the cluster.
+   *
+   * @param faults the faults that the page offers; none where people may only watch
+   */
+  public static String livePage(List<?> faults) throws IOException {
+    return fill(
+        "reports/html/live.html",
+        Map.of("data", Map.of("faults", faults)),
+        resource("report.css") + resource("live.css"),
+        resource("live-parts.js") + resource("live.js"));
+  }
+
+  /** Writes what {@link #fill} returns into a file, which is there whole or not at all. */
+  public static Path write(Path file, String template, Map<String, ?> model) throws IOException {
+    Path beside = file.resolveSibling("." + file.getFileName() + ".part");
+    try {
+      return Files.move(
+          Files.writeString(beside, fill(template, model)), file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(beside);
+    }
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream in = Templates.class.getResourceAsStream(name)) {
+      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

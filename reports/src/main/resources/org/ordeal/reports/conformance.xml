@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+{# Pebble drops the line end after a value, so an empty line ends the line. #}
+<testsuite name="ordeal.conformance.{{ report.system.replace(".", "_") }}" tests="{{ report.cases | length }}"
+    failures="{{ report.cases | where("outcome=DIFFERENT") | length }}"
+    errors="{{ (report.cases | where("outcome=UNRECORDED") | length) + (report.cases | where("outcome=UNSTEADY") | length) }}"
+    time="{{ report.seconds | fixed }}">
+{% for case in report.cases %}
+  <testcase classname="ordeal.conformance.{{ case.area }}" name="{{ case.name }}" time="{{ case.seconds | fixed }}">
+  {% if not case.passed %}
+    {% set element = case.outcome == "DIFFERENT" ? "failure" : "error" %}
+    <{{ element }} message="{{ case.shows }}">{{ case.comparison.note }}
+
+{% for one in case.comparison.differences %}
+{{ one.text }}
+
+{% endfor %}</{{ element }}>
+  {% endif %}
+  </testcase>
+{% endfor %}
+</testsuite>
