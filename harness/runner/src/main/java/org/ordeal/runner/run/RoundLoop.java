@@ -46,7 +46,7 @@ record RoundLoop(
   /** Time for which messages must have been acknowledged: before a fault, and after it. */
   private static final long FLOW_NANOS = 1_000_000_000L;
 
-  private static final long LOOK_MILLIS = 200;
+  private static final long LOOK_MILLIS = 100;
 
   /** Longer than a client waits for an answer. */
   private static final Duration ANSWER_BOUND = Duration.ofSeconds(10);
@@ -64,11 +64,12 @@ record RoundLoop(
   void run(DrainStage reader) throws IOException, InterruptedException {
 
     boolean eager = plan.request().faults().pace() == RunSpec.Pace.EAGER;
+    Flow flow = flow();
     for (int round = 0; round < series.size(); round++) {
       int first = series.starts().get(round);
       List<Schedule.Entry> faults = plan.schedule().faults().subList(first, series.end(round));
       long due = eager && round > 0 ? 0 : startNanos + Series.firstMillis(faults) * 1_000_000;
-      if (!awaitFlow(round, due)) {
+      if (!awaitFlow(round, flow, due)) {
         findings.recovered(recovery.await(bound()));
         findings.endsBefore(first, "no messages were acknowledged");
         return;
@@ -81,12 +82,18 @@ record RoundLoop(
           nemesis.healAfterFailOver(first, RunInfo.Criteria.FLOOR, FLOW_NANOS);
         }
       }
-      String unfit = recoverAndJudge(round, faults, reader);
-      if (unfit != null || Series.hidesDamage(faults) || round + 1 == Series.MOST_ROUNDS) {
+      String unfit = recoverAndReview(round, faults, reader);
+      boolean last = Series.hidesDamage(faults) || round + 1 == Series.MOST_ROUNDS;
+      if (unfit == null) {
+        // The load that the next fault needs goes on while this round is judged.
+        fleet.hold(last || (eager && round + 1 == series.size()));
+        flow = flow();
+        unfit = judge(round, reader);
+      }
+      if (unfit != null || last) {
         findings.endsBefore(series.end(round), unfit);
         return;
       }
-      fleet.hold(eager && round + 1 == series.size());
     }
     if (!eager && clock.nanos() < expectedEnd(0)) {
       while (clock.nanos() < expectedEnd(0)) {
@@ -97,7 +104,7 @@ record RoundLoop(
   }
 
   /** Returns why the cluster is unfit for another round; null if it is fit. */
-  private @Nullable String recoverAndJudge(
+  private @Nullable String recoverAndReview(
       int round, List<Schedule.Entry> faults, DrainStage reader)
       throws IOException, InterruptedException {
     if (!nemesis.inForce().isEmpty()) {
@@ -107,7 +114,7 @@ record RoundLoop(
     }
     Recovery.Outcome back = recovery.await(bound());
     findings.recovered(back);
-    if (!back.unrecovered().isEmpty() || !awaitFlow(round, 0)) {
+    if (!back.unrecovered().isEmpty() || !awaitFlow(round, flow(), 0)) {
       return "it did not recover";
     }
     fleet.hold(true);
@@ -118,9 +125,11 @@ record RoundLoop(
     if (!reader.review(old)) {
       return "its replicas did not come to agree";
     }
-    if (!findings.roundEnds(clock.nanos())) {
-      return "the harness has a doubt";
-    }
+    return findings.roundEnds(clock.nanos()) ? null : "the harness has a doubt";
+  }
+
+  /** Says the verdict of a round, and returns why the cluster is unfit for another, if it is. */
+  private @Nullable String judge(int round, DrainStage reader) throws IOException {
     Optional<Results> judged = reader.judgeLastRound();
     progress.proved(
         "%d/%d %s"
@@ -162,16 +171,24 @@ record RoundLoop(
         && !(ownTimeouts && traits.has(Trait.CUTS_NETWORK));
   }
 
+  /** The counters of the load at a moment from which it flows. */
+  private record Flow(Reply.Progress begin, long nanos) {}
+
+  private Flow flow() throws InterruptedException {
+    return new Flow(fleet.progress(), clock.nanos());
+  }
+
   /**
    * Waits until a time has come, enough messages were acknowledged, and some of them just now.
    *
    * @return false if that took longer than a recovery may
    */
-  private boolean awaitFlow(int round, long dueNanos) throws InterruptedException {
+  private boolean awaitFlow(int round, Flow flow, long dueNanos) throws InterruptedException {
     long deadline = Math.max(clock.nanos(), dueNanos) + bound().toNanos() + 2 * FLOW_NANOS;
-    Reply.Progress begin = fleet.progress();
-    long before = begin.ok();
-    long flowsSince = Long.MAX_VALUE;
+    Reply.Progress begin = flow.begin();
+    long before = fleet.progress().ok();
+    boolean flowed = before - begin.ok() >= RunInfo.Criteria.FLOOR;
+    long flowsSince = flowed ? flow.nanos() : Long.MAX_VALUE;
     while (clock.nanos() < deadline) {
       long lookedNanos = clock.nanos();
       Reply.Progress now = watch.look(LOOK_MILLIS, expectedEnd(round));
