@@ -28,6 +28,8 @@ public final class ClientMain {
       System.exit(64);
       return;
     }
+    // With the default of 20 s, a group would not settle between two faults.
+    System.setProperty("rocketmq.client.rebalance.waitInterval", "3000");
     int exit = 0;
     try (ClientNode node =
         ClientNode.start(

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.control.Layout;
 
 /**
  * A kind of traffic, and the checks that its history must pass.
@@ -34,6 +35,16 @@ public interface Workload {
     return Map.of();
   }
 
+  /** Returns the labels of the features that it uses, if a run may choose among them. */
+  default List<String> features() {
+    return List.of();
+  }
+
+  /** Returns its topics, given those that the defaults or the command line ask for. */
+  default Layout layout(Layout asked) {
+    return asked;
+  }
+
   /**
    * Returns whether it needs the brokers' timer wheel, as messages with a delivery time and pop
    * consumers do. A run saves time where it does not.
@@ -50,8 +61,8 @@ public interface Workload {
   }
 
   /**
-   * Returns whether brokers hold its messages back, as delayed and transactional ones. A run then
-   * waits for them before it reads the queues.
+   * Returns whether brokers hold its messages back, as delayed and transactional ones, or groups
+   * have to settle. A run then waits for them before it reads the queues.
    */
   default boolean holdsMessages() {
     return false;

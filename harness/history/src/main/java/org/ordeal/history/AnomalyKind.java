@@ -80,7 +80,7 @@ public enum AnomalyKind {
       LossCause.DAMAGED),
   REDELIVERED(
       "redelivered",
-      "A message popped again although it was acknowledged, or still hidden by another pop.",
+      "A message that a group got again although it was finished, or still hidden by a pop.",
       LossCause.UNSYNCED,
       LossCause.UNREPLICATED,
       LossCause.DAMAGED),
@@ -102,8 +102,8 @@ public enum AnomalyKind {
       "uncommitted-visible", "A message that was read before its transaction was committed."),
   ROLLED_BACK_VISIBLE(
       "rolled-back-visible", "A message that was read although its transaction was rolled back."),
-  EARLY_DELIVERY("early-delivery", "A delayed message delivered before its time."),
-  LATE_DELIVERY("late-delivery", "A delayed message delivered after its time and the bound."),
+  EARLY_DELIVERY("early-delivery", "A delayed message or a retry delivered before its time."),
+  LATE_DELIVERY("late-delivery", "A message that came long after it was due, with no fault near."),
   NOT_LINEARIZABLE(
       "not-linearizable",
       "No order of the operations explains what was returned.",
@@ -172,7 +172,8 @@ public enum AnomalyKind {
   /** Returns whether the check of this name, one of Ordeal's own, can report the anomaly. */
   public boolean isReportedBy(String check) {
     boolean log = check.equals("log") || check.equals("durability");
-    boolean consumers = Set.of("delay", "ordered-delivery", "pops").contains(check);
+    boolean groups = Set.of("deliveries", "ordered-delivery", "pops").contains(check);
+    boolean consumers = groups || check.equals("delay");
     boolean drains = log || consumers || check.equals("transactions");
     return switch (this) {
       case LOST -> log || check.equals("ledger");
@@ -186,17 +187,14 @@ public enum AnomalyKind {
           log;
       case CONSUMED_THEN_LOST, ABORTED_READ -> drains;
       case INCONSISTENT_OFFSET, OFFSET_GAP, DIVERGENCE -> drains || check.equals("displacement");
-      case UNEXPECTED ->
-          log
-              || Set.of("delay", "pops", "transactions").contains(check)
-              || check.startsWith("linearizable-");
+      case UNEXPECTED -> drains || check.startsWith("linearizable-");
       case POLL_SKIP, NONMONOTONIC_POLL, GROUP_OFFSET_REGRESSION -> check.equals("consumption");
-      case NEVER_DELIVERED -> consumers;
-      case REDELIVERED -> check.equals("pops");
+      case NEVER_DELIVERED, LATE_DELIVERY -> consumers;
+      case REDELIVERED -> groups;
       case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> check.equals("ordered-delivery");
       case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
           check.equals("transactions");
-      case EARLY_DELIVERY, LATE_DELIVERY -> check.equals("delay");
+      case EARLY_DELIVERY -> check.equals("delay") || check.equals("deliveries");
       case NOT_LINEARIZABLE -> check.startsWith("linearizable-");
       case VANISHED, RESURRECTED -> check.equals("existence");
       case TORN_BATCH -> check.equals("batches");

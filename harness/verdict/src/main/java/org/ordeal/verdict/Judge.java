@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
@@ -24,6 +25,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.Feature;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.model.failure.UsageException;
@@ -182,6 +184,7 @@ public final class Judge {
           .doubt(floor)
           .or(() -> info.audit() == null ? service.unreadQueue(needNoDrain) : Optional.empty())
           .ifPresent(doubts::add);
+      unexercised(found).ifPresent(doubts::add);
       ofFaults = doubts.isEmpty() ? proofs.doubts() : ofFaults;
       doubts.addAll(ofFaults);
     }
@@ -221,6 +224,7 @@ public final class Judge {
     List<String> sentences = new ArrayList<>(List.of(judgement.reason()));
     // A permitted loss is the news.
     sentences.add(obligations.count(Obligations.State.WAIVED) > 0 ? 1 : 0, summary);
+    sentences.add(features());
     sentences.removeIf(String::isEmpty);
     sentences.add("System under test: %s.".formatted(info.traits().title()));
     List<String> unrecovered = judgement.unrecovered();
@@ -241,6 +245,33 @@ public final class Judge {
         judgement.failures(),
         judgement.doubts(),
         evidence.notes());
+  }
+
+  /** Returns a doubt if a feature was on, and no check saw it at work. */
+  private Optional<Doubt> unexercised(Map<String, CheckResult> found) {
+    List<String> idle =
+        info.criteria().features().stream()
+            .filter(label -> !Feature.named(label).wasExercised(found))
+            .toList();
+    String why =
+        "These features were on and never exercised: %s. Give a longer --time, or leave them out with --features."
+            .formatted(String.join(", ", idle));
+    return Optional.of(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why)).filter(_ -> !idle.isEmpty());
+  }
+
+  /** Says which features were on, if the workload has a choice. */
+  private String features() {
+    List<String> on = info.criteria().features();
+    List<String> off =
+        Stream.of(Feature.values())
+            .map(Feature::label)
+            .filter(label -> !on.contains(label))
+            .toList();
+    return on.isEmpty()
+        ? ""
+        : off.isEmpty()
+            ? "All %d features were on.".formatted(on.size())
+            : "Features on: %s; off: %s.".formatted(String.join(", ", on), String.join(", ", off));
   }
 
   private Judgement weigh(

@@ -22,6 +22,7 @@ import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.MessageType;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 
@@ -64,7 +65,7 @@ public record Rounds(
     if (names.stream().allMatch(ONLY_MEASURES::equals)) {
       return judged;
     }
-    try (RoundHistories histories = new RoundHistories(history)) {
+    try (RoundHistories histories = new RoundHistories(MessageType.withoutHeld(history))) {
       for (int i = 0; i < evidence.rounds().size(); i++) {
         RunEvidence.Round round = evidence.rounds().get(i);
         HistorySource own = histories.next(round);
@@ -141,7 +142,13 @@ public record Rounds(
   }
 
   private static long gone(List<Results> results) {
-    return results.stream().mapToLong(r -> r.messages().lost() + r.messages().unreadable()).sum();
+    return results.stream().mapToLong(r -> r.obligations().only(Rounds::isGone).opened()).sum();
+  }
+
+  /** A round does not judge messages that brokers hold back. */
+  private static boolean isGone(Obligations.Count count) {
+    return count.kind() == Obligations.Kind.SEND
+        && Set.of(AnomalyKind.LOST.id(), AnomalyKind.UNREADABLE.id()).contains(count.reason());
   }
 
   /** Returns the results of a round whose verdict the whole history has given. */

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.Subscription;
+import org.ordeal.history.messaging.Subscription;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.Outcome;
 import org.ordeal.workloads.client.Sender;
@@ -72,7 +72,7 @@ public interface ClientLibrary extends AutoCloseable {
   /**
    * Starts a member of a group of any kind but {@code POP}. Closing it leaves the group.
    *
-   * @param client members of several groups with the same name here may share connections
+   * @param client unique among the members in the client node
    * @param listener returns whether the message is consumed; else it is to be tried again
    */
   AutoCloseable join(Subscription subscription, String client, Predicate<Received> listener)

@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.MQVersion;
@@ -32,6 +35,7 @@ public final class ClientNode implements AutoCloseable {
     ClientProgram program(String workload, ClientEnvironment environment);
   }
 
+  private static final String WARM_UP = "";
   private static final long POLL_MILLIS = 3_000;
   private static final int WARM_UP_SEGMENT_BYTES = 4 << 20;
 
@@ -45,6 +49,10 @@ public final class ClientNode implements AutoCloseable {
   private final ReviewMarks marks = new ReviewMarks();
   private final CountDownLatch shutdown = new CountDownLatch(1);
   private final ControlServer server;
+
+  /** By the name of the workload, or {@link #WARM_UP}. */
+  private final Map<String, ClientProgram> running = new ConcurrentHashMap<>();
+
   private @Nullable LoadGenerator load;
 
   /** The recorder of a warm-up that is under way. */
@@ -171,7 +179,7 @@ public final class ClientNode implements AutoCloseable {
   }
 
   private ClientProgram program(String workload) {
-    return program(workload, recorder);
+    return running.computeIfAbsent(workload, _ -> program(workload, recorder));
   }
 
   private ClientProgram program(String workload, Recorder to) {
@@ -182,13 +190,14 @@ public final class ClientNode implements AutoCloseable {
     if (load != null) {
       load.end();
     }
-    load = LoadGenerator.start(recorder, wanted, traffic(wanted, recorder));
+    load = LoadGenerator.start(recorder, wanted, traffic(wanted, program(wanted.workload())));
     return new Reply.Done();
   }
 
-  private ClientProgram.Traffic traffic(Request.Load wanted, Recorder to) throws Exception {
+  private ClientProgram.Traffic traffic(Request.Load wanted, ClientProgram program)
+      throws Exception {
     SplittableRandom random = new SplittableRandom(wanted.seed() * 31 + config.name().hashCode());
-    return program(wanted.workload(), to).traffic(wanted, random);
+    return program.traffic(wanted, random);
   }
 
   /** Records as a load does, since that is a part of its cost, but to a directory of its own. */
@@ -204,7 +213,9 @@ public final class ClientNode implements AutoCloseable {
             config.originNanos(),
             WARM_UP_SEGMENT_BYTES);
     warmUp = apart;
-    load = LoadGenerator.startWarmUp(apart, wanted, traffic(wanted, apart));
+    ClientProgram program = program(wanted.workload(), apart);
+    running.put(WARM_UP, program);
+    load = LoadGenerator.startWarmUp(apart, wanted, traffic(wanted, program));
     return new Reply.Done();
   }
 
@@ -223,6 +234,7 @@ public final class ClientNode implements AutoCloseable {
     load.end();
     load = null;
     warmUp = null;
+    Objects.requireNonNull(running.remove(WARM_UP)).close();
     apart.discard();
   }
 
@@ -244,6 +256,7 @@ public final class ClientNode implements AutoCloseable {
         Thread.currentThread().interrupt();
       }
     }
+    running.values().forEach(ClientProgram::close);
     leaders.close();
     sender.close();
     wire.close();

@@ -40,10 +40,13 @@ public interface ClientProgram {
 
   /**
    * Waits, bounded, until the system has nothing left to do; called after the load and the recovery
-   * and before queues are drained, on one client node. A program of its own: what {@link #traffic}
-   * began goes on meanwhile.
+   * and before queues are drained, on one client node. What {@link #traffic} began goes on
+   * meanwhile.
    */
   default void settle(Request.Drain drain) throws Exception {}
+
+  /** Ends what outlives a load. A client node keeps one program for all loads of a run. */
+  default void close() {}
 
   /** The steps of one load. Called from one thread. */
   interface Traffic extends AutoCloseable {

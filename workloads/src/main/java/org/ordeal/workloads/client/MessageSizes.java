@@ -34,7 +34,7 @@ public record MessageSizes(int least, int most, double perSecond, long seed) {
   }
 
   /** Returns the lengths of messages of which so many are sent in one request. */
-  MessageSizes inBatchOf(int messages) {
+  public MessageSizes inBatchOf(int messages) {
     // Half is left for the properties.
     return new MessageSizes(
         least, Math.max(least, most / messages / 2), perSecond * messages, seed);

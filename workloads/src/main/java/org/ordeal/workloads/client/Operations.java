@@ -5,14 +5,12 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.BatchCheck;
 import org.ordeal.history.LogOperations;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -69,33 +67,8 @@ public final class Operations {
     send(process, queue, mark + process.uniqueValue());
   }
 
-  /**
-   * Sends fresh values as one batch: one {@code send} for each, and each on a process of its own,
-   * so that the checks find every message. Values are named by {@link BatchCheck#value}.
-   *
-   * @param processes as many as the batch has messages
-   */
-  public void sendBatch(List<RecordedProcess> processes, Layout.Queue queue) {
-    String batch = processes.getFirst().uniqueValue();
-    List<String> values = new ArrayList<>();
-    List<Message> messages = new ArrayList<>();
-    for (RecordedProcess process : processes) {
-      String value = BatchCheck.value(batch, values.size(), processes.size());
-      values.add(value);
-      messages.add(sizes.inBatchOf(processes.size()).message(value).to(queue.topic()));
-      process.invoke(LogOperations.SEND, queue.key(), null, value);
-    }
-    Sender.Sent sent = environment.sender().sendBatch(queue, messages, timeoutMillis);
-    Long first = sent.offset();
-    for (int i = 0; i < values.size(); i++) {
-      Long offset = first == null || first < 0 ? first : Long.valueOf(first + i);
-      complete(
-          processes.get(i), values.get(i), new Sender.Sent(sent.outcome(), offset, sent.node()));
-    }
-  }
-
   /** Records what became of a send; returns the offset where it was acknowledged. */
-  private static @Nullable Long complete(RecordedProcess process, String value, Sender.Sent sent) {
+  public static @Nullable Long complete(RecordedProcess process, String value, Sender.Sent sent) {
     Outcome outcome = sent.outcome();
     switch (outcome.kind()) {
       case ACKNOWLEDGED -> {
@@ -115,40 +88,6 @@ public final class Operations {
       case INDETERMINATE -> process.info(sent.node(), value, outcome.reason());
     }
     return null;
-  }
-
-  /**
-   * {@code send} of a fresh value with a delay, {@code "<milliseconds>ms-<unique>"}; ok with the
-   * value alone, since the offset that the broker names is not that of the queue in which the
-   * message will be seen.
-   *
-   * @param level delay level of the message, from 1
-   * @param delayMillis what that level means
-   */
-  public void sendDelayed(
-      RecordedProcess process, Layout.Queue queue, int level, long delayMillis) {
-    sendLater(process, queue, delayMillis, message -> message.setDelayTimeLevel(level));
-  }
-
-  /** As {@link #sendDelayed}, but with a delay to the millisecond and without a level. */
-  public void sendTimed(RecordedProcess process, Layout.Queue queue, long delayMillis) {
-    sendLater(process, queue, delayMillis, message -> message.setDelayTimeMs(delayMillis));
-  }
-
-  private void sendLater(
-      RecordedProcess process, Layout.Queue queue, long delayMillis, Consumer<Message> delay) {
-    String value = delayMillis + "ms-" + process.uniqueValue();
-    Message message = sizes.message(value).to(queue.topic());
-    delay.accept(message);
-    process.invoke(LogOperations.SEND, queue.key(), null, value);
-    Sender.Sent sent = environment.sender().send(queue, message, timeoutMillis);
-    Outcome outcome = sent.outcome();
-    switch (outcome.kind()) {
-      case ACKNOWLEDGED -> process.ok(sent.node(), value);
-      case WEAKER -> process.info(sent.node(), value, LogOperations.WEAKER + outcome.reason());
-      case FAILED -> process.fail(sent.node(), value, outcome.reason());
-      case INDETERMINATE -> process.info(sent.node(), value, outcome.reason());
-    }
   }
 
   /** {@code read} of one offset; ok with {@code [offset, value]}, value null beyond the end. */

@@ -74,7 +74,7 @@ public final class Sender implements AutoCloseable {
   }
 
   /** Sends messages as one batch; the offset is that of the first. */
-  Sent sendBatch(Layout.Queue queue, List<Message> batch, long timeoutMillis) {
+  public Sent sendBatch(Layout.Queue queue, List<Message> batch, long timeoutMillis) {
     return send(queue, target -> producer.send(batch, target, timeoutMillis));
   }
 

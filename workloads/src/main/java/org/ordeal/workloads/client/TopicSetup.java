@@ -13,6 +13,7 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.route.QueueData;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.messaging.MessageType;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
@@ -81,7 +82,9 @@ record TopicSetup(
     if (master == null) {
       return noMaster(group);
     }
-    wire.createTopic(master, topic, queues, REQUEST_MILLIS);
+    MessageType type = MessageType.of(topic);
+    String attributes = type == MessageType.NORMAL ? null : "+message.type=" + type;
+    wire.createTopic(master, topic, queues, attributes, REQUEST_MILLIS);
     return null;
   }
 

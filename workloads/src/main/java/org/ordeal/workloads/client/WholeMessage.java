@@ -17,7 +17,7 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
-import org.ordeal.checks.delivery.Subscription.Filter;
+import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 

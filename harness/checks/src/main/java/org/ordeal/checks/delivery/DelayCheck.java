@@ -19,6 +19,8 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.messaging.MessageType;
 
 /**
  * {@code delay}: a delayed message is seen after its delay, not before, and not much later.
@@ -66,7 +68,9 @@ public final class DelayCheck extends DescribedCheck {
   @Override
   public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
     Pass pass = new Pass();
-    return pass.result(name(), DeliveryHistory.read(history, budget, pass.sightings, pass::take));
+    return pass.result(
+        name(),
+        DeliveryHistory.read(MessageType.DELAY.in(history), budget, pass.sightings, pass::take));
   }
 
   private static final class Pass {
@@ -76,6 +80,7 @@ public final class DelayCheck extends DescribedCheck {
     private final Map<String, Operation> acknowledged = new LinkedHashMap<>();
     private final Set<String> seen = new HashSet<>();
     private long disturbedNanos;
+    private final Map<String, Long> features = new HashMap<>();
     private long onTime;
     private long worstLateNanos;
     private long lastDrainBegin;
@@ -208,6 +213,9 @@ public final class DelayCheck extends DescribedCheck {
             witness);
       } else {
         onTime++;
+        // A level is a number of seconds; the timers of a workload are not.
+        Feature used = delay % 1_000 == 0 ? Feature.DELAY_LEVELS : Feature.TIMERS;
+        features.merge(used.label(), 1L, Long::sum);
       }
     }
 
@@ -285,7 +293,7 @@ public final class DelayCheck extends DescribedCheck {
                       : " %d came while a clock was wrong, or soon after: when they came was not judged."
                           .formatted(acrossWrongClocks)),
           acknowledged.size(),
-          Map.of());
+          features);
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.ordeal.checks.delivery;
 
+import org.ordeal.history.messaging.Subscription;
+
 /**
  * The words for operations on deliveries. The key of a consumer's operation may begin with its
  * group: see {@link Subscription#key}.

@@ -89,6 +89,10 @@ final class Leases {
     }
   }
 
+  boolean asked() {
+    return asked;
+  }
+
   /** Returns whether locks were asked for, but since the first fault none that another had. */
   boolean untested() {
     return asked && !contested;

@@ -8,6 +8,7 @@ import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.Subscription;
 
 /**
  * Finds offsets at which a consumer received one message and a later read another. A consumer that
@@ -50,8 +51,9 @@ final class ReceivedOffsets {
     if (message instanceof List<?> pair
         && pair.size() == 2
         && pair.get(0) instanceof Number offset
+        && offset.longValue() >= 0
         && pair.get(1) instanceof String value) {
-      Place place = new Place(String.valueOf(read.key()), offset.longValue());
+      Place place = new Place(Subscription.placeOf(read.key()), offset.longValue());
       Sighting now = new Sighting(value, DeliveryAnomalies.only(read, List.of(pair)), position);
       // Drains are compared with each other as replicas.
       Sighting before =

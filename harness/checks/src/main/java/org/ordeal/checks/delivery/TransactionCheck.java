@@ -18,6 +18,7 @@ import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.MessageType;
 
 /**
  * {@code transactions}: a transactional message is seen just if its transaction was committed.
@@ -52,7 +53,10 @@ public final class TransactionCheck extends DescribedCheck {
   @Override
   public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
     Pass pass = new Pass();
-    return pass.result(name(), DeliveryHistory.read(history, budget, pass.sightings, pass::take));
+    return pass.result(
+        name(),
+        DeliveryHistory.read(
+            MessageType.TRANSACTION.in(history), budget, pass.sightings, pass::take));
   }
 
   private static final class Pass {

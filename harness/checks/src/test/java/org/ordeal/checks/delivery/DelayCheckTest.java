@@ -41,7 +41,7 @@ class DelayCheckTest {
   @Test
   void shouldFindWhatNobodySent() {
     assertThat(drained(seen(sent(), 1_100), VALUE, "1000ms-9.9").counts())
-        .containsOnlyKeys("unexpected");
+        .containsOnlyKeys("unexpected", "delay-levels");
   }
 
   @Test
@@ -156,9 +156,9 @@ class DelayCheckTest {
   void shouldFindAnotherMessageAtAnOffsetThatAConsumerHasPassed() {
     String other = "1000ms-2.0";
     assertThat(drained(seen(sent().done("send", other, other), 1_100), other, VALUE).counts())
-        .containsOnlyKeys("inconsistent-offset");
+        .containsOnlyKeys("inconsistent-offset", "delay-levels");
     assertThat(drained(seen(sent().done("send", other, other), 1_100), VALUE, other).counts())
-        .isEmpty();
+        .containsOnlyKeys("delay-levels");
   }
 
   @Test
@@ -176,6 +176,6 @@ class DelayCheckTest {
     Script script = alsoInItsOwn ? seen(sent(), 1_100) : sent();
 
     assertThat(seen(script.on("t0-b-1"), 1_200).check(check).counts())
-        .containsOnlyKeys("unexpected");
+        .containsOnlyKeys("unexpected", "delay-levels");
   }
 }

@@ -44,7 +44,7 @@ class DeliveryHistoryTest {
       """;
 
   static List<HistoryCheck> checks() {
-    return List.of(new TransactionCheck(), new DelayCheck(), new OrderedDeliveryCheck());
+    return List.of(new TransactionCheck(), new DelayCheck(), new GroupsCheck.Ordered());
   }
 
   private static String drained(String node, String pairs, int end) {
@@ -61,7 +61,7 @@ class DeliveryHistoryTest {
       throws IOException {
     Path file = directory.resolve("history.jsonl");
     // Delayed and transactional messages are acknowledged without an offset.
-    boolean offsets = check instanceof OrderedDeliveryCheck;
+    boolean offsets = check instanceof GroupsCheck.Ordered;
     Files.writeString(
         file, offsets ? lines : lines.replaceAll("(\"send\",\"value\":)\\[\\d,([^]]*)]", "$1$2"));
     return check.check(HistorySource.of(file), CheckBudget.standard());
@@ -90,7 +90,13 @@ class DeliveryHistoryTest {
         {"process":2,"type":"invoke","f":"end","value":["0ms-c","commit"],"key":"q"}
         {"process":2,"type":"ok","f":"end","value":["0ms-c","commit"],"key":"q"}
         """;
-    String missing = LINES + later + drained("n0", "[[0,\"0ms-a\"]]", 1);
+    // A group misses only what is in its queue; durability finds what is not.
+    String missing =
+        LINES
+            + later
+            + (check instanceof GroupsCheck
+                ? drained("n0", "[[0,\"0ms-a\"],[1,\"0ms-c\"]]", 2)
+                : drained("n0", "[[0,\"0ms-a\"]]", 1));
     assertThat(check(check, directory, missing).verdict()).isEqualTo(Verdict.FAIL);
 
     CheckResult cut = check(check, directory, missing + "{\"process\":9,\"type\":\"inv");
@@ -146,12 +152,11 @@ class DeliveryHistoryTest {
   void shouldCountUnconsumedMessagesThatAreStillInTheirQueue(@TempDir Path directory)
       throws IOException {
     String unconsumed = LINES.replaceAll(".*consume.*\n", "");
-    HistoryCheck check = new OrderedDeliveryCheck();
+    HistoryCheck check = new GroupsCheck.Ordered();
     assertThat(check(check, directory, unconsumed + drained("n0", "[[0,\"0ms-a\"]]", 1)).counts())
         .containsEntry("never-delivered-in-queue", 1L);
     assertThat(check(check, directory, unconsumed + drained("n0", "[]", 0)).counts())
-        .containsEntry("never-delivered", 1L)
-        .doesNotContainKey("never-delivered-in-queue");
+        .doesNotContainKeys("never-delivered", "never-delivered-in-queue");
   }
 
   /** The broker may yet deliver it again, so it is not unreadable; the doubt prevents a pass. */

@@ -112,7 +112,7 @@ class LeasesTest {
         .sent("m", 0)
         .done(DeliveryOperations.CONSUME, List.of(0L, "m"), List.of(0L, "m"))
         .done(DeliveryOperations.SETTLE, null, null)
-        .check(new OrderedDeliveryCheck())
+        .check(new GroupsCheck.Ordered())
         .verdict();
   }
 
@@ -122,6 +122,6 @@ class LeasesTest {
   }
 
   private long found() {
-    return script.check(new OrderedDeliveryCheck()).count(AnomalyKind.DOUBLE_OWNERSHIP);
+    return script.check(new GroupsCheck.Ordered()).count(AnomalyKind.DOUBLE_OWNERSHIP);
   }
 }

@@ -10,7 +10,7 @@ import org.ordeal.history.Verdict;
 
 class OrderedDeliveryCheckTest {
 
-  private final OrderedDeliveryCheck check = new OrderedDeliveryCheck();
+  private final GroupsCheck.Ordered check = new GroupsCheck.Ordered();
 
   private static List<Object> at(long offset, String value) {
     return List.of(offset, value);

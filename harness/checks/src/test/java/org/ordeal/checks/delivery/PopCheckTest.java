@@ -61,7 +61,8 @@ class PopCheckTest {
     done(3, LogOperations.DRAIN, 0L, List.of(messages));
     long end = messages.length;
     done(3, LogOperations.DRAIN_END, List.of(0L, end), List.of(0L, end));
-    return new PopCheck().check(HistorySource.of("test", operations), CheckBudget.standard());
+    return new GroupsCheck.Pops()
+        .check(HistorySource.of("test", operations), CheckBudget.standard());
   }
 
   @Test

@@ -24,9 +24,9 @@ public final class Script {
   private long millis;
   private int fresh = 1_000;
 
-  /** From here on it is so many milliseconds after the start. */
+  /** From here on it is at least so many milliseconds after the start. */
   public Script at(long now) {
-    millis = now;
+    millis = Math.max(millis, now);
     return this;
   }
 

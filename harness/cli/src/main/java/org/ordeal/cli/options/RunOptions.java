@@ -105,6 +105,14 @@ public final class RunOptions {
   @Nullable Integer clients;
 
   @Option(
+      names = "--features",
+      paramLabel = "LIST",
+      description =
+          "Features of the workload application: only these (pop,timers), or more and fewer"
+              + " (+pop,-churn). Default: all that the system has; even seeds leave some out.")
+  @Nullable String features;
+
+  @Option(
       names = "--topics",
       paramLabel = "N",
       description = "Topics. Default: the workload's own.")
@@ -225,7 +233,7 @@ public final class RunOptions {
                 time,
                 rate,
                 clients,
-                new LoadShape(topics, queues, messageBytes),
+                new LoadShape(topics, queues, messageBytes, features),
                 fullLoad),
             new RunSpec.Faults(requests, given, recovery, pace, List.of()),
             require,

@@ -27,13 +27,13 @@ public enum Unpromised {
       Duration.ofSeconds(60), // REBALANCE_LOCK_MAX_LIVE_TIME
       "Apache RocketMQ keeps the locks of queues in its broker's memory: it promises order for as"
           + " long as no broker fails."),
-  /** Pops when a broker fails. */
+  /** Offsets and pops when a broker fails. */
   POPS_ACROSS_FAULTS(
-      Set.of("pops"),
+      Set.of("deliveries", "ordered-delivery", "pops"),
       EnumSet.of(AnomalyKind.REDELIVERED),
       When.AFTER_FAULTS,
       Duration.ofSeconds(60), // a broker that starts reads its pops again from its last checkpoint
-      "Apache RocketMQ keeps how far a group has popped in its broker's memory and writes it every"
+      "Apache RocketMQ keeps how far a group has come in its broker's memory and writes it every"
           + " few seconds: after a failure, messages may come again."),
   /** Reads at offsets when leaders change. */
   READS_ACROSS_FAULTS(

@@ -1,5 +1,6 @@
 package org.ordeal.model.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.UsageException;
@@ -11,9 +12,13 @@ import org.ordeal.model.failure.UsageException;
  * @param topics 1 to 16; null for the workload's own
  * @param queues of each topic in each broker group, 1 to 16; null for the workload's own
  * @param messageBytes length of a message's body, 64 to 4,000,000; null for drawn lengths
+ * @param features of {@code application}, as {@code --features} names them; null for the seed's
  */
 public record LoadShape(
-    @Nullable Integer topics, @Nullable Integer queues, @Nullable Integer messageBytes) {
+    @Nullable Integer topics,
+    @Nullable Integer queues,
+    @Nullable Integer messageBytes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String features) {
 
   /** The workload's defaults. */
   public static final LoadShape DEFAULT = new LoadShape(null, null, null);
@@ -33,6 +38,12 @@ public record LoadShape(
     check("--topics", topics, 1, MOST_QUEUES);
     check("--queues", queues, 1, MOST_QUEUES);
     check("--message-size", messageBytes, LEAST_BYTES, MOST_BYTES);
+  }
+
+  /** Makes a shape that leaves the features to the seed. */
+  public LoadShape(
+      @Nullable Integer topics, @Nullable Integer queues, @Nullable Integer messageBytes) {
+    this(topics, queues, messageBytes, null);
   }
 
   private static void check(String option, @Nullable Integer value, int least, int most) {

@@ -170,14 +170,25 @@ public record RunInfo(
    * @param promise under the faults of the run, as its requirement has changed it
    * @param checks names of the checks that must hold
    * @param floor number of sends in a phase below which nothing can be said of the phase
+   * @param features those of the workload that were on; each must have been exercised
    */
-  public record Criteria(Promise promise, List<String> checks, long floor) {
+  public record Criteria(
+      Promise promise,
+      List<String> checks,
+      long floor,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> features) {
 
     /** The floor of this version. */
     public static final long FLOOR = 20;
 
     public Criteria {
       checks = List.copyOf(checks);
+      features = features == null ? List.of() : List.copyOf(features);
+    }
+
+    /** Makes the criteria of a workload without features. */
+    public Criteria(Promise promise, List<String> checks, long floor) {
+      this(promise, checks, floor, List.of());
     }
 
     /** Returns the criteria with the floor of this version. */

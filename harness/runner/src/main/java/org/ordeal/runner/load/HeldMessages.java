@@ -11,19 +11,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
- * The wait for delayed messages and open transactions. It ends by what the clients have recorded,
- * since each store keeps such messages in another way.
+ * The wait for delayed messages, open transactions and consumer groups. It ends by what the clients
+ * have recorded, since each store keeps such messages in another way.
  */
 final class HeldMessages {
 
   /** More than the longest delay of a workload and the bound on lateness together. */
   private static final Duration LEAST = Duration.ofSeconds(30);
+
+  /** The lock of a consumer that died ends after 60 s. */
+  private static final Duration FOR_GROUPS = Duration.ofSeconds(75);
 
   /** Time without any arrival after which a broker has no backlog: ten of its rounds of asking. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -34,14 +38,23 @@ final class HeldMessages {
 
   /** Waits until no message is awaited, or none has come for long. Clients follow meanwhile. */
   static void await(List<Path> clients) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + LEAST.toNanos();
-    int fewest = Integer.MAX_VALUE;
-    while (fewest > 0 && System.nanoTime() - deadline < 0) {
-      Thread.sleep(PAUSE);
-      int left = awaited(HistoryMerge.open(clients, Collections.emptyIterator())).size();
-      if (left < fewest) {
-        fewest = left;
-        deadline += Math.max(0, System.nanoTime() + PATIENCE.toNanos() - deadline);
+    long start = System.nanoTime();
+    long changed = start;
+    long took = 0;
+    for (long before = -1; before != 0; ) {
+      // Reading the logs must leave processor time to the cluster.
+      Thread.sleep(PAUSE.plusNanos(took));
+      long begun = System.nanoTime();
+      long ofGroups = GroupsCheck.awaited(HistoryMerge.open(clients, Collections.emptyIterator()));
+      long left =
+          ofGroups + awaited(HistoryMerge.open(clients, Collections.emptyIterator())).size();
+      long now = System.nanoTime();
+      took = now - begun;
+      changed = left == before ? changed : now;
+      before = left;
+      if (now - changed > PATIENCE.toNanos()
+          && now - start > (ofGroups > 0 ? FOR_GROUPS : LEAST).toNanos()) {
+        return;
       }
     }
   }
@@ -57,7 +70,7 @@ final class HeldMessages {
       Operation event = history.next();
       List<?> list = event.value() instanceof List<?> values ? values : List.of();
       if (event.f().equals(LogOperations.SEND) && event.type() == OperationType.OK) {
-        sent.add(event.value());
+        sent.add(list.isEmpty() ? event.value() : list.getLast());
       } else if (event.f().equals(LogOperations.POLL) && event.key() != null) {
         Set<Object> ofQueue = received.computeIfAbsent(event.key(), _ -> new HashSet<>());
         if (event.type() == OperationType.INVOKE && Long.valueOf(0).equals(event.value())) {

@@ -31,6 +31,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.promise.Promises;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.Workload;
+import org.ordeal.workloads.Workloads;
 import org.ordeal.workloads.control.Layout;
 
 /**
@@ -76,6 +77,7 @@ public record RunPlan(
         workloads.stream()
             .filter(w -> w.name().equals(request.load().workload()))
             .findFirst()
+            .map(named -> Swarm.of(named, request))
             .orElseThrow(
                 () ->
                     UsageException.unknownName(
@@ -177,6 +179,11 @@ public record RunPlan(
         request.requirement(), Promises.documented(configuration(), some, groups(spec)));
   }
 
+  /** Returns the name by which clients find the workload with its features. */
+  public String program() {
+    return Workloads.reference(workload);
+  }
+
   /** Returns how the system behaves. */
   public SystemTraits traits() {
     return Systems.traits(request.system());
@@ -185,11 +192,12 @@ public record RunPlan(
   /** Returns the topics and queues of the load, in these broker groups. */
   public Layout layout(String topicPrefix, List<String> groups) {
     LoadShape shape = request.load().shape();
-    return Layout.of(
-        topicPrefix,
-        Objects.requireNonNullElse(shape.topics(), workload.defaults().topics()),
-        groups,
-        Objects.requireNonNullElse(shape.queues(), workload.defaults().queues()));
+    return workload.layout(
+        Layout.of(
+            topicPrefix,
+            Objects.requireNonNullElse(shape.topics(), workload.defaults().topics()),
+            groups,
+            Objects.requireNonNullElse(shape.queues(), workload.defaults().queues())));
   }
 
   /**
@@ -224,7 +232,8 @@ public record RunPlan(
                     disks.writeBack().metadataAgeMillis(),
                     disks.linked()),
             null),
-        RunInfo.Criteria.of(promise, workload.checks()),
+        new RunInfo.Criteria(
+            promise, workload.checks(), RunInfo.Criteria.FLOOR, workload.features()),
         null);
   }
 

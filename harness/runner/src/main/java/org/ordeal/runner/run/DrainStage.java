@@ -18,6 +18,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.MessageType;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.StoreSearch;
@@ -57,7 +58,12 @@ record DrainStage(
    */
   boolean review(boolean old) throws IOException, InterruptedException {
     long millis = plan.request().faults().recovery().toMillis();
-    Request.Drain drain = new Request.Drain(plan.workload().name(), layout, brokers(), millis);
+    // Messages that brokers hold back go on arriving; only the last drain judges them.
+    List<String> topics =
+        layout.topics().stream().filter(t -> !MessageType.of(t).isHeld()).toList();
+    Layout still =
+        topics.isEmpty() ? layout : new Layout(topics, layout.groups(), layout.queuesPerGroup());
+    Request.Drain drain = new Request.Drain(plan.program(), still, brokers(), millis);
     cluster.openSlaves(true);
     try {
       Reply.Drained read = fleet.review(new Request.Review(drain, old));
@@ -147,7 +153,7 @@ record DrainStage(
     cluster.openSlaves(true); // replicas are compared by reading each of them
     try {
       findings.toDrain(nodes.stream().map(ServingNode::node).toList());
-      return fleet.drain(plan.workload().name(), layout, nodes, bound);
+      return fleet.drain(plan.program(), layout, nodes, bound);
     } catch (IOException ours) {
       findings.doubt("The drain broke off: %s".formatted(ours.getMessage()));
       return null;

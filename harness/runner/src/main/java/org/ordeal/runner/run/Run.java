@@ -317,7 +317,7 @@ public final class Run {
     Layout layout = plan.layout(TOPICS, cluster.groups());
     progress.phase("set up");
     fleet.awaitReady(SETUP_BOUND);
-    fleet.setUp(plan.workload().name(), layout, SETUP_BOUND);
+    fleet.setUp(plan.program(), layout, SETUP_BOUND);
     double rate = new WarmUp(plan, TOPICS, fleet, clock, progress).rate(run, layout, SETUP_BOUND);
     Ageing ageing = new Ageing(plan, cluster, clock, progress);
     ageing.awaitTopics(layout);
@@ -338,7 +338,7 @@ public final class Run {
       progress.phase("load");
       Fleet.LoadOrder order =
           new Fleet.LoadOrder(
-              plan.workload().name(),
+              plan.program(),
               layout,
               plan.request().seed(),
               rate,

@@ -112,12 +112,11 @@ public final class WarmUp {
   private double carried(Layout layout, Duration setUpBound)
       throws IOException, InterruptedException {
     LoadDefaults defaults = plan.workload().defaults();
-    Layout apart =
-        Layout.of(topics, layout.topics().size(), layout.groups(), layout.queuesPerGroup());
-    fleet.setUp(plan.workload().name(), apart, setUpBound);
+    Layout apart = plan.layout(topics, layout.groups());
+    fleet.setUp(plan.program(), apart, setUpBound);
     fleet.warmUp(
         new Fleet.LoadOrder(
-            plan.workload().name(),
+            plan.program(),
             apart,
             plan.request().seed(),
             plan.ratePerSecond(),

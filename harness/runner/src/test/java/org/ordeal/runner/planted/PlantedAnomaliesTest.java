@@ -61,7 +61,8 @@ class PlantedAnomaliesTest {
   }
 
   static Stream<String> workloads() {
-    return Workloads.all().stream().map(Workload::name);
+    // The simulation has one kind of traffic at a time; a real run of all stands in SabotageTest.
+    return Workloads.all().stream().filter(one -> one.features().isEmpty()).map(Workload::name);
   }
 
   /** Leaves out the one that measures and promises nothing. */
@@ -157,8 +158,8 @@ class PlantedAnomaliesTest {
   @Test
   void shouldPlantSomethingForEveryCheckOfAWorkload() {
     Set<String> checks =
-        Workloads.all().stream()
-            .flatMap(workload -> checks(workload).stream())
+        workloads()
+            .flatMap(workload -> checks(Workloads.named(workload)).stream())
             .collect(Collectors.toSet());
     assertThat(Plants.all().map(Plant::check).collect(Collectors.toSet()))
         .containsExactlyInAnyOrderElementsOf(checks);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.ordeal.checks.delivery.DeliveryOperations;
-import org.ordeal.checks.delivery.PopCheck;
+import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.history.OperationType;
 import org.ordeal.runner.planted.SimulatedCluster.Answer;
 import org.ordeal.runner.planted.SimulatedCluster.Client;
@@ -60,7 +60,7 @@ final class SimulatedPops {
           hidden.remove(delivery.number);
         }
       }
-      cluster.pass(PopCheck.AFTERMATH.toMillis() + 1);
+      cluster.pass(GroupsCheck.AFTERMATH.toMillis() + 1);
       String queue = cluster.queues.get(0);
       long end = cluster.append(queue, "quiet");
       cluster.sent(queue, end, "quiet");
@@ -149,7 +149,7 @@ final class SimulatedPops {
 
   /** A message that several consumers pop long after the load, one after the other. */
   static void plantPops(SimulatedCluster cluster, String queue, boolean acknowledged, int pops) {
-    cluster.pass(PopCheck.AFTERMATH.toMillis() + 1);
+    cluster.pass(GroupsCheck.AFTERMATH.toMillis() + 1);
     List<String> log = cluster.log(queue);
     long end = log.size();
     cluster.sent(queue, end, "x.0");

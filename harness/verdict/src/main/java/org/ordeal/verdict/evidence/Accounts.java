@@ -29,6 +29,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.MessageType;
 import org.ordeal.verdict.promise.Excuses;
 import org.ordeal.verdict.promise.Ruling;
 
@@ -93,6 +94,7 @@ public final class Accounts {
           !(event.value() instanceof String)
               ? Kind.SEND
               : service.attempts(DeliveryOperations.END).begun > 0
+                      && MessageType.of(event.key()) != MessageType.DELAY
                   ? Kind.HALF_MESSAGE
                   : Kind.DELAYED_SEND;
       case LogOperations.COMMIT -> Kind.OFFSET_COMMIT;

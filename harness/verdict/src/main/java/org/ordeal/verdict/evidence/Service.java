@@ -430,6 +430,7 @@ public final class Service {
       }
     }
     if (attempts(DeliveryOperations.CONSUME).begun > 0
+        && attempts(DeliveryOperations.JOIN).begun == 0
         && attempts(DeliveryOperations.LOCK).begun == 0) {
       reasons.add("Nobody asked for the lock of a queue, so locks were not tested.");
     }

@@ -1,17 +1,17 @@
-package org.ordeal.checks.delivery;
+package org.ordeal.history.messaging;
 
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a consumer group asks for. It is the value of each {@link DeliveryOperations#JOIN}, so a
- * history tells what is owed to whom. Immutable.
+ * What a consumer group asks for. It is the value of each {@code join}, so a history tells what is
+ * owed to whom. Immutable.
  *
  * @param fromEnd whether the group starts at the end of its queues, not at their beginning
  * @param retries how often a message is tried again before it is a dead letter; {@link #ENDLESS} if
  *     it never is one
- * @param retryMillis least time between a failure and its retry
+ * @param retryMillis least time between a failure and its retry; the invisible time of pops
  */
 public record Subscription(
     String group,
@@ -75,7 +75,8 @@ public record Subscription(
       return (int) ((((mixed ^ (mixed >>> 29)) * 0xBF58476D1CE4E5B9L) >>> 33) % bound);
     }
 
-    boolean passes(String value) {
+    /** Returns whether it passes the message with a value. */
+    public boolean passes(String value) {
       int rank = rank(value);
       return switch (this) {
         case ALL -> true;
@@ -99,17 +100,17 @@ public record Subscription(
   }
 
   /** Returns the consumer group in a key; empty if it names none. */
-  static String groupOf(@Nullable String key) {
+  public static String groupOf(@Nullable String key) {
     return key == null ? "" : key.substring(0, Math.max(0, key.indexOf('@')));
   }
 
   /** Returns a key without its consumer group. */
-  static String placeOf(@Nullable String key) {
+  public static String placeOf(@Nullable String key) {
     return key == null ? "" : key.substring(key.indexOf('@') + 1);
   }
 
   /** Returns whether a message is meant that was sent to a queue or topic. */
-  boolean wants(String value, @Nullable String sentTo) {
+  public boolean wants(String value, @Nullable String sentTo) {
     return topics.isEmpty()
         || (filter.passes(value)
             && topics.stream().anyMatch(topic -> (sentTo + "-").startsWith(topic + "-")));
@@ -137,7 +138,7 @@ public record Subscription(
    *
    * @throws IllegalArgumentException if it has another
    */
-  static Subscription of(String group, @Nullable Object value) {
+  public static Subscription of(String group, @Nullable Object value) {
     if (value instanceof Map<?, ?> fields
         && fields.get("topics") instanceof List<?> topics
         && fields.get("from_end") instanceof Boolean fromEnd

@@ -1,4 +1,4 @@
-package org.ordeal.checks.delivery;
+package org.ordeal.history.messaging;
 
 import java.io.IOException;
 import java.util.Locale;
@@ -47,12 +47,12 @@ public enum MessageType {
     return part(history, key -> !of(key).isHeld());
   }
 
-  /** Returns what happened in the topics of this type; all of a history that has none. */
-  HistorySource in(HistorySource history) throws IOException {
+  /** Returns the topics of this type, without consumer groups; all of a history that has none. */
+  public HistorySource in(HistorySource history) throws IOException {
     try (OperationStream operations = history.open()) {
       while (operations.hasNext()) {
         if (of(operations.next().key()) == this) {
-          return part(history, key -> of(key) == this && Subscription.groupOf(key).isEmpty());
+          return part(history, key -> of(key) == this && key.indexOf('@') < 0);
         }
       }
     }

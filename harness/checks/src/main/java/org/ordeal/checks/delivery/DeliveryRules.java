@@ -1,0 +1,496 @@
+package org.ordeal.checks.delivery;
+
+import static org.ordeal.checks.delivery.GroupModel.SECOND;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.GroupModel.Delivery;
+import org.ordeal.checks.delivery.GroupModel.Group;
+import org.ordeal.checks.delivery.GroupModel.Step;
+import org.ordeal.checks.delivery.SentMessages.Message;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Operation;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.Kind;
+
+/**
+ * Judges one consumer group: which messages must come, when, in which order, and which may come
+ * again. For one use, by one thread.
+ */
+final class DeliveryRules {
+
+  static final Ending TOO_LATE = Ending.of(State.EXPIRED, "it came too late, or again");
+
+  /** By how much a message may seem to come early: brokers count in milliseconds. */
+  private static final long TOLERANCE = SECOND / 20;
+
+  /** Longest time until a client has committed what it consumed; Apache's first waits 10 s. */
+  private static final long UNCOMMITTED = 12 * SECOND;
+
+  /** Time for which a fault may disturb clients after its end: a pull times out after 30 s. */
+  private static final long AFTER_FAULT = 35 * SECOND;
+
+  /** Time in which a calm group gets a message, or agrees on its queues; a long poll lasts 15 s. */
+  private static final long PROMPT = 8 * SECOND;
+
+  /** Late messages that make a failure: a single one may have slipped in before a poll waited. */
+  private static final int LATE_MESSAGES = 3;
+
+  private record Late(Message message, String what, @Nullable Operation shown) {}
+
+  private final GroupModel model;
+  private final Group group;
+  private final Subscription subscription;
+  private final String name;
+  private final DeliveryAnomalies anomalies;
+
+  /** By queue: the times at which the group got its messages. */
+  private final Map<String, TreeSet<Long>> arrivals = new HashMap<>();
+
+  /** By queue: the highest offset that the group has finished. */
+  private final Map<String, Long> furthest = new HashMap<>();
+
+  private final List<Late> late = new ArrayList<>();
+  private final Map<String, Long> counts = new HashMap<>();
+
+  /** Whether a second pop of some message would have counted. */
+  private boolean testedPops;
+
+  private long undecided;
+
+  DeliveryRules(GroupModel model, Group group, DeliveryAnomalies anomalies) {
+    this.model = model;
+    this.group = group;
+    this.subscription = group.subscription;
+    this.name = subscription.group().isEmpty() ? "the group" : subscription.group();
+    this.anomalies = anomalies;
+    group.deliveries.forEach(
+        (message, delivery) -> {
+          TreeSet<Long> times = arrivals.computeIfAbsent(message.queue, any -> new TreeSet<>());
+          delivery.steps.forEach(step -> times.add(step.nanos()));
+          furthest.merge(message.queue, delivery.finished ? message.offset : -1, Math::max);
+        });
+  }
+
+  /** Returns the number of things that the group has yet to show. */
+  long awaited() {
+    long awaited = 0;
+    for (Message message : model.messages.all()) {
+      Delivery delivery = group.deliveries.get(message);
+      boolean hidden =
+          delivery != null
+              && delivery.acknowledgement != null
+              && delivery.steps.get(0).hiddenUntil() + 2 * SECOND > model.now;
+      boolean open =
+          delivery == null || !delivery.finished || skippedReset(message, delivery) != null;
+      awaited += hidden || (open && isOwed(message)) ? 1 : 0;
+    }
+    return awaited;
+  }
+
+  private boolean isOwed(Message message) {
+    if ((group.joins.isEmpty() && !subscription.group().isEmpty())
+        || !model.messages.offers(message)
+        || !subscription.wants(message.value, message.send.key())) {
+      return false;
+    }
+    // A reset skips what a group that lags has not come to.
+    if (!group.deliveries.containsKey(message)
+        && group.resets.stream()
+            .anyMatch(
+                reset ->
+                    message.send.time() < reset.target() + TOLERANCE
+                        || model.clocks.between(message.send.time(), reset.nanos()))) {
+      return false;
+    }
+    // Where the end was shows by the first message. A member that a fault made start anew may have
+    // found no offset, and a later end.
+    TreeSet<Long> times = arrivals.get(message.queue);
+    return !subscription.fromEnd()
+        || (times != null
+            && times.first() < message.send.time()
+            && group.joins.stream()
+                .skip(1)
+                .noneMatch(join -> join.nanos() + PROMPT > message.send.time()));
+  }
+
+  /** Judges every message, and returns why that proves nothing; null if it does. */
+  @Nullable String judge(DeliveryHistory history, Map<String, Long> sums) {
+    for (Message message : model.messages.all()) {
+      Delivery delivery = group.deliveries.get(message);
+      if (delivery != null) {
+        tally(delivery);
+        if (subscription.kind() == Kind.POP) {
+          poppedAgain(message, delivery, history);
+        } else {
+          consumedAgain(message, delivery, history);
+          deadLetter(message, delivery);
+          order(message, delivery);
+        }
+      }
+      if (isOwed(message)) {
+        timely(message, delivery);
+        complete(message, delivery, history);
+      }
+    }
+    for (Late one : late.size() < LATE_MESSAGES ? List.<Late>of() : late) {
+      anomalies.end(one.message.acknowledgement, Ending.broken(AnomalyKind.LATE_DELIVERY));
+      report(AnomalyKind.LATE_DELIVERY, one.message, one.what, one.shown);
+    }
+    countFeatures();
+    counts.forEach((what, count) -> sums.merge(what, count, Long::sum));
+    if (counted("finished") == 0) {
+      return "No message was consumed by %s, so nothing was tested.".formatted(name);
+    }
+    if (subscription.kind() == Kind.POP && !testedPops) {
+      return "A pop without an answer was under way whenever a message was sent or popped, so that a second delivery would prove nothing.";
+    }
+    if (!model.settled) {
+      return "The consumers did not come to the end of the queues: the rest may come yet.";
+    }
+    return undecided == 0
+        ? null
+        : "%d messages never came again, and a clock was wrong while they were held back."
+            .formatted(undecided);
+  }
+
+  private void tally(Delivery delivery) {
+    count("finished", delivery.finished);
+    count("acknowledgements", delivery.acknowledgement != null);
+    count("dead-letters", delivery.deadLetter != null);
+    count("retried", !delivery.steps.get(0).ok() && delivery.last().ok());
+    for (Step step : delivery.steps) {
+      count(step.is(DeliveryOperations.HIDE) ? Feature.INVISIBLE_TIME.label() : "deliveries", true);
+    }
+  }
+
+  private void countFeatures() {
+    for (Feature feature : Feature.values()) {
+      if (feature.group().equals(name)) {
+        boolean shown =
+            switch (feature) {
+              case REBALANCING -> group.leaves > 0;
+              case FIFO -> model.leases.asked();
+              case RESETS -> counted("replayed") > 0;
+              default -> true;
+            };
+        counts.put(feature.label(), shown ? counted("finished") : 0);
+      }
+    }
+    counts.put(Feature.RETRIES.label(), Math.min(counted("retried"), counted("dead-letters")));
+  }
+
+  private void count(String what, boolean one) {
+    counts.merge(what, one ? 1L : 0, Long::sum);
+  }
+
+  private long counted(String what) {
+    return counts.getOrDefault(what, 0L);
+  }
+
+  private void report(AnomalyKind kind, Message message, String what, @Nullable Operation shown) {
+    anomalies.add(
+        kind,
+        message.queue,
+        sentence(message, what),
+        Map.of("value", message.value),
+        message.acknowledgement,
+        shown);
+  }
+
+  private String sentence(Message message, String what) {
+    return "Message %s %s.".formatted(message.value, what.formatted(name));
+  }
+
+  /** A message must come until the group has finished it, and once more after a reset. */
+  private void complete(Message message, @Nullable Delivery delivery, DeliveryHistory history) {
+    boolean passedOver =
+        subscription.kind() == Kind.ORDERLY
+            && message.offset < furthest.getOrDefault(message.queue, -1L);
+    if (!history.whole() || !(model.settled || passedOver)) {
+      return;
+    }
+    if (delivery == null) {
+      String summary = sentence(message, "is in its queue and never came to %s");
+      history.missing(
+          AnomalyKind.NEVER_DELIVERED,
+          message.queue,
+          summary,
+          message.value,
+          message.acknowledgement);
+    } else if (delivery.finished) {
+      Step reset = skippedReset(message, delivery);
+      if (reset != null && reset.nanos() + PROMPT < model.now) {
+        report(
+            AnomalyKind.NEVER_DELIVERED,
+            message,
+            "did not come again after the offsets of %s were reset",
+            reset.ended());
+      }
+    } else if (model.clocks.between(delivery.last().begun().time(), Long.MAX_VALUE)) {
+      undecided++;
+    } else {
+      Step last = delivery.last();
+      history.undone(
+          AnomalyKind.NEVER_DELIVERED,
+          message.queue,
+          sentence(
+              message, "was left unfinished by %s, and neither came again nor is a dead letter"),
+          message.value,
+          last.goneAt(Long.MAX_VALUE),
+          message.acknowledgement,
+          message.acknowledgement,
+          last.witness(message));
+    }
+  }
+
+  /** Returns an undisturbed reset that went back before a message, and did not bring it again. */
+  private @Nullable Step skippedReset(Message message, Delivery delivery) {
+    for (Step reset : group.resets) {
+      long at = reset.begun().time();
+      if (reset.ok()
+          && delivery.last().nanos() < at
+          && message.send.time() > reset.target() + TOLERANCE
+          && isCalm(at, reset.nanos() + PROMPT)
+          && !model.clocks.between(message.send.time(), at)) {
+        return reset;
+      }
+    }
+    return null;
+  }
+
+  private boolean isCalm(long from, long to) {
+    return !model.faults.within(from - AFTER_FAULT, to);
+  }
+
+  /** A calm group that gets nothing else from a queue must get a message soon. */
+  private void timely(Message message, @Nullable Delivery delivery) {
+    if (group.joins.isEmpty() || message.visibleNanos > model.now) {
+      return;
+    }
+    long due = Math.max(message.visibleNanos, group.joins.get(0).nanos() + 1);
+    TreeSet<Long> times = arrivals.getOrDefault(message.queue, new TreeSet<>());
+    // A client may take long to find its queues; one that has got a message has found this one.
+    boolean reads = subscription.kind() == Kind.POP || times.floor(due) != null;
+    if (delivery == null
+        || !reads
+        || !isCalm(due, due + PROMPT)
+        || model.overload.within(due, due + PROMPT)
+        || group.changes.within(due, due + PROMPT)) {
+      return;
+    }
+    count("timed", true);
+    Step first = delivery.steps.get(0);
+    if (first.nanos() > due + PROMPT && times.subSet(due + 1, due + PROMPT).isEmpty()) {
+      late.add(
+          new Late(
+              message,
+              "waited %d s in its queue while %%s was idle"
+                  .formatted((first.nanos() - due) / SECOND),
+              first.witness(message)));
+    }
+  }
+
+  /** A dead letter is one as soon as its last retry has failed, and not before. */
+  private void deadLetter(Message message, Delivery delivery) {
+    Operation dead = delivery.deadLetter;
+    if (dead == null) {
+      return;
+    }
+    List<Step> failures =
+        delivery.steps.stream().filter(s -> !s.ok() && s.nanos() < dead.time()).toList();
+    long last = failures.isEmpty() ? dead.time() : failures.get(failures.size() - 1).nanos();
+    if (failures.size() <= subscription.retries()
+        && (failures.isEmpty() || isCalm(failures.get(0).nanos(), dead.time()))) {
+      report(
+          AnomalyKind.UNEXPECTED,
+          message,
+          "is a dead letter of %%s after %d failures".formatted(failures.size()),
+          dead);
+    } else if (dead.time() > last + PROMPT
+        && !model.faults.within(last - PROMPT / 2, last + PROMPT)
+        && !model.overload.within(last, last + PROMPT)) {
+      late.add(
+          new Late(
+              message,
+              "became a dead letter of %%s only %d s after its last retry had failed"
+                  .formatted((dead.time() - last) / SECOND),
+              dead));
+    }
+  }
+
+  /** An orderly group gets a message only when it is done with the one before. */
+  private void order(Message message, Delivery delivery) {
+    Message before = message.before;
+    if (subscription.kind() != Kind.ORDERLY || before == null) {
+      return;
+    }
+    Step first = delivery.steps.get(0);
+    Delivery earlier = group.deliveries.get(before);
+    Step done = earlier == null ? null : finishing(earlier.steps);
+    if (done == null ? isOwed(before) : done.endedAt() > first.begunAt()) {
+      anomalies.add(
+          AnomalyKind.ORDER_VIOLATION,
+          first.begun().key(),
+          "Message %s was handed out before %s was consumed, which the same process had sent to the same queue before it."
+              .formatted(message.value, before.value),
+          Map.of("value", message.value, "before", before.value),
+          before.acknowledgement,
+          first.begun());
+    }
+  }
+
+  /** Returns the first delivery after which no other is due: a success, or the last retry. */
+  private @Nullable Step finishing(List<Step> steps) {
+    for (int i = 0; i < steps.size(); i++) {
+      if (steps.get(i).ok() || i >= subscription.retries()) {
+        return steps.get(i);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * A message that was finished comes again only if the group's offset may not have passed it at a
+   * fault or a change of members. One that failed waits for its retry.
+   */
+  private void consumedAgain(Message message, Delivery delivery, DeliveryHistory history) {
+    Step done = finishing(delivery.steps);
+    // A history without joins does not tell when members changed.
+    for (int i = 1; i < delivery.steps.size() && !group.joins.isEmpty(); i++) {
+      Step again = delivery.steps.get(i);
+      Step before = delivery.steps.get(i - 1);
+      boolean repeat = done != null && done.endedAt() < again.endedAt();
+      if (!repeat
+          && again.nanos() >= before.nanos() + subscription.retryMillis() * 1_000_000 - TOLERANCE) {
+        continue;
+      }
+      count(
+          "replayed",
+          group.resets.stream()
+              .anyMatch(r -> r.ok() && before.nanos() < r.nanos() && r.nanos() < again.nanos()));
+      if (message.copies.size() > 1
+          || delivery.steps.subList(0, i).stream().anyMatch(s -> isExposed(s, again))) {
+        count("repeated", true);
+      } else if (repeat) {
+        redelivered(
+            message,
+            "came to %s again, and no fault or rebalancing was near",
+            before,
+            null,
+            again,
+            history);
+        return;
+      } else if (!model.clocks.between(before.nanos(), again.nanos())) {
+        report(
+            AnomalyKind.EARLY_DELIVERY,
+            message,
+            "was retried by %s before its delay was over",
+            again.ended());
+        return;
+      }
+    }
+  }
+
+  private boolean isExposed(Step first, Step again) {
+    long committed = Math.min(first.ended().time() + UNCOMMITTED, again.ended().time());
+    long retry = first.ok() ? 0 : subscription.retryMillis() * 1_000_000 * subscription.retries();
+    return !isCalm(first.nanos(), committed)
+        || group.changes.within(
+            Math.max(first.nanos() - PROMPT, again.nanos() - UNCOMMITTED - retry), committed);
+  }
+
+  /** A popped message comes again only when its time is over, and if it was not acknowledged. */
+  private void poppedAgain(Message message, Delivery delivery, DeliveryHistory history) {
+    Step acknowledged = delivery.acknowledgement;
+    testedPops |= !mayComeTwice(message, delivery.steps.get(0), false);
+    if (acknowledged != null && model.settled && history.whole()) {
+      anomalies.end(acknowledged.ended(), Ending.MET);
+    }
+    int pops = 1;
+    Step popped = delivery.steps.get(0);
+    for (int i = 1; i < delivery.steps.size(); i++) {
+      Step again = delivery.steps.get(i);
+      Step before = delivery.steps.get(i - 1);
+      if (again.is(DeliveryOperations.HIDE)) {
+        continue;
+      }
+      boolean retried = pops++ > 1 || model.clocks.between(before.begun().time(), again.nanos());
+      boolean done = acknowledged != null && acknowledged.nanos() < again.begun().time();
+      Step undone = done && acknowledged != null ? acknowledged : before;
+      boolean twice = mayComeTwice(message, popped, retried);
+      popped = again;
+      if (!done && again.nanos() >= before.hiddenUntil() - TOLERANCE) {
+        continue;
+      }
+      if (delivery.split
+          || message.copies.size() > 1
+          || twice
+          || model.clocks.between(undone.begun().time(), again.nanos())) {
+        count("repeated", true);
+        anomalies.end(
+            undone.ended(), Ending.of(State.WAIVED, "a pop got no answer, or a clock was wrong"));
+      } else {
+        String what = done ? "had been acknowledged" : "was still hidden by another pop";
+        redelivered(
+            message,
+            "was popped again although it " + what,
+            before,
+            done ? undone : null,
+            again,
+            history);
+        return;
+      }
+    }
+  }
+
+  private void redelivered(
+      Message message,
+      String what,
+      Step before,
+      @Nullable Step acknowledged,
+      Step again,
+      DeliveryHistory history) {
+    Step undone = acknowledged == null ? before : acknowledged;
+    history.undone(
+        AnomalyKind.REDELIVERED,
+        again.ended().key(),
+        sentence(message, what),
+        message.value,
+        undone.goneAt(again.endedAt()),
+        undone.ended(),
+        before.witness(message),
+        acknowledged == null ? null : acknowledged.ended(),
+        again.witness(message));
+  }
+
+  /**
+   * Returns whether a pop without an answer may have taken the message, and died before it moved
+   * the group's offset. Without a fault nothing dies.
+   *
+   * @param retried whether it may have been in the retry queue, from which every pop takes
+   */
+  private boolean mayComeTwice(Message message, Step delivered, boolean retried) {
+    long aftermath = GroupsCheck.AFTERMATH.toNanos();
+    for (Step pop : group.unanswered) {
+      long until =
+          pop.endedAt() == pop.begunAt() ? pop.nanos() + AFTER_FAULT : pop.nanos() + aftermath;
+      if (pop.begun().time() < delivered.nanos()
+          && until > message.send.time()
+          && (retried
+              || (message.queue + "-").startsWith(Subscription.placeOf(pop.begun().key()) + "-"))
+          && model.faults.within(
+              Math.max(pop.begun().time(), message.send.time()) - aftermath, until)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

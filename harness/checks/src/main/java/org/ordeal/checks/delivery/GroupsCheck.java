@@ -1,0 +1,127 @@
+package org.ordeal.checks.delivery;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.DescribedCheck;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Operation;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.Kind;
+
+/**
+ * {@code deliveries}: each consumer group gets the messages of its {@link Subscription}. {@code
+ * pops} and {@code ordered-delivery} are the same check for groups of other kinds.
+ *
+ * <ul>
+ *   <li>{@code never-delivered}: the groups have settled, and a message in a queue was neither
+ *       finished by a group that wants it, nor is its dead letter; or a reset did not bring it;
+ *   <li>{@code late-delivery}: with no fault near, messages waited 8 s for an idle group, or to
+ *       become dead letters;
+ *   <li>{@code early-delivery}: a retry came before its delay was over;
+ *   <li>{@code redelivered}: a message came again that was finished or hidden, and nothing explains
+ *       it. A fault explains those that were consumed from 12 s before it until 35 s after it; a
+ *       change of members likewise, for 8 s. Of pops, only one without an answer explains any;
+ *   <li>{@code unexpected}: a message came that nobody sent or that the group does not want, or is
+ *       a dead letter before its last retry;
+ *   <li>{@code order-violation}: an orderly group got a message before it had finished the one that
+ *       the same process had sent to the same queue before;
+ *   <li>{@code double-ownership}: two of its consumers had messages of one queue in hand, or a lock
+ *       had two owners (see {@link Leases}).
+ * </ul>
+ *
+ * <p>Memory: some hundred bytes for each delivery.
+ */
+public class GroupsCheck extends DescribedCheck {
+
+  /** Time for which a broker may still work on a pop after its client gave up. */
+  public static final Duration AFTERMATH = Duration.ofSeconds(5);
+
+  /** The check of groups that pop. */
+  public static final class Pops extends GroupsCheck {
+    public Pops() {
+      super(
+          Feature.POP.check(),
+          "A popped message is hidden until its time is over, and comes again unless it was acknowledged.",
+          EnumSet.of(Kind.POP));
+    }
+  }
+
+  /** The check of groups that consume in order. */
+  public static final class Ordered extends GroupsCheck {
+    public Ordered() {
+      super(
+          Feature.FIFO.check(),
+          "Each queue has one consumer at a time, and all acknowledged messages of a sharding key are delivered in order.",
+          EnumSet.of(Kind.ORDERLY));
+    }
+  }
+
+  private final Set<Kind> kinds;
+
+  public GroupsCheck() {
+    this(
+        Feature.PUSH.check(),
+        "Each group gets what it has subscribed to, soon, and again only after a failure, a fault or a rebalancing.",
+        EnumSet.complementOf(EnumSet.of(Kind.POP, Kind.ORDERLY)));
+  }
+
+  private GroupsCheck(String name, String description, Set<Kind> kinds) {
+    super(name, description);
+    this.kinds = kinds;
+  }
+
+  /** Returns how much the groups of a history have yet to show; at 0 they have settled. */
+  public static long awaited(Iterator<Operation> history) {
+    DeliveryAnomalies ignored = new DeliveryAnomalies();
+    GroupModel model = new GroupModel(ignored, kind -> true);
+    history.forEachRemaining(model::take);
+    return model.settled
+        ? 0
+        : model.groups.values().stream()
+            .mapToLong(group -> new DeliveryRules(model, group, ignored).awaited())
+            .sum();
+  }
+
+  @Override
+  public final CheckResult check(HistorySource source, CheckBudget budget) throws IOException {
+    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    GroupModel model = new GroupModel(anomalies, kinds::contains);
+    DeliveryHistory history = DeliveryHistory.read(source, budget, anomalies, model::take);
+    model.close();
+    Map<String, Long> counts = new HashMap<>();
+    String doubt = model.groups.isEmpty() ? "Nothing was consumed, so nothing was tested." : null;
+    for (GroupModel.Group group : model.groups.values()) {
+      String own = new DeliveryRules(model, group, anomalies).judge(history, counts);
+      doubt = doubt == null ? own : doubt;
+    }
+    if (model.stranger != null) {
+      doubt = "The history does not say what %s has subscribed to.".formatted(model.stranger);
+    } else if (doubt == null && kinds.contains(Kind.ORDERLY) && model.leases.untested()) {
+      doubt =
+          "No second owner asked for a lock that was held, or none since the first fault, so locks were not tested.";
+    } else if (doubt == null && !kinds.contains(Kind.ORDERLY)) {
+      doubt = history.undrained().orElse(null);
+    }
+    counts.values().removeIf(count -> count == 0);
+    long deliveries = counts.getOrDefault("deliveries", 0L);
+    return history.result(
+        name(),
+        doubt,
+        "%d deliveries to %d groups: each got all of its messages; %d were timed, and %d came again after a fault, a rebalancing or a reset."
+            .formatted(
+                deliveries,
+                model.groups.size(),
+                counts.getOrDefault("timed", 0L),
+                counts.getOrDefault("repeated", 0L)),
+        deliveries,
+        counts);
+  }
+}

@@ -1,0 +1,332 @@
+package org.ordeal.checks.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.Filter;
+import org.ordeal.history.messaging.Subscription.Kind;
+
+/** One named group and one queue; times are in seconds. */
+class GroupsCheckTest {
+
+  private static final String QUEUE = "t0-b-0";
+
+  private final Script script = new Script();
+  private final List<String> queue = new ArrayList<>();
+  private Subscription group =
+      new Subscription("g", Kind.PUSH, List.of("t0"), Filter.ALL, false, 1, 0);
+
+  private void join(Kind kind, Filter filter, boolean fromEnd, int retries) {
+    group = new Subscription("ordeal-push", kind, List.of("t0"), filter, fromEnd, retries, 10_000);
+    change(0, "join");
+  }
+
+  private void join() {
+    join(Kind.PUSH, Filter.ALL, false, 1);
+  }
+
+  private Script at(double seconds) {
+    return script.at((long) (seconds * 1_000));
+  }
+
+  private void change(double seconds, String f) {
+    at(seconds).on(group.group()).done(f, group.value(), group.value());
+  }
+
+  private void send(double seconds, String... values) {
+    for (String value : values) {
+      at(seconds).on(QUEUE).sent(value, queue.size());
+      queue.add(value);
+    }
+  }
+
+  private void consume(double seconds, String... values) {
+    for (String value : values) {
+      List<Object> held = List.of(-1L, value);
+      at(seconds).on(group.key("t0-b")).done("consume", held, held);
+    }
+  }
+
+  private void giveBack(double seconds, String... values) {
+    for (String value : values) {
+      List<Object> held = List.of(-1L, value);
+      at(seconds)
+          .on(group.key("t0-b"))
+          .invoke(1, "consume", held)
+          .end(1, OperationType.FAIL, held, "back");
+    }
+  }
+
+  private void bury(double seconds, String... values) {
+    for (String value : values) {
+      at(seconds).on(group.group()).done("dead-letter", value, value);
+    }
+  }
+
+  private void kill(double from, double to) {
+    at(from).nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"));
+    at(to).nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
+  }
+
+  private void pop(double seconds, String value) {
+    at(seconds).on(group.key("t0-b")).invoke(2, "pop", 3_000L).ok(2, List.of(List.of(-1L, value)));
+  }
+
+  private void acknowledge(String value) {
+    script.invoke(2, "acknowledge", value).ok(2, value);
+  }
+
+  private CheckResult settled() {
+    at(300).on(QUEUE).done("settle", null, null).drained(queue.toArray(String[]::new));
+    return script.check(group.kind() == Kind.POP ? new GroupsCheck.Pops() : new GroupsCheck());
+  }
+
+  /** Asserts one kind of anomaly; a pass for null. */
+  private void assertFinds(@Nullable String anomaly) {
+    CheckResult result = settled();
+    assertThat(result.verdict())
+        .as(result.reason())
+        .isEqualTo(anomaly == null ? Verdict.PASS : Verdict.FAIL);
+    assertThat(result.anomalies())
+        .extracting(Anomaly::kind)
+        .allMatch(kind -> kind.id().equals(anomaly));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,", "false, never-delivered"})
+  void shouldWantEveryMessageWhateverFailed(boolean comes, String anomaly) {
+    join();
+    send(1, "a", "b");
+    kill(2, 3);
+    consume(4, comes ? new String[] {"a", "b"} : new String[] {"b"});
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TAGS, 0,",
+    "SQL, 0,",
+    "TAGS, 1, unexpected",
+    "SQL, 1, unexpected",
+    "SQL, -1, never-delivered"
+  })
+  void shouldWantJustWhatTheFilterPasses(Filter filter, int more, String anomaly) {
+    join(Kind.PUSH, filter, false, 1);
+    List<String> all = IntStream.range(0, 20).mapToObj("m%d"::formatted).toList();
+    send(1, all.toArray(String[]::new));
+    consume(2, all.stream().filter(filter::passes).skip(more < 0 ? 1 : 0).toArray(String[]::new));
+    consume(
+        2,
+        all.stream()
+            .filter(one -> !filter.passes(one))
+            .limit(Math.max(0, more))
+            .toArray(String[]::new));
+    assertFinds(anomaly);
+  }
+
+  /** The message is consumed at 20 s and again at 100 s, or soon after the change. */
+  @ParameterizedTest
+  @CsvSource({
+    "nothing, 0, 100, redelivered",
+    "kill, 25, 100,",
+    "kill, 40, 100, redelivered",
+    "leave, 25, 26,",
+    "leave, 25, 100, redelivered",
+    "leave, 40, 41, redelivered"
+  })
+  void shouldBoundRepeatsByWhatExplainsThem(String event, int when, int again, String anomaly) {
+    join();
+    send(20, "a");
+    consume(20.1, "a");
+    if (event.equals("kill")) {
+      kill(when, when + 1);
+    } else if (event.equals("leave")) {
+      change(when, event);
+    }
+    consume(again, "a");
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, nothing,", "15, nothing, late-delivery", "15, kill,", "15, overload,"})
+  void shouldFindALongPollThatIsNotWoken(int comes, String event, String anomaly) {
+    join();
+    send(1, "first");
+    consume(1.5, "first");
+    send(2, "a", "b", "c");
+    if (event.equals("kill")) {
+      kill(5, 6);
+    } else if (event.equals("overload")) {
+      at(5).on("other-b-0").invoke(9, "send", "slow").at(7_000).ok(9, "slow");
+    }
+    consume(comes, "a", "b", "c");
+    assertFinds(anomaly);
+  }
+
+  @Test
+  void shouldNotTakeABacklogForLateness() {
+    join();
+    send(1, "first");
+    consume(1.5, "first");
+    send(2, "second", "a", "b", "c");
+    consume(6, "second");
+    consume(15, "a", "b", "c");
+    assertFinds(null);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30,", "22, early-delivery", "0, never-delivered"})
+  void shouldRetryAfterTheDelay(int retried, String anomaly) {
+    join();
+    send(20, "a", "b");
+    giveBack(20, "a");
+    consume(20.1, "b");
+    if (retried > 0) {
+      consume(retried, "a");
+    }
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, 31,",
+    "2, 41, late-delivery",
+    "2, 0, never-delivered",
+    "1, 21, unexpected",
+    "3, 41, redelivered"
+  })
+  void shouldBuryAMessageAfterItsLastRetry(int failures, int buried, String anomaly) {
+    join();
+    send(20, "a", "b", "c", "d");
+    consume(20, "d");
+    IntStream.range(0, failures).forEach(i -> giveBack(20.1 + 10 * i, "a", "b", "c"));
+    if (buried > 0) {
+      bury(buried, "a", "b", "c");
+    }
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false,", "false, false, never-delivered", "false, true,"})
+  void shouldBringAgainWhatAResetWentBackBefore(boolean comes, boolean fault, String anomaly) {
+    join();
+    send(10, "old");
+    consume(10, "old");
+    send(18, "a");
+    consume(18.1, "a");
+    at(20).on(group.group()).done("reset", 4_000L, 4_000L);
+    if (fault) {
+      kill(20.5, 21);
+    }
+    if (comes) {
+      consume(22, "a");
+    }
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10,", "18, never-delivered"})
+  void shouldLetAResetSkipOnlyWhatIsOlderThanItsTime(int sent, String anomaly) {
+    join();
+    send(sent, "skipped");
+    at(20).on(group.group()).done("reset", 4_000L, 4_000L);
+    send(21, "a");
+    consume(22, "a");
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,", "false, never-delivered"})
+  void shouldOweAGroupThatStartsAtTheEndWhatFollowsItsFirstMessage(boolean comes, String anomaly) {
+    join(Kind.PUSH, Filter.ALL, true, 1);
+    send(1, "old", "first");
+    consume(2, "first");
+    send(3, "a");
+    if (comes) {
+      consume(4, "a");
+    }
+    assertFinds(anomaly);
+  }
+
+  /** The loss of the first message is the business of the check of durability. */
+  @Test
+  void shouldNotMissAMessageAtAnOffsetThatALostOneHad() {
+    join();
+    send(1, "a", "lost");
+    consume(2, "a");
+    queue.remove("lost");
+    send(3, "b");
+    assertFinds(null);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8,", "5, redelivered"})
+  void shouldHideAMessageForItsChangedTime(int again, String anomaly) {
+    join(Kind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    send(1, "a");
+    pop(1.1, "a");
+    script.invoke(2, "hide", List.of("a", 6_000L)).ok(2, List.of("a", 6_000L));
+    pop(again, "a");
+    acknowledge("a");
+    assertFinds(anomaly);
+  }
+
+  /** The fault lasts from 10 to 11 s; a pop fails just after the send. */
+  @ParameterizedTest
+  @CsvSource({"12, true,", "70, true, redelivered", "12, false, redelivered"})
+  void shouldLetOnlyAnEarlierPopThatAFaultHitExcuseASecond(
+      int sent, boolean earlier, String anomaly) {
+    join(Kind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    send(1, "calm");
+    pop(1.1, "calm");
+    acknowledge("calm");
+    kill(10, 11);
+    send(sent, "a");
+    if (!earlier) {
+      pop(sent + 0.1, "a");
+    }
+    script.on(group.key("t0-b")).invoke(3, "pop", 3_000L).info(3, null, "timeout");
+    if (earlier) {
+      pop(sent + 0.1, "a");
+    }
+    acknowledge("a");
+    pop(sent + 5, "a");
+    assertFinds(anomaly);
+  }
+
+  @Test
+  void shouldNotJudgeAGroupThatNeverJoined() {
+    send(1, "a");
+    consume(2, "a");
+    assertThat(settled().verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldAwaitAGroupUntilItHasFinished() throws IOException {
+    join();
+    send(1, "a");
+    giveBack(2, "a");
+    assertThat(GroupsCheck.awaited(script.source().open())).isOne();
+    consume(12, "a");
+    assertThat(GroupsCheck.awaited(script.source().open())).isZero();
+
+    Map<String, CheckResult> checks = Map.of("deliveries", settled());
+    assertThat(Feature.PUSH.wasExercised(checks)).isTrue();
+    assertThat(Feature.RETRIES.wasExercised(checks)).as("without a dead letter").isFalse();
+    assertThat(Feature.LITE_PULL.wasExercised(checks)).isFalse();
+  }
+}

@@ -1,0 +1,98 @@
+package org.ordeal.history.messaging;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.ordeal.history.CheckResult;
+
+/** Something that applications use, and the check that judges it. */
+public enum Feature {
+  SENDS("durability"),
+  BATCHES("batches"),
+  DELAY_LEVELS("delay"),
+  TIMERS("delay"),
+  TRANSACTIONS("transactions"),
+  FIFO("ordered-delivery"),
+  PUSH("deliveries"),
+  /** Failures in the group of {@link #PUSH}, with retries and dead letters. */
+  RETRIES("deliveries"),
+  TAG_FILTERS("deliveries"),
+  SQL_FILTERS("deliveries"),
+  LITE_PULL("deliveries"),
+  POP("pops"),
+  /** Changes of the invisible time in the group of {@link #POP}. */
+  INVISIBLE_TIME("pops"),
+  PUSH_POP("deliveries"),
+  REBALANCING("deliveries"),
+  START_AT_END("deliveries"),
+  RESETS("deliveries"),
+  CHURN("existence");
+
+  private final String check;
+
+  Feature(String check) {
+    this.check = check;
+  }
+
+  /** Returns the name in documents and on the command line, such as {@code lite-pull}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns the name of its check. */
+  public String check() {
+    return check;
+  }
+
+  /** Returns the type of the topics that it sends to, or needs. */
+  public MessageType type() {
+    return switch (this) {
+      case DELAY_LEVELS, TIMERS -> MessageType.DELAY;
+      case TRANSACTIONS -> MessageType.TRANSACTION;
+      case FIFO -> MessageType.FIFO;
+      default -> MessageType.NORMAL;
+    };
+  }
+
+  /** Returns the feature without which it cannot be. */
+  public Feature base() {
+    return this == RETRIES ? PUSH : this == INVISIBLE_TIME ? POP : SENDS;
+  }
+
+  /** Returns whether it needs the timer wheel, which came with RocketMQ 5. */
+  public boolean needsTimers() {
+    return this == TIMERS || this == POP || this == INVISIBLE_TIME || this == PUSH_POP;
+  }
+
+  /** Returns the name of the consumer group that stands for it. */
+  public String group() {
+    return "ordeal-" + label();
+  }
+
+  /**
+   * Returns whether a run has made use of it. A check of several features counts each by its label;
+   * any other is {@code unknown} if it had nothing to judge.
+   */
+  public boolean wasExercised(Map<String, CheckResult> checks) {
+    CheckResult result = checks.get(check);
+    boolean shared = Arrays.stream(values()).filter(other -> other.check.equals(check)).count() > 1;
+    return result != null
+        && (!(shared || this == FIFO) || result.counts().getOrDefault(label(), 0L) > 0);
+  }
+
+  /**
+   * Returns the feature with a label.
+   *
+   * @throws IllegalArgumentException if there is none; the message lists those that there are
+   */
+  public static Feature named(String label) {
+    List<String> labels = Arrays.stream(values()).map(Feature::label).toList();
+    if (!labels.contains(label)) {
+      throw new IllegalArgumentException(
+          "There is no feature \"%s\"; choose from: %s."
+              .formatted(label, String.join(", ", labels)));
+    }
+    return values()[labels.indexOf(label)];
+  }
+}

@@ -1,0 +1,82 @@
+package org.ordeal.runner.plan;
+
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.ordeal.cluster.Systems;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.workloads.ApplicationWorkload;
+import org.ordeal.workloads.Workload;
+
+/**
+ * Chooses the features of a run of {@code application}. One feature can hide the bug of another, so
+ * even seeds leave some out (Groce et al., "Swarm Testing", 2012).
+ */
+final class Swarm {
+
+  private Swarm() {}
+
+  /**
+   * Returns the workload with the features that the seed, the system, its settings and the user
+   * leave on.
+   *
+   * @throws UsageException if the user names features that do not exist, or that it does not have
+   */
+  static Workload of(Workload workload, RunSpec request) {
+    String wishes = request.load().shape().features();
+    if (workload.features().isEmpty()) {
+      if (wishes != null) {
+        throw new UsageException(
+            "--features is for the workload application, not for %s.".formatted(workload.name()));
+      }
+      return workload;
+    }
+    Set<Feature> on = EnumSet.allOf(Feature.class);
+    SplittableRandom random = new SplittableRandom(request.seed());
+    on.removeIf(feature -> request.seed() % 2 == 0 && random.nextInt(3) == 0);
+    on.removeIf(feature -> lacks(request, feature));
+    on.removeIf(feature -> !on.contains(feature.base()) && feature.base() != Feature.SENDS);
+    if (wishes != null && !wishes.matches("[+-].*")) {
+      on.clear();
+    }
+    for (String wish : wishes == null ? new String[0] : wishes.split(",", -1)) {
+      Feature feature = named(wish.replaceFirst("^[+-]", ""));
+      if (wish.startsWith("-")) {
+        on.removeIf(other -> other == feature || other.base() == feature);
+      } else {
+        on.addAll(EnumSet.of(feature, feature.base()));
+      }
+    }
+    on.add(Feature.SENDS);
+    return ApplicationWorkload.of(on);
+  }
+
+  private static Feature named(String label) {
+    try {
+      return Feature.named(label);
+    } catch (IllegalArgumentException unknown) {
+      throw new UsageException(String.valueOf(unknown.getMessage()));
+    }
+  }
+
+  /** A system that declares nothing is expected to have what RocketMQ 4 has by default. */
+  private static boolean lacks(RunSpec request, Feature feature) {
+    SystemTraits system = Systems.traits(request.system());
+    boolean unknown = system.lineage() == SystemTraits.Lineage.UNDECLARED;
+    Map<String, String> given = request.cluster().properties();
+    boolean timers =
+        !unknown
+            && !system.release().startsWith("4.")
+            && !"false".equals(given.get("timerWheelEnable"));
+    return (feature.needsTimers() && !timers)
+        || (feature == Feature.SQL_FILTERS && unknown)
+        || ApplicationWorkload.needs(feature).entrySet().stream()
+            .anyMatch(
+                need ->
+                    !given.getOrDefault(need.getKey(), need.getValue()).equals(need.getValue()));
+  }
+}

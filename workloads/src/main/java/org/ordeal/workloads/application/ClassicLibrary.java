@@ -1,0 +1,364 @@
+package org.ordeal.workloads.application;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.rocketmq.client.ClientConfig;
+import org.apache.rocketmq.client.consumer.AckCallback;
+import org.apache.rocketmq.client.consumer.AckResult;
+import org.apache.rocketmq.client.consumer.AckStatus;
+import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
+import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
+import org.apache.rocketmq.client.consumer.MessageSelector;
+import org.apache.rocketmq.client.consumer.PopCallback;
+import org.apache.rocketmq.client.consumer.PopResult;
+import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
+import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.impl.MQClientAPIImpl;
+import org.apache.rocketmq.client.producer.LocalTransactionState;
+import org.apache.rocketmq.client.producer.TransactionListener;
+import org.apache.rocketmq.client.producer.TransactionMQProducer;
+import org.apache.rocketmq.common.constant.ConsumeInitMode;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.remoting.protocol.header.AckMessageRequestHeader;
+import org.apache.rocketmq.remoting.protocol.header.ChangeInvisibleTimeRequestHeader;
+import org.apache.rocketmq.remoting.protocol.header.ExtraInfoUtil;
+import org.apache.rocketmq.remoting.protocol.header.PopMessageRequestHeader;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.messaging.Subscription;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.Outcomes;
+import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.WholeMessage;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Request;
+
+/**
+ * Apache's client of the remoting protocol. It has its defaults, but for intervals that are longer
+ * than a fault: routes every second, heartbeats and a rebalancing every three.
+ */
+public final class ClassicLibrary implements ClientLibrary {
+
+  private static final int INTERVAL_MILLIS = 1_000;
+  private static final int POP_MESSAGES = 16;
+
+  /** As long as a push consumer's, so that a poll which is not woken shows. */
+  private static final long POLL_MILLIS = 15_000;
+
+  private final ClientEnvironment environment;
+  private final Request.Load load;
+  private final TransactionMQProducer transactions =
+      new TransactionMQProducer("ordeal-transactions");
+
+  /** Opens it; see {@link ClientLibrary.Factory}. */
+  public ClassicLibrary(
+      ClientEnvironment environment, Request.Load load, Function<Received, Decision> checker)
+      throws MQClientException {
+    this.environment = environment;
+    this.load = load;
+    configure(transactions, "transactions");
+    transactions.setSendMsgTimeout(Math.toIntExact(load.sendTimeoutMillis()));
+    transactions.setRetryTimesWhenSendFailed(0);
+    transactions.setTransactionListener(
+        new TransactionListener() {
+          @Override
+          public LocalTransactionState executeLocalTransaction(Message half, Object local) {
+            return state((Decision) ((Supplier<?>) local).get());
+          }
+
+          @Override
+          public LocalTransactionState checkLocalTransaction(MessageExt half) {
+            return state(checker.apply(received(half, "", false)));
+          }
+        });
+    if (load.layout().topics().stream()
+        .anyMatch(t -> MessageType.of(t) == MessageType.TRANSACTION)) {
+      transactions.start();
+    }
+  }
+
+  private static LocalTransactionState state(Decision decision) {
+    return switch (decision) {
+      case COMMIT -> LocalTransactionState.COMMIT_MESSAGE;
+      case ROLLBACK -> LocalTransactionState.ROLLBACK_MESSAGE;
+      case UNKNOWN -> LocalTransactionState.UNKNOW;
+    };
+  }
+
+  private void configure(ClientConfig client, String name) {
+    client.setInstanceName(
+        environment.config().name() + "-" + name + "@" + ProcessHandle.current().pid());
+    client.setNamesrvAddr(String.join(";", environment.config().nameServers()));
+    client.setPollNameServerInterval(INTERVAL_MILLIS);
+    client.setHeartbeatBrokerInterval(3 * INTERVAL_MILLIS);
+  }
+
+  @Override
+  public Sender.Sent send(Layout.Queue queue, List<WholeMessage> messages) {
+    List<Message> batch = messages.stream().map(message -> message.to(queue.topic())).toList();
+    return batch.size() == 1
+        ? environment.sender().send(queue, batch.getFirst(), load.sendTimeoutMillis())
+        : environment.sender().sendBatch(queue, batch, load.sendTimeoutMillis());
+  }
+
+  @Override
+  public Sender.Sent sendLater(
+      Layout.Queue queue, WholeMessage whole, long delayMillis, int level) {
+    Message message = whole.to(queue.topic());
+    if (level > 0) {
+      message.setDelayTimeLevel(level);
+    } else {
+      message.setDelayTimeMs(delayMillis);
+    }
+    return environment.sender().send(queue, message, load.sendTimeoutMillis());
+  }
+
+  @Override
+  public Outcome transact(String topic, WholeMessage message, Supplier<Decision> local) {
+    try {
+      return Outcomes.of(
+          transactions.sendMessageInTransaction(message.to(topic), local).getSendStatus());
+    } catch (MQClientException e) {
+      return Outcomes.of(e);
+    }
+  }
+
+  @Override
+  public AutoCloseable join(Subscription subscription, String client, Predicate<Received> listener)
+      throws MQClientException {
+    MessageSelector selector = selector(subscription);
+    ConsumeFromWhere from =
+        subscription.fromEnd()
+            ? ConsumeFromWhere.CONSUME_FROM_LAST_OFFSET
+            : ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET;
+    // A retry, or a popped message, may have its offset in another queue.
+    Predicate<MessageExt> consume =
+        message ->
+            listener.test(
+                received(
+                    message,
+                    message.getBrokerName(),
+                    message.getProperty(MessageConst.PROPERTY_RETRY_TOPIC) == null
+                        && message.getProperty(MessageConst.PROPERTY_POP_CK) == null));
+    if (subscription.kind() == Subscription.Kind.LITE_PULL) {
+      DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(subscription.group());
+      configure(consumer, client);
+      consumer.setConsumeFromWhere(from);
+      consumer.setAutoCommitIntervalMillis(INTERVAL_MILLIS);
+      // A thread waits for each queue.
+      consumer.setPullThreadNums(
+          Math.max(consumer.getPullThreadNums(), load.layout().queues().size()));
+      for (String topic : subscription.topics()) {
+        consumer.subscribe(topic, selector);
+      }
+      consumer.start();
+      AtomicBoolean left = new AtomicBoolean();
+      Thread poller =
+          Thread.ofPlatform()
+              .daemon()
+              .name(subscription.group())
+              .start(
+                  () -> {
+                    while (!left.get()) {
+                      for (MessageExt message : consumer.poll(INTERVAL_MILLIS / 4)) {
+                        var _ = consume.test(message); // It has no retries.
+                      }
+                    }
+                  });
+      return () -> {
+        left.set(true);
+        poller.join();
+        consumer.shutdown();
+      };
+    }
+    DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(subscription.group());
+    configure(consumer, client);
+    consumer.setConsumeFromWhere(from);
+    consumer.setClientRebalance(subscription.kind() != Subscription.Kind.PUSH_POP);
+    consumer.setPopInvisibleTime(10_000);
+    consumer.setSuspendCurrentQueueTimeMillis(100);
+    if (subscription.retries() != Subscription.ENDLESS) {
+      consumer.setMaxReconsumeTimes(subscription.retries());
+    }
+    for (String topic : subscription.topics()) {
+      consumer.subscribe(topic, selector);
+    }
+    if (subscription.kind() == Subscription.Kind.ORDERLY) {
+      consumer.registerMessageListener(
+          (MessageListenerOrderly)
+              (messages, _) ->
+                  messages.stream().allMatch(consume)
+                      ? ConsumeOrderlyStatus.SUCCESS
+                      : ConsumeOrderlyStatus.SUSPEND_CURRENT_QUEUE_A_MOMENT);
+    } else {
+      consumer.registerMessageListener(
+          (MessageListenerConcurrently)
+              (messages, _) ->
+                  messages.stream().allMatch(consume)
+                      ? ConsumeConcurrentlyStatus.CONSUME_SUCCESS
+                      : ConsumeConcurrentlyStatus.RECONSUME_LATER);
+    }
+    consumer.start();
+    return consumer::shutdown;
+  }
+
+  private static MessageSelector selector(Subscription subscription) {
+    String expression = subscription.filter().expression();
+    return subscription.filter() == Subscription.Filter.SQL
+        ? MessageSelector.bySql(expression)
+        : MessageSelector.byTag(expression);
+  }
+
+  private static Received received(MessageExt message, String brokers, boolean inItsQueue) {
+    String topic = message.getTopic();
+    return new Received(
+        topic,
+        inItsQueue
+            ? new Layout.Queue(topic, brokers, message.getQueueId()).key()
+            : topic + "-" + brokers,
+        inItsQueue ? message.getQueueOffset() : -1,
+        WholeMessage.read(message),
+        message.getReconsumeTimes());
+  }
+
+  @Override
+  public List<Popped> pop(
+      Subscription subscription, String topic, String brokers, long hiddenMillis) throws Exception {
+    String master = master(brokers);
+    PopMessageRequestHeader header = new PopMessageRequestHeader();
+    header.setConsumerGroup(subscription.group());
+    header.setTopic(topic);
+    header.setQueueId(-1);
+    header.setMaxMsgNums(POP_MESSAGES);
+    header.setInvisibleTime(hiddenMillis);
+    header.setPollTime(POLL_MILLIS);
+    header.setBornTime(System.currentTimeMillis());
+    header.setInitMode(ConsumeInitMode.MIN);
+    header.setExpType(selector(subscription).getExpressionType());
+    header.setExp(subscription.filter().expression());
+    Answer answer = new Answer();
+    requests()
+        .popMessageAsync(brokers, master, header, POLL_MILLIS + load.sendTimeoutMillis(), answer);
+    List<MessageExt> found = ((PopResult) answer.await()).getMsgFoundList();
+    return (found == null ? List.<MessageExt>of() : found)
+        .stream()
+            .<Popped>map(message -> new Receipt(subscription.group(), brokers, master, message))
+            .toList();
+  }
+
+  private String master(String brokers) throws MQClientException {
+    String master = environment.leaders().of(brokers);
+    if (master == null) {
+      throw new MQClientException("no NameServer knows a master", null);
+    }
+    return master;
+  }
+
+  private MQClientAPIImpl requests() {
+    return environment.sender().requests();
+  }
+
+  private final class Receipt implements Popped {
+    private final String group;
+    private final String brokers;
+    private final String servedBy;
+    private final MessageExt message;
+    private final String topic;
+    private String proof;
+
+    Receipt(String group, String brokers, String servedBy, MessageExt message) {
+      this.group = group;
+      this.brokers = brokers;
+      this.servedBy = servedBy;
+      this.message = message;
+      this.proof = message.getProperty(MessageConst.PROPERTY_POP_CK);
+      this.topic =
+          ExtraInfoUtil.getRealTopic(ExtraInfoUtil.split(proof), message.getTopic(), group);
+    }
+
+    @Override
+    public Received message() {
+      return received(message, brokers, false);
+    }
+
+    @Override
+    public @Nullable String node() {
+      return ClientEnvironment.nodeAt(servedBy);
+    }
+
+    @Override
+    public void acknowledge() throws Exception {
+      AckMessageRequestHeader header = new AckMessageRequestHeader();
+      header.setConsumerGroup(group);
+      header.setTopic(topic);
+      header.setQueueId(ExtraInfoUtil.getQueueId(ExtraInfoUtil.split(proof)));
+      header.setOffset(ExtraInfoUtil.getQueueOffset(ExtraInfoUtil.split(proof)));
+      header.setExtraInfo(proof);
+      Answer answer = new Answer();
+      requests().ackMessageAsync(master(brokers), load.sendTimeoutMillis(), answer, header);
+      answer.await();
+    }
+
+    @Override
+    public void hide(long millis) throws Exception {
+      ChangeInvisibleTimeRequestHeader header = new ChangeInvisibleTimeRequestHeader();
+      header.setConsumerGroup(group);
+      header.setTopic(topic);
+      header.setQueueId(ExtraInfoUtil.getQueueId(ExtraInfoUtil.split(proof)));
+      header.setOffset(ExtraInfoUtil.getQueueOffset(ExtraInfoUtil.split(proof)));
+      header.setExtraInfo(proof);
+      header.setInvisibleTime(millis);
+      Answer answer = new Answer();
+      requests()
+          .changeInvisibleTimeAsync(
+              brokers, master(brokers), header, load.sendTimeoutMillis(), answer);
+      proof = ((AckResult) answer.await()).getExtraInfo();
+    }
+  }
+
+  /** The answer to one request, from another thread. */
+  private static final class Answer implements PopCallback, AckCallback {
+    private final CompletableFuture<Object> result = new CompletableFuture<>();
+
+    @Override
+    public void onSuccess(PopResult popped) {
+      result.complete(popped);
+    }
+
+    @Override
+    public void onSuccess(AckResult answer) {
+      if (answer.getStatus() == AckStatus.OK) {
+        result.complete(answer);
+      } else {
+        onException(new MQClientException(String.valueOf(answer.getStatus()), null));
+      }
+    }
+
+    @Override
+    public void onException(Throwable failure) {
+      result.completeExceptionally(failure);
+    }
+
+    /** Waits longer than the client does, in case that it forgets to call back. */
+    Object await() throws Exception {
+      return result.get(2 * POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  @Override
+  public void close() {
+    transactions.shutdown();
+  }
+}

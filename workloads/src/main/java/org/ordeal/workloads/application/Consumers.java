@@ -1,0 +1,291 @@
+package org.ordeal.workloads.application;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.common.message.MessageConst;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.Filter;
+import org.ordeal.workloads.application.ClientLibrary.Popped;
+import org.ordeal.workloads.application.ClientLibrary.Received;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.Outcomes;
+import org.ordeal.workloads.client.WholeMessage;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.recorder.RecordedProcess;
+
+/**
+ * The members that one client node has in the consumer groups. They outlive each load, as an
+ * application outlives a fault, and record all that they do. What they do with a message follows
+ * from its value.
+ */
+public final class Consumers implements AutoCloseable {
+
+  private static final long PAUSE_MILLIS = 250;
+  private static final long STAY_MILLIS = 4_000;
+
+  /** How far a reset goes back. */
+  private static final long REWIND_MILLIS = 4_000;
+
+  private final ClientEnvironment environment;
+  private final ClientLibrary library;
+  private final Groups groups;
+  private final BooleanSupplier loaded;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final List<Thread> members = new ArrayList<>();
+  private final List<Thread> readers = new ArrayList<>();
+  private final Set<Subscription> consuming = ConcurrentHashMap.newKeySet();
+  private final Queue<RecordedProcess> idle = new ConcurrentLinkedQueue<>();
+
+  /**
+   * Starts them.
+   *
+   * @param first whether this node has the groups of a single member, and the members that come and
+   *     go
+   * @param loaded tells whether a load is under way; else no member leaves, so that groups settle
+   */
+  public Consumers(
+      ClientEnvironment environment,
+      ClientLibrary library,
+      Groups groups,
+      boolean first,
+      BooleanSupplier loaded) {
+    this.environment = environment;
+    this.library = library;
+    this.groups = groups;
+    this.loaded = loaded;
+    groups.subscriptions().forEach((feature, subscription) -> start(feature, subscription, first));
+  }
+
+  private void start(Feature feature, Subscription subscription, boolean first) {
+    if (feature == Feature.POP) {
+      change(DeliveryOperations.JOIN, subscription, subscription.value(), () -> true);
+    } else if (first || (feature != Feature.RESETS && feature != Feature.START_AT_END)) {
+      members.add(
+          Thread.ofVirtual()
+              .name(subscription.group())
+              .start(() -> live(feature, subscription, first)));
+    }
+    for (String brokers : groups.layout().groups()) {
+      for (String topic : feature == Feature.POP ? subscription.topics() : List.<String>of()) {
+        readers.add(Thread.ofVirtual().start(() -> pop(subscription, topic, brokers)));
+      }
+      if (subscription.retries() != Subscription.ENDLESS) {
+        readers.add(Thread.ofVirtual().start(() -> readDeadLetters(subscription, brokers)));
+      }
+    }
+  }
+
+  /** Waits; returns false if they are to end. */
+  private boolean pause(long millis) {
+    try {
+      return !closed.await(millis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      return false;
+    }
+  }
+
+  /** Keeps one member in a group. Some groups begin with a backlog; some change all the time. */
+  private void live(Feature feature, Subscription subscription, boolean first) {
+    boolean resets = feature == Feature.RESETS;
+    pause(feature == Feature.LITE_PULL || feature == Feature.START_AT_END ? STAY_MILLIS / 2 : 0);
+    AutoCloseable member = join(subscription, feature.label());
+    while (resets && !consuming.contains(subscription) && pause(PAUSE_MILLIS)) {}
+    for (int turn = 0; pause(resets && turn > 0 ? 3 * STAY_MILLIS : STAY_MILLIS); turn++) {
+      if (turn > 0 && !loaded.getAsBoolean()) {
+        continue;
+      }
+      if (resets) {
+        leave(subscription, member);
+        pause(PAUSE_MILLIS); // Its last commits go one way.
+        long to = System.currentTimeMillis() - REWIND_MILLIS;
+        change(
+            DeliveryOperations.RESET,
+            subscription,
+            REWIND_MILLIS,
+            () -> groups.reset(subscription, to));
+        member = join(subscription, feature.label());
+      } else if (first && (feature == Feature.FIFO || feature == Feature.REBALANCING)) {
+        // Under one name, so that it takes over a lock which it could not give back the last time.
+        AutoCloseable visitor = join(subscription, feature.label() + "-visitor");
+        pause(STAY_MILLIS);
+        leave(subscription, visitor);
+      }
+    }
+    leave(subscription, member);
+  }
+
+  /** Tries until the member has joined; null if they are to end first. */
+  private @Nullable AutoCloseable join(Subscription subscription, String client) {
+    AutoCloseable member = null;
+    for (long wait = 0; member == null && pause(wait); wait = 4 * PAUSE_MILLIS) {
+      member =
+          change(
+              DeliveryOperations.JOIN,
+              subscription,
+              subscription.value(),
+              () -> library.join(subscription, client, message -> consume(subscription, message)));
+    }
+    return member;
+  }
+
+  private void leave(Subscription subscription, @Nullable AutoCloseable member) {
+    if (member != null) {
+      change(
+          DeliveryOperations.LEAVE,
+          subscription,
+          null,
+          () -> {
+            member.close();
+            return true;
+          });
+    }
+  }
+
+  private <T> @Nullable T change(
+      String f, Subscription subscription, @Nullable Object value, Callable<T> action) {
+    RecordedProcess process = environment.recorder().newProcess();
+    process.invoke(f, subscription.group(), null, value);
+    try {
+      T result = action.call();
+      process.ok(null, value);
+      return result;
+    } catch (Exception e) {
+      process.info(null, value, reason(e));
+      return null;
+    }
+  }
+
+  private static String reason(Exception failure) {
+    Throwable cause = failure.getCause();
+    return Outcomes.text(failure instanceof ExecutionException && cause != null ? cause : failure);
+  }
+
+  private boolean consume(Subscription subscription, Received message) {
+    if (!subscription.topics().contains(message.topic()) && message.retries() > 0) {
+      return true; // a retry of the warm-up
+    }
+    RecordedProcess process =
+        Objects.requireNonNullElseGet(idle.poll(), environment.recorder()::newProcess);
+    List<Object> held = List.of(message.offset(), message.value());
+    process.invoke(DeliveryOperations.CONSUME, subscription.key(message.place()), null, held);
+    int fate = Filter.draw(message.value(), 3, 30);
+    if (subscription.kind() == Subscription.Kind.ORDERLY) {
+      // A queue that changes its owner too early is then in two hands for long enough to be seen.
+      LockSupport.parkNanos(Duration.ofMillis(fate == 2 ? 200 : 1).toNanos());
+    }
+    boolean poison = fate == 0 && subscription.retries() != Subscription.ENDLESS;
+    boolean fails = poison || (fate == 1 && message.retries() == 0 && groups.fails(subscription));
+    if (fails) {
+      process.fail(null, held, "given back");
+    } else {
+      process.ok(null, held);
+    }
+    idle.add(process);
+    consuming.add(subscription);
+    return !fails;
+  }
+
+  /** A request that fails ends with {@code info}: the broker may have hidden messages before. */
+  private void pop(Subscription subscription, String topic, String brokers) {
+    RecordedProcess process = environment.recorder().newProcess();
+    String key = subscription.key(topic + "-" + brokers);
+    long hidden = subscription.retryMillis();
+    for (long wait = 0; pause(wait); ) {
+      process.invoke(DeliveryOperations.POP, key, null, hidden);
+      try {
+        List<Popped> all = library.pop(subscription, topic, brokers, hidden);
+        List<Received> messages = all.stream().map(Popped::message).toList();
+        process.ok(
+            all.isEmpty() ? null : all.getFirst().node(),
+            messages.stream().map(one -> List.<Object>of(one.offset(), one.value())).toList());
+        for (int i = 0; i < all.size(); i++) {
+          finish(process, key, all.get(i), messages.get(i), 2 * hidden);
+        }
+        wait = all.isEmpty() ? PAUSE_MILLIS : 0;
+      } catch (Exception e) {
+        process.info(null, null, reason(e));
+        wait = PAUSE_MILLIS;
+      }
+    }
+  }
+
+  /** Acknowledges most; the first time, some are hidden for longer, left to come again, or both. */
+  private void finish(
+      RecordedProcess process, String key, Popped popped, Received message, long longer)
+      throws Exception {
+    int fate = message.retries() > 0 ? -1 : Filter.draw(message.value(), 4, 12);
+    if ((fate == 0 || fate == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
+      List<Object> asked = List.of(message.value(), longer);
+      process.invoke(DeliveryOperations.HIDE, key, popped.node(), asked);
+      popped.hide(longer);
+      process.ok(popped.node(), asked);
+    }
+    if (fate != 0 && fate != 1) {
+      process.invoke(DeliveryOperations.ACKNOWLEDGE, key, popped.node(), message.value());
+      popped.acknowledge();
+      process.ok(popped.node(), message.value());
+    }
+  }
+
+  /** Reads from the beginning after each failure, since a queue may have become shorter. */
+  private void readDeadLetters(Subscription subscription, String brokers) {
+    RecordedProcess process = environment.recorder().newProcess();
+    Layout.Queue queue = Groups.deadLetters(subscription, brokers);
+    Set<String> seen = new HashSet<>();
+    String master = null;
+    for (long offset = 0; pause(PAUSE_MILLIS); ) {
+      String now = environment.leaders().of(brokers);
+      offset = Objects.equals(now, master) ? offset : 0;
+      master = now;
+      try {
+        for (MessageExt message :
+            environment
+                .wire()
+                .pull(Objects.requireNonNull(master), queue, offset, 32, 3_000)
+                .messages()) {
+          String value = WholeMessage.read(message);
+          String topic = message.getProperty(MessageConst.PROPERTY_RETRY_TOPIC);
+          if ((topic == null || subscription.topics().contains(topic)) && seen.add(value)) {
+            process.invoke(DeliveryOperations.DEAD_LETTER, subscription.group(), null, value);
+            process.ok(null, value);
+          }
+          offset = message.getQueueOffset() + 1;
+        }
+      } catch (Exception unreachable) {
+        master = null;
+      }
+    }
+  }
+
+  /** Lets all members leave their groups. */
+  @Override
+  public void close() {
+    closed.countDown();
+    readers.forEach(Thread::interrupt);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+    try {
+      for (Thread thread : members) {
+        thread.join(Duration.ofNanos(deadline - System.nanoTime()));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

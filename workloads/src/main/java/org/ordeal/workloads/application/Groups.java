@@ -1,0 +1,151 @@
+package org.ordeal.workloads.application;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.impl.MQClientAPIImpl;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.common.message.MessageRequestMode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.Filter;
+import org.ordeal.history.messaging.Subscription.Kind;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.control.Layout;
+
+/** The consumer groups that stand for some features, and what an operator does with them. */
+public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> features) {
+
+  /** Delay level 3, with which Apache's brokers begin. */
+  private static final long FIRST_RETRY_MILLIS = 10_000;
+
+  private static final long INVISIBLE_MILLIS = 3_000;
+  private static final long REQUEST_MILLIS = 5_000;
+
+  /** Returns the subscription of each feature that has a group. */
+  public Map<Feature, Subscription> subscriptions() {
+    Map<Feature, Subscription> all = new EnumMap<>(Feature.class);
+    features.forEach(feature -> all.computeIfAbsent(feature, this::subscription));
+    return all;
+  }
+
+  private @Nullable Subscription subscription(Feature feature) {
+    List<String> all = layout.topics();
+    List<String> normal = topics(MessageType.NORMAL);
+    Filter popped = features.contains(Feature.TAG_FILTERS) ? Filter.TAGS : Filter.ALL;
+    int retries = features.contains(Feature.RETRIES) ? 1 : Subscription.ENDLESS;
+    String group = feature.group();
+    return switch (feature) {
+      case PUSH ->
+          new Subscription(group, Kind.PUSH, all, Filter.ALL, false, retries, FIRST_RETRY_MILLIS);
+      case POP ->
+          new Subscription(
+              group, Kind.POP, all, popped, false, Subscription.ENDLESS, INVISIBLE_MILLIS);
+      case FIFO -> plain(feature, Kind.ORDERLY, topics(MessageType.FIFO), Filter.ALL);
+      case TAG_FILTERS -> plain(feature, Kind.PUSH, all, Filter.TAGS);
+      case SQL_FILTERS -> plain(feature, Kind.PUSH, normal, Filter.SQL);
+      case LITE_PULL -> plain(feature, Kind.LITE_PULL, normal, Filter.ALL);
+      case PUSH_POP -> plain(feature, Kind.PUSH_POP, normal, Filter.ALL);
+      case REBALANCING, START_AT_END, RESETS -> plain(feature, Kind.PUSH, normal, Filter.ALL);
+      case SENDS, BATCHES, DELAY_LEVELS, TIMERS, TRANSACTIONS, RETRIES, INVISIBLE_TIME, CHURN ->
+          null;
+    };
+  }
+
+  private static Subscription plain(
+      Feature feature, Kind kind, List<String> topics, Filter filter) {
+    return new Subscription(
+        feature.group(),
+        kind,
+        topics,
+        filter,
+        feature == Feature.START_AT_END,
+        Subscription.ENDLESS,
+        0);
+  }
+
+  private List<String> topics(MessageType type) {
+    return layout.topics().stream().filter(topic -> MessageType.of(topic) == type).toList();
+  }
+
+  /** Returns whether the listeners of a group fail on some messages. */
+  boolean fails(Subscription subscription) {
+    return subscription.kind() == Kind.ORDERLY
+        || subscription.retries() != Subscription.ENDLESS
+        || (subscription.kind() == Kind.PUSH_POP && features.contains(Feature.RETRIES));
+  }
+
+  static Layout.Queue deadLetters(Subscription subscription, String brokers) {
+    return new Layout.Queue(MixAll.getDLQTopic(subscription.group()), brokers, 0);
+  }
+
+  /** Creates the topics of dead letters, and tells the brokers which group pops. */
+  public void setUp() throws Exception {
+    for (Subscription subscription : subscriptions().values()) {
+      for (String brokers : layout.groups()) {
+        if (subscription.retries() != Subscription.ENDLESS) {
+          environment
+              .wire()
+              .createTopic(
+                  master(brokers), deadLetters(subscription, brokers).topic(), 1, REQUEST_MILLIS);
+        }
+        for (String topic :
+            subscription.kind() == Kind.PUSH_POP ? subscription.topics() : List.<String>of()) {
+          requests()
+              .setMessageRequestMode(
+                  master(brokers),
+                  topic,
+                  subscription.group(),
+                  MessageRequestMode.POP,
+                  -1,
+                  REQUEST_MILLIS);
+        }
+      }
+    }
+  }
+
+  /** Sets the offsets of a group without members back to a time, as {@code mqadmin} does. */
+  boolean reset(Subscription subscription, long toMillis) throws Exception {
+    String group = subscription.group();
+    for (Layout.Queue queue : new Layout(subscription.topics(), layout.groups(), 1).queues()) {
+      String master = master(queue.group());
+      try {
+        requests()
+            .invokeBrokerToResetOffset(
+                master, queue.topic(), group, toMillis, true, REQUEST_MILLIS);
+      } catch (MQClientException refused) {
+        if (refused.getResponseCode() != ResponseCode.CONSUMER_NOT_ONLINE) {
+          throw refused;
+        }
+        for (int id = 0; id < layout.queuesPerGroup(); id++) {
+          long offset =
+              requests()
+                  .searchOffset(
+                      master,
+                      new MessageQueue(queue.topic(), queue.group(), id),
+                      toMillis,
+                      REQUEST_MILLIS);
+          Layout.Queue one = new Layout.Queue(queue.topic(), queue.group(), id);
+          environment.wire().updateConsumerOffset(master, group, one, offset, REQUEST_MILLIS);
+        }
+      }
+    }
+    return true;
+  }
+
+  private String master(String brokers) {
+    return Objects.requireNonNull(
+        environment.leaders().of(brokers), "no NameServer knows a master");
+  }
+
+  private MQClientAPIImpl requests() {
+    return environment.sender().requests();
+  }
+}
