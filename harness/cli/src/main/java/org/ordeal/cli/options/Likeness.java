@@ -88,7 +88,7 @@ record Likeness(
       size.proxies = grpc && !given.hasMatchedOption("--proxies") ? 1 : size.proxies;
       caveats.add(
           size.proxies == 0
-              ? "Your proxy is left out: clients dial the brokers here, with the remoting protocol. The workload application goes through it, with gRPC clients."
+              ? "Your proxy is left out: clients dial the brokers here, with the remoting protocol. Nothing is shown of the proxy or of gRPC clients."
               : "Your proxies' number, mode and settings are not taken over: here %d run%s in cluster mode (--proxies)."
                   .formatted(size.proxies, size.proxies == 1 ? "s" : ""));
     }

@@ -87,7 +87,7 @@ public record RunPlan(
     ClusterSpec spec = spec(request, workload);
     if (spec.proxies() > 0 && !workload.speaksGrpc()) {
       throw new ImpossibleException(
-          "The workload %s dials the brokers and would pass no proxy: take the workload application, or drop --proxies."
+          "The workload %s cannot go through a proxy: drop --proxies, or bring your own gRPC client to 'ordeal cluster up --proxies 1'."
               .formatted(workload.name()));
     }
     GivenProperties.check(
