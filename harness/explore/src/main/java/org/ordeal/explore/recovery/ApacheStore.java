@@ -5,12 +5,10 @@ import static org.ordeal.explore.recovery.Foreign.call;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,13 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.MessageAccess;
-import org.ordeal.model.store.FileTree;
 
 /**
  * The message store of Apache RocketMQ 4.9 to 5.5 without its broker: commit log or DLedger's log,
@@ -43,16 +41,35 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
     classes = new Foreign(loader, "org.apache.rocketmq.");
   }
 
-  /** Returns whether any setting puts data into RocksDB. */
-  static boolean usesRocksDb(Map<String, String> properties) {
-    return rocksDbQueues(properties)
-        || properties.entrySet().stream()
+  /** Returns the methods, by class, that have no part in a recovery and hinder the helper. */
+  static Map<String, Set<String>> needless(Map<String, String> properties) {
+    boolean rocksDb =
+        properties.entrySet().stream()
             .anyMatch(
                 p -> p.getKey().matches("(?i).*rocksdb.*enable") && p.getValue().equals("true"));
-  }
-
-  private static boolean rocksDbQueues(Map<String, String> properties) {
-    return "defaultRocksDB".equalsIgnoreCase(properties.get("storeType"));
+    return Map.of(
+        // 5.4 and later open this RocksDB also if they do not use it, and go on if that fails.
+        "org.apache.rocketmq.store.rocksdb.MessageRocksDBStorage",
+        rocksDb ? Set.of() : Set.of("postLoad"),
+        // RocksDB then logs into the image, and its log is deleted with that.
+        "org.apache.rocketmq.common.config.ConfigHelper",
+        Set.of("getDBLogDir"),
+        // 5.5.1 has one native filter of expired entries for all stores, and each frees it.
+        "org.apache.rocketmq.store.rocksdb.CqCompactionFilterJni",
+        Set.of("isLoaded"),
+        // A late thread of a closed store would end the JVM in an unmapped file.
+        "org.apache.rocketmq.common.UtilAll",
+        Set.of("cleanBuffer"),
+        // The only member of a group talks to nobody, and must not listen on every address.
+        "org.apache.rocketmq.store.ha.HAService",
+        Set.of("start", "shutdown"),
+        "org.apache.rocketmq.store.ha.DefaultHAService",
+        Set.of("init", "start", "shutdown"),
+        "io.openmessaging.storage.dledger.DLedgerRpcNettyService",
+        Set.of("<init>", "startup", "shutdown"),
+        // It would wait 2 s for their answers, also before it stops.
+        "io.openmessaging.storage.dledger.DLedgerLeaderElector",
+        Set.of("sendHeartbeats"));
   }
 
   @Override
@@ -65,26 +82,15 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
       String epochs = root.resolve("epochFileCheckpoint").toString();
       call(classes.create("store.ha.autoswitch.EpochFileCache", epochs), "initCacheFromFile");
     }
-    if (!usesRocksDb(given)) {
-      // 5.4 and later open a RocksDB that they do not use, and go on if a file is in its place.
-      FileTree.delete(root.resolve("rocksdbstore"));
-      Files.createFile(root.resolve("rocksdbstore"));
-    }
-    boolean dledger = Boolean.parseBoolean(given.get("enableDLegerCommitLog"));
-    if (dledger) {
-      int port = ReferenceBroker.freeAddress().getPort();
-      properties.put("dLegerPeers", given.get("dLegerSelfId") + "-127.0.0.1:" + port);
-    }
-    Object store = construct(properties, rocksDbQueues(given));
+    // The load has no compacted topic.
+    properties.put("enableCompaction", "false");
+    Object store = construct(properties, "defaultRocksDB".equalsIgnoreCase(given.get("storeType")));
     opened = store;
-    if (!dledger) {
-      withoutSlaves(store);
-    }
     if (!(Boolean) call(store, "load")) {
       throw new IOException("DefaultMessageStore.load returns false");
     }
     call(store, "start");
-    if (dledger) {
+    if (Boolean.parseBoolean(given.get("enableDLegerCommitLog"))) {
       lead(store);
     }
     return this;
@@ -100,10 +106,11 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
     Constructor<?> constructor =
         classes.type(rocksDb ? "store.RocksDBMessageStore" : "store.DefaultMessageStore")
             .getConstructors()[0];
+    Class<?>[] listener = {classes.type("store.MessageArrivingListener")};
     Object[] arguments = {
       storeConfig,
       Statistics.OF_RELEASE.get(classes.type("store.stats.BrokerStatsManager")),
-      idle(classes.type("store.MessageArrivingListener")),
+      Proxy.newProxyInstance(classes.loader(), listener, (_, _, _) -> null),
       brokerConfig,
       new ConcurrentHashMap<>() // the topics, since 5.1.1
     };
@@ -120,22 +127,6 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
     @Override
     protected Object computeValue(Class<?> type) {
       return call(type, "new", "explore", false);
-    }
-  }
-
-  private Object idle(Class<?> type) {
-    return Proxy.newProxyInstance(classes.loader(), new Class<?>[] {type}, (_, _, _) -> null);
-  }
-
-  /** Keeps the store from listening for slaves on every address of the machine. */
-  private void withoutSlaves(Object store) throws ReflectiveOperationException {
-    Field service = Foreign.field(classes.type("store.DefaultMessageStore"), "haService");
-    if (service.getType().isInterface()) {
-      service.set(store, idle(service.getType()));
-    } else {
-      Object acceptor =
-          Foreign.field(service.getType(), "acceptSocketService").get(service.get(store));
-      Foreign.field(acceptor.getClass(), "socketAddressListen").set(acceptor, LOOPBACK);
     }
   }
 

@@ -56,6 +56,8 @@ public record BrokerProcess(ClusterNode node, Inspection inspection, Path direct
     Files.deleteIfExists(node.store());
     Files.createSymbolicLink(node.store(), store);
     FileTree.delete(node.directory().resolve("logs"));
+    // A killed JVM leaves the native libraries that it has unpacked, 14 MB for RocksDB.
+    FileTree.empty(node.directory().resolve("tmp"));
     Files.deleteIfExists(node.directory().resolve(LogTail.CONSOLE));
     try {
       node.start();

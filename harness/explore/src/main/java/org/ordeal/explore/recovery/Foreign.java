@@ -1,7 +1,6 @@
 package org.ordeal.explore.recovery;
 
 import java.beans.Expression;
-import java.lang.reflect.Field;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,12 +34,5 @@ record Foreign(ClassLoader loader, String prefix) {
     } catch (Exception e) {
       throw new IllegalStateException(method, e);
     }
-  }
-
-  /** Returns a field of any visibility, made accessible. */
-  static Field field(Class<?> type, String name) throws NoSuchFieldException {
-    Field field = type.getDeclaredField(name);
-    field.setAccessible(true);
-    return field;
   }
 }

@@ -17,7 +17,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.runtime.Machine;
@@ -34,8 +37,7 @@ import org.ordeal.model.store.FileTree;
 public final class HelperJvm implements Recoverer, AutoCloseable {
 
   private static final Duration BOUND = Duration.ofSeconds(30);
-  private static final long MOST_RESIDENT_KIB = 900 << 10;
-  private static final int ATTEMPTS = 3;
+  private static final long MOST_RESIDENT_KIB = 700 << 10;
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String SILENT = "<configuration><root level=\"OFF\"/></configuration>";
 
@@ -43,6 +45,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
   private final ProcessBuilder builder;
   private final AtomicLong numbers = new AtomicLong();
   private final ReentrantLock lock = new ReentrantLock();
+  private final ReadWriteLock company = new ReentrantReadWriteLock(true);
   private @Nullable Life life;
 
   /**
@@ -61,9 +64,9 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(Machine.java());
     flags.stream().filter(flag -> !flag.startsWith("-javaagent")).forEach(command::add);
-    command.addAll(List.of("-Xmx400m", "-Xmn150m", "-XX:TieredStopAtLevel=1"));
-    command.add("-Djava.io.tmpdir=" + directory);
-    command.add("-XX:ErrorFile=" + directory.resolve("hs_err.log"));
+    command.addAll(List.of("-Xmx300m", "-Xmn100m", "-XX:TieredStopAtLevel=1"));
+    command.add("-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")));
+    command.addAll(List.of("-XX:+ErrorFileToStderr", "-XX:+DisplayVMOutputToStderr"));
     command.add("-Drmq.logback.configurationFile=" + logging);
     command.add("-Dlogback.configurationFile=" + logging);
     command.add("-Dordeal.log.level=OFF");
@@ -71,32 +74,42 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
     command.add(Machine.classPath(NodeProgram.ownClassPath()));
     command.addAll(List.of(HelperMain.class.getName(), file.toString()));
     builder = new ProcessBuilder(command).directory(directory.toFile());
-    builder.redirectError(log.toFile());
+    builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
   }
 
   @Override
   public Outcome recover(Store store, Moment crash) throws IOException, InterruptedException {
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      long number = numbers.incrementAndGet();
-      Path image = Files.createDirectory(directory.resolve("image-" + number));
-      store.writeTo(image);
-      Life present = life(number % 100 == 0);
+    // Another image may have ended the JVM, so an image gets it for itself before it is blamed.
+    for (Lock turn : List.of(company.readLock(), company.writeLock())) {
+      turn.lockInterruptibly();
       try {
-        return present
-            .ask(new HelperMain.Question(number, image.toString(), crash))
-            .get(BOUND.toSeconds(), TimeUnit.SECONDS);
-      } catch (TimeoutException e) {
-        present.end();
-        return Outcome.failure(Symptom.HANGS, "No result after %d s.".formatted(BOUND.toSeconds()));
+        return attempt(store, crash);
       } catch (ExecutionException ended) {
-        // Another image may have ended the JVM.
-        present.end();
+        // The next attempt starts another JVM.
       } finally {
-        // A thread of the store may have outlived it. The whole directory is deleted at the end.
-        FileTree.discard(image);
+        turn.unlock();
       }
     }
     return Outcome.failure(Symptom.DOES_NOT_START, "The helper JVM ends.");
+  }
+
+  private Outcome attempt(Store store, Moment crash)
+      throws IOException, InterruptedException, ExecutionException {
+    long number = numbers.incrementAndGet();
+    Path image = Files.createDirectory(directory.resolve("image-" + number));
+    store.writeTo(image);
+    Life present = life(number % 25 == 0);
+    try {
+      return present
+          .ask(new HelperMain.Question(number, image.toString(), crash))
+          .get(BOUND.toSeconds(), TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      present.end();
+      return Outcome.failure(Symptom.HANGS, "No result after %d s.".formatted(BOUND.toSeconds()));
+    } finally {
+      // A thread of the store may have outlived it. The whole directory is deleted at the end.
+      FileTree.discard(image);
+    }
   }
 
   private Life life(boolean weigh) throws IOException, InterruptedException {
@@ -105,7 +118,9 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
       if (life != null && weigh && life.residentKib() > MOST_RESIDENT_KIB) {
         life.end();
       }
-      if (life == null || !life.process.isAlive()) {
+      if (life == null || life.ended || !life.process.isAlive()) {
+        close();
+        FileTree.empty(directory.resolve("tmp"));
         life = new Life(builder.start());
       }
       return life;

@@ -7,7 +7,6 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,8 +31,7 @@ import org.ordeal.model.store.Documents;
 
 /**
  * The program of the {@link HelperJvm}: one question on each line of standard input, one answer on
- * each line of standard output. The system's jars have class loaders of their own, since the
- * harness contains another version of RocketMQ's client. It ends with its input.
+ * each line of standard output. It ends with its input.
  */
 public final class HelperMain {
 
@@ -55,9 +53,9 @@ public final class HelperMain {
 
     /** Returns the number of stores that are open at a time; empty if there is no fast way. */
     public Optional<Integer> lanes() {
-      // A store of Apache mostly waits for its threads; RocksDB allocates 100 MiB and more.
+      // A store of Apache mostly waits for its threads.
       return switch (lineage) {
-        case APACHE -> Optional.of(ApacheStore.usesRocksDb(properties) ? 2 : 6);
+        case APACHE -> Optional.of(6);
         case REFERENCE -> Optional.of(2);
         case OTHER, UNDECLARED -> Optional.empty();
       };
@@ -113,7 +111,7 @@ public final class HelperMain {
     for (String jar : setup.classPath) {
       jars.add(Path.of(jar).toUri().toURL());
     }
-    return new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    return new BrokerLoader(jars.toArray(URL[]::new), ApacheStore.needless(setup.properties));
   }
 
   private String answer(Question question) {

@@ -61,7 +61,7 @@ final class ReferenceBroker implements HelperMain.OpenStore {
     return connection;
   }
 
-  static InetSocketAddress freeAddress() throws IOException {
+  private static InetSocketAddress freeAddress() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return new InetSocketAddress(socket.getInetAddress(), socket.getLocalPort());
     }
