@@ -1,6 +1,7 @@
 package org.ordeal.explore;
 
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,7 +159,9 @@ final class Bench implements AutoCloseable {
       }
       action.on(daemon.control());
     } catch (DiskException e) {
-      throw new IOException(e.getMessage(), e);
+      throw e.getCause() instanceof InterruptedException
+          ? new ClosedByInterruptException()
+          : new IOException(e.getMessage(), e);
     }
   }
 

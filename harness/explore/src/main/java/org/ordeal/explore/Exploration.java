@@ -161,7 +161,9 @@ public final class Exploration {
       throws IOException, ClusterException, InterruptedException {
     progress.phase(earlier == null ? "record" : "start");
     Path file = directory.resolve(RECORD);
+    Ledger ledger = null;
     if (earlier != null) {
+      ledger = Ledger.read(earlier.resolve(LEDGER));
       Files.copy(earlier.resolve(RECORD), file);
     }
     ClusterNode broker = bench.launch(earlier == null ? file : null);
@@ -178,10 +180,9 @@ public final class Exploration {
       }
     }
     DiskRecord record = DiskRecord.read(file);
-    Ledger ledger =
-        earlier == null
-            ? calibrated(Bench.ledger(calls, record.events()), broker, bench)
-            : Documents.read(earlier.resolve(LEDGER), Ledger.class);
+    if (ledger == null) {
+      ledger = calibrated(Bench.ledger(calls, record.events()), broker, bench);
+    }
     Documents.write(directory.resolve(LEDGER), ledger);
     review(record, ledger);
     if (!doubts.isEmpty()) {
@@ -326,7 +327,7 @@ public final class Exploration {
 
   /** Starts the broker's process on a copy of a kept image, and returns the outcome. */
   public Outcome repeat(Path image) throws IOException, ClusterException, InterruptedException {
-    Ledger ledger = Documents.read(origin(image).resolve(LEDGER), Ledger.class);
+    Ledger ledger = Ledger.read(origin(image).resolve(LEDGER));
     Moment crash = Documents.read(image.resolve(MOMENT), Moment.class);
     try (Bench bench = new Bench(system, cluster, spec.metadata(), directory)) {
       return process(bench.launch(null), ledger, bench)

@@ -148,7 +148,7 @@ public final class CrashPoint {
     return Collections.unmodifiableList(writes);
   }
 
-  /** Returns the image without these writes; without none, it is what {@code kill -9} leaves. */
+  /** Returns the image without these writes; without none, at a mark, what a kill leaves. */
   public CrashImage losing(Collection<Integer> lost) {
     return new CrashImage(point, List.copyOf(new TreeSet<>(lost)), List.of());
   }
@@ -215,7 +215,11 @@ public final class CrashPoint {
     BitSet lost = new Outcome(image).lost;
     List<String> sentences = new ArrayList<>();
     for (int write : image.lost()) {
-      if (lost.get(write)) {
+      // A tear tells the fate of its page.
+      String what = writes.get(write).description();
+      if (lost.get(write)
+          && image.torn().stream()
+              .noneMatch(tear -> writes.get(tear.write()).description().equals(what))) {
         sentences.add(subject(write, lost) + " was lost" + neighbour(write, lost));
       }
     }

@@ -30,9 +30,11 @@ import org.ordeal.workloads.client.WholeMessage;
  */
 public final class Inspection {
 
-  private static final Request PROBE = new Request(Action.SEND, "new-0", 0, 64, -100);
+  /** The first is short: a stale entry of a queue hides a message that ends before its own end. */
   private static final List<Request> PROBES =
-      List.of(PROBE, new Request(Action.SEND, "new-1", 1, PROBE.bytes(), PROBE.number()));
+      List.of(
+          new Request(Action.SEND, "new-0", 0, 1, -100),
+          new Request(Action.SEND, "new-1", 1, 64, -100));
 
   /** Apache rounds the time of a timer down to its precision of a second. */
   private static final long TIMER_PRECISION_MILLIS = 1000;

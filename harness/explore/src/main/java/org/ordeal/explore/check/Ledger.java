@@ -1,9 +1,13 @@
 package org.ordeal.explore.check;
 
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.ordeal.history.Obligations;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
 import org.ordeal.workloads.client.WholeMessage;
 
 /**
@@ -12,8 +16,9 @@ import org.ordeal.workloads.client.WholeMessage;
  *
  * @param entries in order of their answers
  * @param untested the symptoms that the broker showed without any crash: it lacks the feature
+ * @param form a hash of the messages as they were sent; the ledger has only their names
  */
-public record Ledger(List<Entry> entries, Set<Symptom> untested) {
+public record Ledger(List<Entry> entries, Set<Symptom> untested, int form) {
 
   /** The point of an acknowledgement that never came, or of a write that was not lost. */
   public static final int NEVER = Integer.MAX_VALUE;
@@ -99,6 +104,33 @@ public record Ledger(List<Entry> entries, Set<Symptom> untested) {
   public Ledger {
     entries = List.copyOf(entries);
     untested = Set.copyOf(untested);
+  }
+
+  public Ledger(List<Entry> entries, Set<Symptom> untested) {
+    this(entries, untested, form(entries));
+  }
+
+  private static int form(List<Entry> entries) {
+    return entries.stream()
+        .map(Entry::request)
+        .filter(request -> request.bytes > 0)
+        .mapToInt(r -> r.properties().hashCode() + Arrays.hashCode(r.message().body()))
+        .sum();
+  }
+
+  /**
+   * Reads a ledger.
+   *
+   * @throws UsageException if this version would take its messages for damaged ones
+   */
+  public static Ledger read(Path file) {
+    Ledger ledger = Documents.read(file, Ledger.class);
+    if (ledger.form != form(ledger.entries)) {
+      throw new UsageException(
+          "%s is from a version of Ordeal that sent other messages. Explore again."
+              .formatted(file));
+    }
+    return ledger;
   }
 
   /** Returns the requests that were acknowledged up to a point. */

@@ -6,7 +6,7 @@ import org.ordeal.explore.check.Outcome.Finding;
 /**
  * Images that show one symptom for one cause, and the smallest of them.
  *
- * @param cause the kinds of write that the smallest image lacks; empty if a kill is enough
+ * @param cause the kinds of write that the smallest image lacks; empty if it lacks none
  * @param images the number of images that show the symptom and lack such writes
  * @param shrunk false if the time did not suffice to leave out every write that does not matter
  * @param directory of the kept image, relative to the exploration
@@ -48,7 +48,7 @@ public record FailureGroup(
       return "After a power loss, %s.".formatted(finding.symptom().clause());
     }
     return cause.isEmpty()
-        ? "After a kill, with no write lost, %s.".formatted(finding.symptom().clause())
+        ? "After a crash that loses no recorded write, %s.".formatted(finding.symptom().clause())
         : "After a power loss that takes %s, %s."
             .formatted(String.join(" and ", cause), finding.symptom().clause());
   }

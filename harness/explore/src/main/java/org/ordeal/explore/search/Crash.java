@@ -113,6 +113,10 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
       losses = new ArrayList<>(losses.subList(0, MOST_TOLD));
       losses.add("and %d more".formatted(more));
     }
+    if (losses.isEmpty()) {
+      // The kernel hands over the pages of memory maps only for a sync or an acknowledgement.
+      losses.add("it may lack what went into memory maps since the last acknowledgement");
+    }
     String moment = "The power failed after %s.".formatted(lastEvent());
     if (recording.first != null) {
       Story first = recording.first.story(finding);

@@ -113,12 +113,13 @@ public final class Failures {
       Optional<Group> group = count(image, finding, _ -> true, known);
       if (group.isEmpty()) {
         shrink(helper, image, finding);
-      } else if (!finding.permitted() && !known.isEmpty() && retest(group.get())) {
-        Image healed =
-            image.with(image.losses().stream().filter(l -> !known.contains(l.kind())).toList());
+      } else if (!finding.permitted() && retest(group.get())) {
+        // A cause that needs no loss explains only an image that also fails without its losses.
+        Predicate<Loss> stays = loss -> !known.isEmpty() && !known.contains(loss.kind());
+        Image healed = image.with(image.losses().stream().filter(stays).toList());
         Optional<Finding> still = helper.recover(healed, healed.moment()).like(finding);
-        if (still.isPresent()) {
-          shrink(helper, healed, still.get());
+        if (still.isPresent() != known.isEmpty()) {
+          shrink(helper, still.isPresent() ? healed : image, still.orElse(finding));
         }
       }
     }

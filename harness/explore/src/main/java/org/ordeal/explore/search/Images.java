@@ -35,7 +35,7 @@ public final class Images {
   private static final int PAGE_BYTES = 4096;
   private static final int SECTOR_BYTES = 512;
 
-  /** The files that only a whole broker reads come first. */
+  /** The files that only a whole broker reads come first, and twice. */
   private static final List<FileClass> FOR_PROCESS =
       List.of(
           FileClass.CONFIG,
@@ -43,6 +43,8 @@ public final class Images {
           FileClass.EPOCH,
           FileClass.COMMIT_LOG,
           FileClass.QUEUE,
+          FileClass.TIMER,
+          FileClass.CONFIG,
           FileClass.CHECKPOINT,
           FileClass.INDEX,
           FileClass.OTHER);
@@ -110,9 +112,9 @@ public final class Images {
       FileClass files = recording.classOf(event.path());
       String verb = event.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
       if (event.kind() == DiskEvent.Kind.WRITE && pages.add(event.lastPage() + event.path())) {
-        verb = "write a new page";
-      }
-      if (event.kind() == DiskEvent.Kind.WRITE && event.length() > PAGE_BYTES) {
+        // What a new page begins with may be the rest of an entry.
+        verb = event.lastPage() == 0 ? "write the first page" : "write a new page";
+      } else if (event.kind() == DiskEvent.Kind.WRITE && event.length() > PAGE_BYTES) {
         verb = "write several pages";
       }
       String name = files.label() + ": " + verb;

@@ -35,6 +35,9 @@ public final class Search {
   /** The process records one recovery in so many images. */
   private static final int SECOND_CRASH_TURN = 12;
 
+  /** Their records stay in memory. */
+  private static final int MOST_SECOND_CRASHES = 16;
+
   /** Records the recovery of a real broker. */
   public interface RecoveryRecorder {
     /** Returns the record of a start on an image; empty if the image itself fails. */
@@ -189,7 +192,7 @@ public final class Search {
         continue;
       }
       if (turn == 0 || (wantsImages() && (alone || start - restUntil >= 0))) {
-        if (turn++ % SECOND_CRASH_TURN == 1) {
+        if (turn++ % SECOND_CRASH_TURN == 1 && turn < MOST_SECOND_CRASHES * SECOND_CRASH_TURN) {
           secondCrash(helper);
         } else {
           sample(helper);

@@ -103,6 +103,17 @@ class FailuresTest {
   }
 
   @Test
+  void shouldFindACauseBesideOneThatNeedsNoLoss() throws Exception {
+    Recoverer broker = losesIf(lost -> lost.contains(27));
+    Failures failures = propose(losesIf(_ -> true), losesIf(_ -> true), FakeImage.losing(3));
+    Image later = FakeImage.losing(ALL);
+    failures.proposed(broker, later, broker.recover(later, later.moment()));
+    assertThat(groups(failures))
+        .extracting(FailureGroup::cause)
+        .containsExactlyInAnyOrder(List.of(), List.of("2"));
+  }
+
+  @Test
   void shouldBlameTheCommitThatMattersAndNotAnEarlierOne() throws Exception {
     Recoverer broker = losesIf(lost -> lost.contains(113));
     assertThat(groups(propose(broker, broker, FakeImage.losing(102, 5), FakeImage.losing(108))))
