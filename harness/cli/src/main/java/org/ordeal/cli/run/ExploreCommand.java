@@ -169,7 +169,9 @@ public final class ExploreCommand extends Subcommand {
       console.summary(
           "%n%s (images: %d): %s".formatted(group.status(), group.images(), group.sentence()));
       console.summary("  " + group.finding().example());
-      group.story().losses().stream().limit(group.shrunk() ? 3 : 0).forEach(loss -> console.summary("  " + loss));
+      group.story().losses().stream()
+          .limit(group.shrunk() ? 3 : 0)
+          .forEach(loss -> console.summary("  " + loss));
       console.summary("  " + command(directory, group));
     }
     results.notes().forEach(note -> console.summary("note: " + note));

@@ -10,12 +10,14 @@ import org.junit.jupiter.api.Test;
 class BrokerLoaderTest {
 
   public static final class Service {
+    public int port;
+
     public Service(int port) {
-      throw new IllegalStateException("listens on " + port);
+      this.port = port;
     }
 
     public void start() {
-      throw new IllegalStateException("started");
+      port++;
     }
 
     public boolean isLoaded() {
@@ -41,6 +43,7 @@ class BrokerLoaderTest {
       Object service = type.getConstructor(int.class).newInstance(1);
 
       type.getMethod("start").invoke(service);
+      assertThat(type.getField("port").get(service)).isEqualTo(0);
       assertThat(type.getMethod("isLoaded").invoke(service)).isEqualTo(false);
       assertThat(type.getMethod("logs").invoke(service)).isEqualTo("");
       assertThat(type.getMethod("recover").invoke(service)).isEqualTo("recovered");
