@@ -46,7 +46,7 @@ public final class DeliveryOperations {
   public static final String LEAVE = "leave";
 
   /** The offsets of the group that is the key go back; value by how many milliseconds. */
-  public static final String RESET = "reset";
+  public static final String RESET = "reset-offsets";
 
   /** A message was read from the dead letters of the group that is the key; value the message's. */
   public static final String DEAD_LETTER = "dead-letter";

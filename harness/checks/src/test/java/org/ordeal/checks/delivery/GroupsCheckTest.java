@@ -228,7 +228,7 @@ class GroupsCheckTest {
     consume(10, "old");
     send(18, "a");
     consume(18.1, "a");
-    at(20).on(group.group()).done("reset", 4_000L, 4_000L);
+    at(20).on(group.group()).done("reset-offsets", 4_000L, 4_000L);
     if (fault) {
       kill(20.5, 21);
     }
@@ -243,7 +243,7 @@ class GroupsCheckTest {
   void shouldLetAResetSkipOnlyWhatIsOlderThanItsTime(int sent, String anomaly) {
     join();
     send(sent, "skipped");
-    at(20).on(group.group()).done("reset", 4_000L, 4_000L);
+    at(20).on(group.group()).done("reset-offsets", 4_000L, 4_000L);
     send(21, "a");
     consume(22, "a");
     assertFinds(anomaly);
