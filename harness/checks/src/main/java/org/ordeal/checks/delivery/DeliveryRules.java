@@ -34,8 +34,8 @@ final class DeliveryRules {
   /** Longest time until a client has committed what it consumed; Apache's first waits 10 s. */
   private static final long UNCOMMITTED = 12 * SECOND;
 
-  /** Time for which a fault may disturb clients after its end: a pull times out after 30 s. */
-  private static final long AFTER_FAULT = 35 * SECOND;
+  /** Longest time for which a broker holds the pop of a client that was killed. */
+  private static final long HELD = 35 * SECOND;
 
   /** Time in which a calm group gets a message, or agrees on its queues; a long poll lasts 15 s. */
   private static final long PROMPT = 8 * SECOND;
@@ -267,7 +267,7 @@ final class DeliveryRules {
   }
 
   private boolean isCalm(long from, long to) {
-    return !model.faults.within(from - AFTER_FAULT, to);
+    return !model.faults.within(from - GroupsCheck.UNSETTLED.toNanos(), to);
   }
 
   /** A calm group that gets nothing else from a queue must get a message soon. */
@@ -480,8 +480,7 @@ final class DeliveryRules {
   private boolean mayComeTwice(Message message, Step delivered, boolean retried) {
     long aftermath = GroupsCheck.AFTERMATH.toNanos();
     for (Step pop : group.unanswered) {
-      long until =
-          pop.endedAt() == pop.begunAt() ? pop.nanos() + AFTER_FAULT : pop.nanos() + aftermath;
+      long until = pop.endedAt() == pop.begunAt() ? pop.nanos() + HELD : pop.nanos() + aftermath;
       if (pop.begun().time() < delivered.nanos()
           && until > message.send.time()
           && (retried

@@ -27,7 +27,7 @@ import org.ordeal.history.messaging.Subscription.Kind;
  *       become dead letters;
  *   <li>{@code early-delivery}: a retry came before its delay was over;
  *   <li>{@code redelivered}: a message came again that was finished or hidden, and nothing explains
- *       it. A fault explains those that were consumed from 12 s before it until 35 s after it; a
+ *       it. A fault explains those that were consumed from 12 s before it until 150 s after it; a
  *       change of members likewise, for 8 s. Of pops, only one without an answer explains any;
  *   <li>{@code unexpected}: a message came that nobody sent or that the group does not want, or is
  *       a dead letter before its last retry;
@@ -43,6 +43,12 @@ public class GroupsCheck extends DescribedCheck {
 
   /** Time for which a broker may still work on a pop after its client gave up. */
   public static final Duration AFTERMATH = Duration.ofSeconds(5);
+
+  /**
+   * Time for which a fault may keep a group from its queues. Apache's broker takes a heartbeat even
+   * from a connection that has just closed, and leaves that member its queues for up to 130 s.
+   */
+  public static final Duration UNSETTLED = Duration.ofSeconds(150);
 
   /** The check of groups that pop. */
   public static final class Pops extends GroupsCheck {

@@ -26,9 +26,6 @@ final class HeldMessages {
   /** More than the longest delay of a workload and the bound on lateness together. */
   private static final Duration LEAST = Duration.ofSeconds(30);
 
-  /** The lock of a consumer that died ends after 60 s. */
-  private static final Duration FOR_GROUPS = Duration.ofSeconds(75);
-
   /** Time without any arrival after which a broker has no backlog: ten of its rounds of asking. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -53,7 +50,7 @@ final class HeldMessages {
       changed = left == before ? changed : now;
       before = left;
       if (now - changed > PATIENCE.toNanos()
-          && now - start > (ofGroups > 0 ? FOR_GROUPS : LEAST).toNanos()) {
+          && now - start > (ofGroups > 0 ? GroupsCheck.UNSETTLED : LEAST).toNanos()) {
         return;
       }
     }
