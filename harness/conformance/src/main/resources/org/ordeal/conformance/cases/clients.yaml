@@ -226,6 +226,32 @@ cases:
     given: [topic, group]
     steps:
     - requestMode
+  request-mode-refused:
+    shows: A retry topic cannot be switched to pops.
+    given: [topic, group, heartbeat]
+    steps:
+    - requestMode: {body: {consumerGroup: $group, topic: $retry, mode: POP, popShareQueueNum: 0}}
+  assignment-pop:
+    shows: A client that pops gets the queue -1, which stands for all queues of a broker.
+    given: [{topic: {read: 2, write: 2}}, group, heartbeat, requestMode]
+    steps:
+    - assignment
+  assignment-shared:
+    shows: Two clients share three queues by the strategy @value.
+    each: [AVG, AVG_BY_CIRCLE, OTHER]
+    given:
+    - topic: {read: 3, write: 3}
+    - group
+    - heartbeat
+    - heartbeat: {body: {clientID: zzzz$client, producerDataSet: [], consumerDataSet: [{groupName: $group, consumeType: CONSUME_PASSIVELY, messageModel: CLUSTERING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: []}]}}
+      client: other
+    steps:
+    - assignment: {body: {clientId: zzzz$client, consumerGroup: $group, messageModel: CLUSTERING, strategyName: "@value", topic: $topic}}
+  assignment-broadcast:
+    shows: A client that broadcasts gets all queues, also without a heartbeat.
+    given: [topic, group]
+    steps:
+    - assignment: {body: {clientId: $client, consumerGroup: $group, messageModel: BROADCASTING, strategyName: AVG, topic: $topic}}
   producer-left:
     shows: A producer that leaves has no connection in its group.
     given: [{heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}}]

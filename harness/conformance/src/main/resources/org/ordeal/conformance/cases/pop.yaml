@@ -5,6 +5,7 @@ demands: |
   - The answer has the time of the pop, and the offsets of its messages by queue. From these a client makes a receipt for each message.
   - With the receipt it acknowledges the message (200051, several at once 200151), or changes the time for which it is hidden (200053).
   - A message that is not acknowledged in time comes again, with one attempt more.
+  - An ordered pop hides its whole queue until its messages are acknowledged or their time ends. A pop that repeats the `attemptId` gets them again at once.
   - 210: nothing came within `pollTime`.
 cases:
   pop:
@@ -76,6 +77,89 @@ cases:
     steps:
     - pop: {queue: 0, most: 1, order: true}
     - pop: {queue: 0, most: 1, order: true}
+  order-ack:
+    shows: The offset of the group follows ordered acknowledgements, and the last one frees the queue.
+    given: [topic, group, {send: {body: one}}, {send: {body: two}}, {send: {body: three}}]
+    steps:
+    - pop: {queue: 0, most: 2, order: true}
+      as: popped
+      ignore: &brief ["message.*\\.(?!body$|queueOffset$|reconsumeTimes$).*", fields.restNum]
+    - ack: {offset: 1, extraInfo: "$popped.receipt"}
+    - offset
+    - pop: {queue: 0, order: true}
+      ignore: *brief
+    - ack: {offset: 0, extraInfo: "$popped.receipt"}
+    - offset
+    - pop: {queue: 0, order: true}
+      ignore: *brief
+  order-ack-several:
+    shows: Messages of an ordered pop are acknowledged with one request.
+    given: [topic, group, send, send, {send: {body: next}}]
+    steps:
+    - pop: {queue: 0, most: 2, order: true}
+      as: popped
+      ignore: *brief
+    - ackSeveral: {body: {brokerName: $broker, acks: [{c: $group, t: $topic, r: "0", so: 0, q: 0, rq: $popped.fields.reviveQid, pt: $popped.fields.popTime, it: 30000, b: Aw==}]}}
+    - pop: {queue: 0, order: true}
+      ignore: *brief
+  order-comes-again:
+    shows: Ordered messages come again from their own queue, counted; a late acknowledgement changes nothing.
+    given: [topic, group, {send: {body: one}}, {send: {body: two}}]
+    steps:
+    - pop: {queue: 0, most: 1, order: true, invisibleTime: 1000}
+      as: popped
+      ignore: *brief
+    - pop: {queue: 0, order: true}
+      until: {messages: "2"}
+      notBefore: 900
+      ignore: *brief
+    - ack: {offset: 0, extraInfo: "$popped.receipt"}
+    - offset
+  order-attempt:
+    shows: A pop with the same attemptId gets the messages again, uncounted; another gets nothing.
+    given: [topic, group, send]
+    steps:
+    - pop: {queue: 0, order: true, attemptId: a}
+      ignore: *brief
+    - pop: {queue: 0, order: true, attemptId: b}
+      ignore: *brief
+    - pop: {queue: 0, order: true, attemptId: a}
+      ignore: *brief
+  order-other-queue:
+    shows: An ordered pop leaves the other queues free.
+    given: [{topic: {read: 2, write: 2}}, group, {send: {queue: 0}}, {send: {queue: 0}}, {send: {queue: 1, body: other}}]
+    steps:
+    - pop: {queue: 0, most: 1, order: true}
+      ignore: *brief
+    - pop: {order: true}
+      ignore: *brief
+  order-waits:
+    shows: An ordered pop that waits is answered when the queue is freed.
+    given: [topic, group, send, {send: {body: next}}]
+    steps:
+    - pop: {queue: 0, most: 1, order: true}
+      as: popped
+      ignore: *brief
+    - pop: {queue: 0, order: true, pollTime: 20000}
+      as: waiting
+      begin: true
+    - ack: {offset: 0, extraInfo: "$popped.receipt"}
+      client: other
+    - answer: {of: waiting}
+      within: 15000
+      ignore: *brief
+  order-invisible:
+    shows: An ordered message whose time is shortened comes again earlier.
+    given: [topic, group, send]
+    steps:
+    - pop: {queue: 0, order: true, invisibleTime: 300000}
+      as: popped
+      ignore: *brief
+    - changeInvisible: {offset: 0, extraInfo: "$popped.receipt", invisibleTime: 1000}
+    - pop: {queue: 0, order: true}
+      until: {messages: "1"}
+      notBefore: 900
+      ignore: *brief
   pop-tag:
     shows: A pop with a tag returns only messages with this tag.
     given: [topic, group, {send: {properties: {TAGS: a}}}, {send: {properties: {TAGS: b}}}]
