@@ -1,5 +1,6 @@
 package org.ordeal.replication;
 
+import java.util.concurrent.atomic.AtomicLong;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.entity.Task;
 import java.nio.ByteBuffer;
@@ -29,6 +30,12 @@ final class PendingAppends {
   /** Entries that may be under way at once; a client that is refused tries again. */
   private static final int MAX_IN_FLIGHT = 16_384;
 
+  /** Bytes of them; each is held several times over, in a heap of 256 MiB. */
+  private static final long MAX_IN_FLIGHT_BYTES = 16 << 20;
+
+  /** Entries up to this length, as offsets and acknowledgements are, need not wait for large ones. */
+  private static final int SMALL_BYTES = 1 << 10;
+
   private final ReplicaConfig config;
   private final RoleBoard roles;
   private final RaftLogStorage logStorage;
@@ -36,6 +43,7 @@ final class PendingAppends {
   private final Supplier<Node> leadersNode;
   private final Set<PendingAppend> pending = ConcurrentHashMap.newKeySet();
   private final AtomicInteger inFlight = new AtomicInteger();
+  private final AtomicLong inFlightBytes = new AtomicLong();
   private volatile boolean closed;
 
   /**
@@ -103,13 +111,16 @@ final class PendingAppends {
   }
 
   private CompletableFuture<AppendOutcome> submit(ByteBuffer entry, long nowMillis) {
-    if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {
-      inFlight.decrementAndGet();
+    int bytes = entry.remaining();
+    int entries = inFlight.getAndIncrement();
+    long before = inFlightBytes.getAndAdd(bytes);
+    if (entries >= MAX_IN_FLIGHT || (before >= MAX_IN_FLIGHT_BYTES && bytes > SMALL_BYTES)) {
+      release(bytes);
       return CompletableFuture.completedFuture(
           new AppendOutcome.NotStored(
-              Cause.BUSY, "%d appends are under way already.".formatted(MAX_IN_FLIGHT)));
+              Cause.BUSY, "%d appends of %d bytes are under way already.".formatted(entries, before)));
     }
-    var append = new PendingAppend(nowMillis, this::forget);
+    var append = new PendingAppend(nowMillis, ended -> forget(ended, bytes));
     pending.add(append);
     try {
       leadersNode.get().apply(new Task(entry, append, roles.view().term()));
@@ -123,10 +134,15 @@ final class PendingAppends {
     return append.outcome();
   }
 
-  private void forget(PendingAppend append) {
+  private void forget(PendingAppend append, int bytes) {
     if (pending.remove(append)) {
-      inFlight.decrementAndGet();
+      release(bytes);
     }
+  }
+
+  private void release(int bytes) {
+    inFlight.decrementAndGet();
+    inFlightBytes.addAndGet(-bytes);
   }
 
   /** Takes nothing from now on. */

@@ -207,7 +207,9 @@ final class RaftGroup {
     raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
     raft.setMaxElectionDelayMs((int) Math.max(100, config.electionTimeout().toMillis() * 2 / 3));
     raft.setDisruptorBufferSize(8192);
-    raft.setMaxLogsInMemoryBytes(64 << 20);
+    raft.setMaxLogsInMemoryBytes(32 << 20);
+    // Each request to a slow follower holds a copy of its entries; the default is 256 requests.
+    raft.setMaxReplicatorInflightMsgs(16);
     raft.setApplyBatch(128);
     raft.setOpenStatistics(false);
     var options = new NodeOptions();

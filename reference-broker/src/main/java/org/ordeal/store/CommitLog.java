@@ -491,16 +491,19 @@ public final class CommitLog implements Closeable {
   }
 
   /**
-   * Returns when each segment but the active one was closed: the creation time of the next,
-   * milliseconds since 1970.
+   * Returns when each segment but the active one was closed, in milliseconds since 1970: when the
+   * next was created, or earlier if its file is that much older than the active one. So an operator
+   * can make it expire by its modification time, as with Apache's broker.
    */
-  public List<ClosedSegment> closedSegments() {
+  public List<ClosedSegment> closedSegments(long nowMillis) {
     var all = segments.all();
     var closedOnes = new ArrayList<ClosedSegment>();
     for (var i = 0; i + 1 < all.size(); i++) {
       var next = all.get(i + 1);
-      closedOnes.add(
-          new ClosedSegment(all.get(i).base, next.base, next.firstIndex, next.createdMillis));
+      var written = disk.modifiedMillis(all.get(i).path);
+      var age = written == 0 ? 0 : disk.modifiedMillis(all.getLast().path) - written;
+      var closed = Math.min(next.createdMillis, nowMillis - age);
+      closedOnes.add(new ClosedSegment(all.get(i).base, next.base, next.firstIndex, closed));
     }
     return closedOnes;
   }

@@ -43,6 +43,11 @@ public interface Disk {
    */
   double usedRatio(Path directory) throws IOException;
 
+  /** Returns when a file was last written, in milliseconds since 1970; 0 where that is unknown. */
+  default long modifiedMillis(Path file) {
+    return 0;
+  }
+
   /** The whole content, or null where there is no such file. For small files. */
   default byte @Nullable [] readAll(Path file) throws IOException {
     if (!exists(file)) {

@@ -82,6 +82,11 @@ public final class FileSystemDisk implements Disk {
   }
 
   @Override
+  public long modifiedMillis(Path file) {
+    return file.toFile().lastModified();
+  }
+
+  @Override
   public double usedRatio(Path directory) throws IOException {
     var disk = directory.toFile(); // Its FileStore does not exist in a chroot.
     return usedRatio(disk.getTotalSpace(), disk.getFreeSpace(), disk.getUsableSpace());

@@ -6,6 +6,9 @@ import static org.ordeal.replication.Drafts.bodies;
 import static org.ordeal.replication.Drafts.draft;
 import static org.ordeal.timing.Polling.await;
 
+import java.nio.file.attribute.FileTime;
+import java.nio.file.Files;
+import java.time.Instant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,6 +68,31 @@ class RetentionTest {
       assertLeft(replica, min, 201);
       assertThat(append(replica, draft("T", 0, "m201")).messages().getFirst().queueOffset())
           .isEqualTo(201);
+    }
+  }
+
+  @Test
+  void shouldDeleteJustTheSegmentsWhoseFilesAreOld() throws Exception {
+    var config = Drafts.config(root, Drafts.members(1), "n0", Flush.SYNC, 8192);
+    try (var replica = open(config.members())) {
+      for (var i = 0; i < 200; i++) {
+        append(replica, draft("T", 0, "x".repeat(200)));
+      }
+      var segments =
+          new FileSystemDisk().list(config.commitLogDirectory()).stream()
+              .filter(name -> name.matches("\\d{20}"))
+              .toList();
+      var old = Instant.now().minus(Drafts.RETENTION.multipliedBy(2));
+      Files.setLastModifiedTime(
+          config.commitLogDirectory().resolve(segments.getFirst()), FileTime.from(old));
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                replica.tidy();
+                return replica.status().minCommitLogOffset() > 0;
+              });
+      assertThat(replica.status().minCommitLogOffset()).isEqualTo(Long.parseLong(segments.get(1)));
     }
   }
 

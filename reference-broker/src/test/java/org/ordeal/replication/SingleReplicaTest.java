@@ -6,6 +6,8 @@ import static org.ordeal.replication.Drafts.bodies;
 import static org.ordeal.replication.Drafts.draft;
 import static org.ordeal.timing.Polling.await;
 
+import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +46,25 @@ class SingleReplicaTest {
     var replica = Replicas.open(Drafts.config(root, members, "n0", Flush.SYNC, segmentBytes));
     await().atMost(Duration.ofSeconds(60)).until(() -> replica.role().leads());
     return replica;
+  }
+
+  @Test
+  void shouldRefuseLargeMessagesWhileManyAreUnderWayAndTakeThemAgainLater() throws Exception {
+    try (var replica = open(64 << 20)) {
+      var applying = new CompletableFuture<Void>();
+      replica.onArrival((_, _, _) -> applying.join());
+      var large = List.of(draft("T", 0, "x".repeat(1 << 20)));
+      var outcomes = Stream.generate(() -> replica.append(large)).limit(20).toList();
+      var small = replica.append(List.of(draft("T", 0, "small")));
+      applying.complete(null);
+
+      assertThat(outcomes.stream().map(CompletableFuture::join))
+          .filteredOn(AppendOutcome.NotStored.class::isInstance)
+          .hasSizeBetween(3, 4)
+          .allMatch(each -> ((AppendOutcome.NotStored) each).cause() == AppendOutcome.Cause.BUSY);
+      assertThat(small.get()).isInstanceOf(AppendOutcome.Appended.class);
+      assertThat(replica.append(large).get()).isInstanceOf(AppendOutcome.Appended.class);
+    }
   }
 
   @Test

@@ -54,6 +54,15 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
    */
   default void openSlaves(boolean open) {}
 
+  /**
+   * Appends at least so many bytes of messages to the log of each group, in a topic of their own.
+   *
+   * @return false where a group kept refusing them
+   */
+  default boolean fillLogs(long bytes) throws InterruptedException {
+    return false;
+  }
+
   /** Returns the names of the groups. */
   List<String> groups();
 

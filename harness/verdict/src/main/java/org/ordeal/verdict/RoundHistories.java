@@ -35,7 +35,7 @@ final class RoundHistories implements AutoCloseable {
   /** The last report of each broker's role before the next round. */
   private final Map<String, Operation> roles = new HashMap<>();
 
-  /** The readings of logs before the next round: each builds on the earlier ones. */
+  /** The readings of logs and the expiries before the next round, which hold for it too. */
   private final List<Operation> readings = new ArrayList<>();
 
   /** By queue and offset: the values that the reviews so far have returned. */
@@ -68,7 +68,7 @@ final class RoundHistories implements AutoCloseable {
       if (operation.byNemesis()) {
         if (ClusterEvent.of(operation) instanceof ClusterEvent.RoleChanged change) {
           roles.put(change.node(), operation);
-        } else if (ClusterEvent.of(operation) instanceof ClusterEvent.LogRead) {
+        } else if (ClusterEvent.of(operation) instanceof ClusterEvent.LogRead || ClusterEvent.of(operation) instanceof ClusterEvent.MessagesExpired) {
           readings.add(operation);
         }
       } else if (sends(operation, OperationType.INVOKE)) {

@@ -109,7 +109,6 @@ public record BrokerSettings(
   public static final int MAX_DELAY_LEVELS = 10_000;
 
   private static final long PAGE_BYTES = 4096;
-  private static final double DISK_REFUSE_RATIO = 0.95;
 
   public static BrokerSettings from(PropertyFile file, @Nullable String nameServerOption)
       throws SettingsException {
@@ -185,7 +184,7 @@ public record BrokerSettings(
         file.large("mappedFileSizeCommitLog", 1L << 30, 1 << 16, 1L << 30),
         Duration.ofHours(file.number("fileReservedTime", 72, 1, 1_000_000)),
         forcedDeletionRatio(file),
-        DISK_REFUSE_RATIO);
+        Math.clamp(file.number("diskSpaceWarningLevelRatio", 90, 1, 100), 35, 95) / 100.0);
   }
 
   /** Returns more than 1 where unexpired messages are never deleted for space. */

@@ -129,8 +129,8 @@ public final class Housekeeping implements AutoCloseable {
 
   private void deleteOld(Runnable snapshot) {
     var log = store.log();
-    var closed = log.closedSegments();
     var now = clock.millis();
+    var closed = log.closedSegments(now);
     var heldBack = heldBack();
     var deletable = deletable(closed, now, storage, diskUsed, heldBack);
     if (heldBack != toldHeldBack

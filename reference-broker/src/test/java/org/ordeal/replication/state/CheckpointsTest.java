@@ -157,7 +157,7 @@ class CheckpointsTest {
         store.log().truncatePrefix(first);
       }
       if (deleted) {
-        assertThat(store.log().deleteBefore(store.log().closedSegments().getFirst().end())).isOne();
+        assertThat(store.log().deleteBefore(store.log().closedSegments(Long.MAX_VALUE).getFirst().end())).isOne();
       }
     }
     var restarted = disk.powerLoss(new Random(1), 0);
@@ -194,7 +194,7 @@ class CheckpointsTest {
     }
     disk.deleteTree(config.directory().resolve("state"));
     try (var store = open(disk)) {
-      assertThat(store.log().closedSegments())
+      assertThat(store.log().closedSegments(Long.MAX_VALUE))
           .isNotEmpty()
           .allSatisfy(
               closed ->
@@ -211,13 +211,13 @@ class CheckpointsTest {
     try (var store = open(new SimulatedDisk())) {
       apply(store, 1, 2);
       var last = 2;
-      while (store.log().closedSegments().isEmpty()) {
+      while (store.log().closedSegments(Long.MAX_VALUE).isEmpty()) {
         write(store, ++last);
       }
       store.install(root.resolve("unused"), last, 1);
       apply(store, last + 1, last + 1);
 
-      var closed = store.log().closedSegments().getFirst();
+      var closed = store.log().closedSegments(Long.MAX_VALUE).getFirst();
       assertThat(store.checkpoints().base(closed.end()))
           .isNotNull()
           .extracting(StateImage::index)

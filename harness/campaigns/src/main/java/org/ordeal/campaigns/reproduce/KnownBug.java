@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.reproduce;
 
+import org.ordeal.model.configuration.HarnessSetting;
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -61,11 +63,19 @@ public record KnownBug(
     }
   }
 
+  /** Keeps the seed from drawing a store: each bug was reported for one. */
+  private static RunSpec withUsualStore(RunSpec spec) {
+    Map<String, String> properties = new HashMap<>(spec.cluster().properties());
+    HarnessSetting files = HarnessSetting.COMMIT_LOG_FILES;
+    properties.putIfAbsent(files.key(), files.value());
+    return spec.withCluster(spec.cluster().withProperties(properties));
+  }
+
   private static KnownBug of(JsonNode bug) {
     Symptom symptom =
         bug.has("run")
             ? new FailedRun(
-                Documents.overlay(RunSpec.of("durability"), bug.get("run"), RunSpec.class),
+                withUsualStore(Documents.overlay(RunSpec.of("durability"), bug.get("run"), RunSpec.class)),
                 bug.get("anomaly").asText())
             : Documents.overlay(new WrongAnswer("", Map.of()), bug.get("case"), WrongAnswer.class);
     return new KnownBug(

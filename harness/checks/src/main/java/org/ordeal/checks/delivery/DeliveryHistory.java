@@ -1,5 +1,6 @@
 package org.ordeal.checks.delivery;
 
+import org.ordeal.history.Obligations.State;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -284,8 +285,12 @@ final class DeliveryHistory {
       String summary,
       String value,
       @Nullable Operation... witnesses) {
-    anomalies.add(kind, key, summary, Map.of("value", value), witnesses);
     Disappearance gone = times.of(value);
+    if (!stored.containsKey(value) && replicas.mayHaveExpired(gone.sentAt())) {
+      end(value, Ending.of(State.EXPIRED, "older than the retention time"));
+      return;
+    }
+    anomalies.add(kind, key, summary, Map.of("value", value), witnesses);
     if (!stored.containsKey(value) && unread(key).isEmpty()) {
       end(value, Ending.broken(kind, AnomalyKind.LOST.id()));
     }

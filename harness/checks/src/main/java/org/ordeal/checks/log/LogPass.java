@@ -34,6 +34,7 @@ final class LogPass {
   final ValueRecords values = new ValueRecords();
   final LogAnomalies findings;
   final FaultTimeline faults = new FaultTimeline();
+  final Expiry expiry = new Expiry();
   final Copies copies = new Copies();
   final PossibleConsequences consequences = new PossibleConsequences();
   final Map<String, QueueLog> queues = new LinkedHashMap<>();
@@ -88,6 +89,7 @@ final class LogPass {
       skipped.put(position, operation.index() - position);
     }
     faults.take(operation, position);
+    expiry.take(operation, position);
     if (operation.byNemesis() || !known(operation.f())) {
       return;
     }
@@ -109,6 +111,7 @@ final class LogPass {
     } else {
       position = Math.addExact(position, 1);
       faults.take(operation, position);
+      expiry.take(operation, position);
     }
   }
 

@@ -29,7 +29,7 @@ final class LogVerdict {
     this.findings = pass.findings;
     this.coverage = coverage;
     this.accounts = new MessageAccounts(pass, coverage);
-    this.replicas = new ReplicaComparison(values, findings, deadlineNanos);
+    this.replicas = new ReplicaComparison(pass, findings, deadlineNanos);
   }
 
   /**
@@ -74,6 +74,10 @@ final class LogVerdict {
     int endedAt = ValueRecords.NONE;
     for (QueueLog.NodeDrain drain : queue.drains.values()) {
       end = Math.max(end, drain.values.end());
+      int last = queue.latestValue(drain.min - 1);
+      if (last != OffsetTable.NOTHING && pass.expiry.isOld(values.sentAt[last])) {
+        end = Math.max(end, drain.min);
+      }
       endedAt = Math.max(endedAt, drain.endedAt);
     }
     long served = end;

@@ -1,5 +1,6 @@
 package org.ordeal.checks.log;
 
+import org.ordeal.history.Obligations.State;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,7 +57,7 @@ final class MessageAccounts {
         if (found == MessageClass.PARTLY_SERVED && leaderLacks(queue, value)) {
           findings.count(MessageCounts.FOLLOWER_ONLY, 1);
         }
-      } else if (values.seen(value) && values.seenQueue[value] == queue.number) {
+      } else if (values.seen(value) && values.seenQueue[value] == queue.number && !hasExpired(queue, value, values.seenOffset[value])) {
         MessageClass found = classOf(queue, value, serving(queue, value, values.seenOffset[value]));
         // That bytes of it are somewhere is no comfort: nobody was promised that it is kept.
         classes[value] = found == MessageClass.UNREADABLE ? MessageClass.LOST : found;
@@ -115,6 +116,7 @@ final class MessageAccounts {
               coverage.decided(queue)
                   ? Ending.broken(AnomalyKind.DIVERGENCE, found.count())
                   : Ending.untested(found.count());
+          case EXPIRED -> Ending.of(State.EXPIRED, "older than the retention time");
           case UNREADABLE -> Ending.broken(AnomalyKind.UNREADABLE);
           case LOST -> Ending.broken(AnomalyKind.LOST);
           case UNDECIDED -> Ending.untested(coverage.reason(queue));
@@ -127,19 +129,31 @@ final class MessageAccounts {
   }
 
   private MessageClass classOf(QueueLog queue, int value, long offset) {
+    if (hasExpired(queue, value, offset)) {
+      return MessageClass.EXPIRED;
+    }
     int serving = serving(queue, value, offset);
     return serving > 0 && values.round[value] > 0
         ? MessageClass.UNREADABLE
         : classOf(queue, value, serving);
   }
 
-  /** Returns how many replicas served a message in their last drain. */
+  private boolean hasExpired(QueueLog queue, int value, long offset) {
+    return pass.expiry.everywhere(queue, offset, value, values.sentAt[value]);
+  }
+
+  /** Returns how many replicas served a message in their last drain, or, if one did, let it expire. */
   private int serving(QueueLog queue, int value, long offset) {
     int serving = 0;
+    int expired = 0;
     for (QueueLog.NodeDrain drain : queue.drains.values()) {
-      serving += serves(queue, drain, value, offset) ? 1 : 0;
+      if (serves(queue, drain, value, offset)) {
+        serving++;
+      } else if (pass.expiry.on(drain, offset, values.sentAt[value])) {
+        expired++;
+      }
     }
-    return serving;
+    return serving == 0 ? 0 : serving + expired;
   }
 
   private MessageClass classOf(QueueLog queue, int value, int serving) {
@@ -189,7 +203,7 @@ final class MessageAccounts {
     }
     pass.copies.sends().forEach(this::copies);
     for (MessageClass found : MessageClass.values()) {
-      if (!gone(found)) {
+      if (!gone(found) && (found != MessageClass.EXPIRED || sizes.containsKey(found))) {
         findings.count(found.count(), sizes.getOrDefault(found, 0L));
       }
     }

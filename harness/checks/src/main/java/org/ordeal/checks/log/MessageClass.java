@@ -13,6 +13,8 @@ enum MessageClass {
   UNREADABLE(AnomalyKind.UNREADABLE.id()),
   /** No replica serves it, and no live log entry holds it. */
   LOST(AnomalyKind.LOST.id()),
+  /** Every replica has deleted it, and it was old enough. */
+  EXPIRED("expired"),
   /** No replica that was read serves it, and one was not read to its end. */
   UNDECIDED(MessageCounts.UNDECIDED);
 

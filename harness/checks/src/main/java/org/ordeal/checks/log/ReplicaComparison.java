@@ -16,6 +16,7 @@ final class ReplicaComparison {
   private static final long TIME_MASK = (1 << 14) - 1;
 
   private final ValueRecords values;
+  private final Expiry expiry;
   private final LogAnomalies findings;
   private final long deadlineNanos;
   private boolean outOfTime;
@@ -27,8 +28,9 @@ final class ReplicaComparison {
    * @param deadlineNanos by {@link System#nanoTime}: a hostile history can have a message at an
    *     offset that no walk reaches
    */
-  ReplicaComparison(ValueRecords values, LogAnomalies findings, long deadlineNanos) {
-    this.values = values;
+  ReplicaComparison(LogPass pass, LogAnomalies findings, long deadlineNanos) {
+    this.values = pass.values;
+    this.expiry = pass.expiry;
     this.findings = findings;
     this.deadlineNanos = deadlineNanos;
   }
@@ -90,7 +92,7 @@ final class ReplicaComparison {
 
   /**
    * A node that begins a queue later than another lacks messages which the other serves: were it
-   * the leader, nobody could read them. (No run lasts as long as a broker keeps its messages.)
+   * the leader, nobody could read them. Each node lets old ones expire at its own time.
    */
   private void beginsLater(
       QueueLog queue, List<QueueLog.NodeDrain> complete, QueueLog.NodeDrain late) {
@@ -98,7 +100,7 @@ final class ReplicaComparison {
       long[] lackedAndLast = {0, -1};
       other.values.forEach(
           (offset, value, position) -> {
-            if (offset >= other.min && offset < late.min) {
+            if (offset >= other.min && offset < late.min && !expiry.isOld(values.sentAt[value])) {
               lackedAndLast[0]++;
               lackedAndLast[1] = offset;
             }

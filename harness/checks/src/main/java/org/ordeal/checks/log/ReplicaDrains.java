@@ -65,7 +65,19 @@ public final class ReplicaDrains {
     QueueLog log = pass.queues.get(queue);
     int number = pass.values.number(value);
     return log != null
-        && log.drains.values().stream().allMatch(drain -> drain.values.value(offset) == number);
+        && log.drains.values().stream().allMatch(drain -> drain.values.value(offset) == number || pass.expiry.on(drain, offset, ValueRecords.NONE));
+  }
+
+  /**
+   * Returns whether a message at an unknown place may have expired: it is old enough, and a node
+   * has deleted the beginning of a queue.
+   *
+   * @param sentAt position of its send in the history
+   */
+  public boolean mayHaveExpired(long sentAt) {
+    return pass.queueList.stream()
+        .flatMap(queue -> queue.drains.values().stream())
+        .anyMatch(drain -> pass.expiry.on(drain, 0, sentAt));
   }
 
   /**
@@ -76,7 +88,7 @@ public final class ReplicaDrains {
   public boolean compare(Duration time) {
     long nanos = Math.min(time.toNanos(), Long.MAX_VALUE / 4);
     ReplicaComparison comparison =
-        new ReplicaComparison(pass.values, differences, System.nanoTime() + nanos);
+        new ReplicaComparison(pass, differences, System.nanoTime() + nanos);
     pass.queueList.forEach(comparison::compare);
     return !comparison.outOfTime();
   }

@@ -52,7 +52,8 @@ final class Truncations {
   private void take(long offset, int value) {
     first = Math.min(first, offset);
     last = offset;
-    if (queue.served(offset)) {
+    if (queue.served(offset)
+        || pass.expiry.everywhere(queue, offset, value, pass.values.sentAt[value])) {
       current = null;
       return;
     }

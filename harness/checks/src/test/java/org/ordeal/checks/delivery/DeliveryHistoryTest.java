@@ -119,6 +119,20 @@ class DeliveryHistoryTest {
 
   @ParameterizedTest
   @MethodSource("checks")
+  void shouldNotMissWhatHasExpired(HistoryCheck check, @TempDir Path directory) throws IOException {
+    String expiry =
+        "{\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"expiry\",\"value\":{\"beforeNanos\":0}}\n";
+    String deleted = drained("n0", "[]", 1).replace("[0,1]", "[1,1]");
+    assertThat(check(check, directory, LINES + POLLED + deleted).verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(check(check, directory, LINES + POLLED + expiry + drained("n0", "[]", 0)).verdict())
+        .isEqualTo(Verdict.FAIL);
+
+    CheckResult old = check(check, directory, LINES + POLLED + expiry + deleted);
+    assertThat(old.verdict()).as(old.reason()).isNotEqualTo(Verdict.FAIL);
+  }
+
+  @ParameterizedTest
+  @MethodSource("checks")
   void shouldStopWhenTheTimeIsOver(HistoryCheck check) throws IOException {
     Script script = new Script();
     for (int i = 0; i < 10_000; i++) {

@@ -115,6 +115,9 @@ record Likeness(
       if (setting.need() == HarnessSetting.Need.MACHINE) {
         sentences.add(
             "%s=%s here: %s.".formatted(setting.key(), setting.value(), setting.reason()));
+        if (setting == HarnessSetting.COMMIT_LOG_FILES) {
+          properties.put(setting.key(), setting.value()); // So the seed draws no store.
+        }
       } else if (system.lineage() == SystemTraits.Lineage.APACHE) {
         properties.put(setting.key(), setting.apacheDefault());
       }

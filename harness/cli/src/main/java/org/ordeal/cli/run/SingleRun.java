@@ -51,6 +51,11 @@ record SingleRun(
     Trials trials = console.trials();
     SystemUnderTest system = trials.system(plan.request());
     console.say("Settings of every broker: " + words(system.settings(plan.spec())));
+    if (!plan.store().properties().isEmpty()) {
+      console.say(
+          "The seed drew %s; give one of them with --property to have none drawn."
+              .formatted(String.join(", ", plan.store().properties().keySet())));
+    }
     if (!plan.spec().nameServerProperties().isEmpty()) {
       console.say(
           "Settings of NameServers and controllers: " + words(plan.spec().nameServerProperties()));

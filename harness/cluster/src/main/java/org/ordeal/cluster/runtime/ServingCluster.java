@@ -1,5 +1,6 @@
 package org.ordeal.cluster.runtime;
 
+import org.ordeal.cluster.wire.OldMessages;
 import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -53,6 +54,7 @@ import org.ordeal.model.configuration.Topology;
 /** A running cluster of either runtime, which asks its nodes over the wire. */
 public final class ServingCluster implements RunningCluster {
 
+  private static final int MOST_REFUSALS = 15;
   private static final Duration ROLE_BOUND = Duration.ofSeconds(1);
   private static final Duration CHANGE_BOUND = Duration.ofSeconds(10);
   private static final int UPDATE_BROKER_CONFIG = 25;
@@ -244,6 +246,26 @@ public final class ServingCluster implements RunningCluster {
       List<InetSocketAddress> brokers = brokers(group).stream().map(this::dialled).toList();
       BrokerTopics.copy(brokers.getFirst(), brokers.subList(1, brokers.size()), topics, ROLE_BOUND);
     }
+  }
+
+  @Override
+  public boolean fillLogs(long bytes) throws InterruptedException {
+    for (String group : groups()) {
+      int refusals = 0;
+      Optional<RoleReport> leader = Optional.empty();
+      for (int sent = 0; (long) sent * OldMessages.BATCH_BYTES < bytes; ) {
+        leader = leader.isPresent() ? leader : RoleReport.leader(roles(), group);
+        if (leader.isPresent() && OldMessages.send(dialled(node(leader.get().node()).member()), sent)) {
+          sent++;
+        } else if (++refusals > MOST_REFUSALS) {
+          return false;
+        } else {
+          leader = Optional.empty();
+          Thread.sleep(ROLE_BOUND); // A new group waits for its slaves.
+        }
+      }
+    }
+    return true;
   }
 
   @Override

@@ -29,9 +29,6 @@ import org.ordeal.verdict.promise.Promises;
  */
 record LivePromise(ClusterSnapshot look, List<Master> masters) {
 
-  /** Apache's default of {@code fileReservedTime}, in hours. */
-  private static final int RESERVED_HOURS = 72;
-
   /** The configuration of a broker, which promises something for the messages of its group. */
   record Master(String group, Configuration configuration) {}
 
@@ -90,7 +87,7 @@ record LivePromise(ClusterSnapshot look, List<Master> masters) {
 
   private static Optional<Duration> reserved(Stream<Configuration> masters) {
     return masters
-        .map(master -> Duration.ofHours(master.number("fileReservedTime", RESERVED_HOURS)))
+        .map(Configuration::retention)
         .min(Comparator.naturalOrder());
   }
 

@@ -1,5 +1,6 @@
 package org.ordeal.model.configuration;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +17,12 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
 
   /** Property of controllers that lets them elect a broker which may lack messages. */
   public static final String UNCLEAN_ELECTION = "enableElectUncleanMaster";
+
+  /** Property of the hours for which brokers keep messages. */
+  public static final String RESERVED_HOURS = "fileReservedTime";
+
+  /** Apache's default of {@link #RESERVED_HOURS}. */
+  public static final Duration RETENTION = Duration.ofHours(72);
 
   /** The properties that a promise depends on. */
   public static final List<String> PROMISING =
@@ -91,6 +98,11 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
     } catch (NumberFormatException absent) {
       return otherwise;
     }
+  }
+
+  /** Returns the time for which a broker keeps messages. */
+  public Duration retention() {
+    return Duration.ofHours(number(RESERVED_HOURS, (int) RETENTION.toHours()));
   }
 
   /** Returns whether the broker may acknowledge messages: it is no slave, or its group elects. */

@@ -1,5 +1,8 @@
 package org.ordeal.model.configuration;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Objects;
+import java.util.List;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -20,6 +23,8 @@ import java.util.function.Predicate;
  * @param behaviours properties that a run has to allow for
  * @param unpromised anomalies that break no promise of the system
  * @param defects promises that the system is known to break; a run still holds it to them
+ * @param storeChoices settings from which a run draws; with small files, brokers must take the age
+ *     of a file from its modification time
  */
 public record SystemTraits(
     String title,
@@ -28,7 +33,8 @@ public record SystemTraits(
     long leaderTimeoutMillis,
     Set<Behaviour> behaviours,
     Set<Unpromised> unpromised,
-    Set<Defect> defects) {
+    Set<Defect> defects,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StoreChoice> storeChoices) {
 
   /** The code that a system is built from. */
   public enum Lineage {
@@ -91,11 +97,20 @@ public record SystemTraits(
     behaviours = Collections.unmodifiableSet(new TreeSet<>(behaviours));
     unpromised = Collections.unmodifiableSet(new TreeSet<>(unpromised));
     defects = Collections.unmodifiableSet(new TreeSet<>(defects));
+    // Runs of earlier versions have none.
+    storeChoices = List.copyOf(Objects.requireNonNullElse(storeChoices, List.of()));
+  }
+
+  /** Creates the traits of a system whose store has the same settings in every run. */
+  public SystemTraits(
+      String title, Lineage lineage, String release, long leaderTimeoutMillis,
+      Set<Behaviour> behaviours, Set<Unpromised> unpromised, Set<Defect> defects) {
+    this(title, lineage, release, leaderTimeoutMillis, behaviours, unpromised, defects, List.of());
   }
 
   /** Returns the traits of the reference broker or a mutant: it promises everything. */
   public static SystemTraits reference(String title) {
-    return new SystemTraits(title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), Set.of());
+    return new SystemTraits(title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), Set.of(), StoreChoice.common());
   }
 
   /**
@@ -115,7 +130,8 @@ public record SystemTraits(
         DLEDGER_TIMEOUT_MILLIS,
         EnumSet.allOf(Behaviour.class),
         EnumSet.allOf(Unpromised.class),
-        defects);
+        defects,
+        StoreChoice.apache(release));
   }
 
   /**

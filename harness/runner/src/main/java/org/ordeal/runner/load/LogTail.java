@@ -167,6 +167,13 @@ public final class LogTail {
     return marks;
   }
 
+  /** Returns the files of a log that come before one of them. */
+  public static List<Path> before(Path file) throws IOException {
+    try (Stream<Path> files = Files.list(file.resolveSibling(""))) {
+      return files.filter(f -> shape(f).equals(shape(file)) && f.compareTo(file) < 0).toList();
+    }
+  }
+
   private boolean inLog(Path file) {
     return first != null && shape(first).equals(shape(file));
   }

@@ -36,7 +36,7 @@ public final class StoreSearch {
   private static final int CHUNK = 1 << 16;
 
   /** The first messages of a log are within so many bytes. */
-  private static final long EARLY = 1 << 20;
+  private static final long EARLY = 4 << 20;
 
   /** Maximum length of a value, with its checksum and colons. */
   private static final int LONGEST = 256;

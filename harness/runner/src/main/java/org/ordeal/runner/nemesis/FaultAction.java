@@ -1,5 +1,7 @@
 package org.ordeal.runner.nemesis;
 
+import org.ordeal.history.ClusterEvent.MessagesExpired;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -208,6 +210,19 @@ public final class FaultAction {
   public List<String> nodes() {
     Injection present = injection;
     return present == null ? entry.nodes() : present.nodes();
+  }
+
+  /** Returns the messages that were older than the retention time by a clock that it set wrong. */
+  Optional<MessagesExpired> expiry(Duration retention) {
+    Long end = endNanos;
+    if (end == null || !entry.traits().has(Trait.SHIFTS_CLOCK)) {
+      return Optional.empty();
+    }
+    long offset = entry.attributes().get("offset_ms") instanceof Number ms ? ms.longValue() : 0;
+    long leftMillis = Math.max(0, retention.toMillis() - Math.abs(offset));
+    return leftMillis < end / 1_000_000
+        ? Optional.of(new MessagesExpired(end - leftMillis * 1_000_000, ""))
+        : Optional.empty();
   }
 
   String words() {

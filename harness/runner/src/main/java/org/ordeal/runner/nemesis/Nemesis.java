@@ -1,5 +1,7 @@
 package org.ordeal.runner.nemesis;
 
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Configuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +63,7 @@ public final class Nemesis {
   private volatile boolean inRounds;
   private volatile long loadStartNanos;
   private volatile @Nullable Duration flushInterval;
+  private volatile Duration retention = Configuration.RETENTION;
 
   public Nemesis(
       FaultEnvironment environment,
@@ -375,13 +378,17 @@ public final class Nemesis {
     return new LogWatch(cluster, journal, clock, actions, catalogue);
   }
 
-  /** Records the brokers' flush interval with each fault, since it bounds what one excuses. */
-  public void recordFlushInterval(Duration interval) {
-    flushInterval = interval;
+  /** Takes the brokers' flush interval and retention time, which bound what a fault excuses. */
+  public void recordSettings(SystemTraits system, Configuration configuration) {
+    flushInterval = system.longerFlushInterval(configuration).orElse(null);
+    retention = configuration.retention();
   }
 
   private void record(FaultAction action, Stage stage, @Nullable String error) {
     journal.write(new FaultChanged(described(action), stage, error));
+    if (stage == Stage.HEALED) {
+      action.expiry(retention).ifPresent(journal::write);
+    }
   }
 
   private ClusterEvent.Fault described(FaultAction action) {

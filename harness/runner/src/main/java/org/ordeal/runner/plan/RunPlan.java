@@ -84,7 +84,7 @@ public record RunPlan(
                         "workload",
                         request.load().workload(),
                         workloads.stream().map(Workload::name).toList()));
-    ClusterSpec spec = spec(request, workload);
+    ClusterSpec spec = spec(request, workload, Map.of());
     if (spec.proxies() > 0 && !workload.speaksGrpc()) {
       throw new ImpossibleException(
           "The workload %s cannot go through a proxy: drop --proxies, or bring your own gRPC client to 'ordeal cluster up --proxies 1'."
@@ -135,7 +135,7 @@ public record RunPlan(
     return new RunPlan(
         request,
         workload,
-        spec,
+        spec(request, workload, OldStore.of(request, schedule).properties()),
         schedule,
         Promises.required(request.requirement(), documented),
         rate(request.load(), workload),
@@ -182,6 +182,11 @@ public record RunPlan(
   /** Returns the name by which clients find the workload with its features. */
   public String program() {
     return Workloads.reference(workload);
+  }
+
+  /** Returns the settings of the store that the seed has drawn. */
+  public OldStore store() {
+    return OldStore.of(request, schedule);
   }
 
   /** Returns how the system behaves. */
@@ -297,10 +302,10 @@ public record RunPlan(
         request.cluster().topology(), request.cluster().flush(), settings(spec));
   }
 
-  private static ClusterSpec spec(RunSpec request, Workload workload) {
+  private static ClusterSpec spec(RunSpec request, Workload workload, Map<String, String> drawn) {
     LoadDefaults defaults = workload.defaults();
 
-    Map<String, String> properties = new LinkedHashMap<>();
+    Map<String, String> properties = new LinkedHashMap<>(drawn);
     if (!workload.needsTimers()
         && !request.load().full()
         && Systems.traits(request.system()).lineage() == SystemTraits.Lineage.APACHE) {

@@ -1,5 +1,14 @@
 package org.ordeal.runner.run;
 
+import org.ordeal.workloads.control.Request;
+import org.ordeal.runner.load.StoreSearch;
+import org.ordeal.runner.load.LogTail;
+import org.ordeal.cluster.ClusterNode;
+import java.util.Optional;
+import java.time.Instant;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +31,41 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
 
   /** Slaves of a fixed master that refuse to be told ask every 60 s. */
   private static final Duration SLAVES_BOUND = Duration.ofSeconds(75);
+
+  /** Time for a follower to store the first probe. */
+  private static final Duration PROBE_BOUND = Duration.ofSeconds(10);
+
+  /** Begins the logs with the messages that {@link #backdate} makes old. Call it before a probe. */
+  void fillLogs() throws InterruptedException {
+    long bytes = plan.store().pastBytes();
+    if (bytes > 0 && !cluster.fillLogs(bytes)) {
+      progress.say("The brokers took no old messages, so perhaps no file will expire.");
+    }
+  }
+
+  /**
+   * Makes the files of each log before the one with the first probe older than the retention time,
+   * so that brokers delete them during the load.
+   */
+  void backdate() throws InterruptedException {
+    Instant old = Instant.now().minus(plan.configuration().retention().multipliedBy(2));
+    for (ClusterNode node : cluster.nodes()) {
+      if (plan.store().pastBytes() > 0 && node.member().kind() == NodeKind.BROKER) {
+        Optional<Path> probed =
+            clock.poll(
+                PROBE_BOUND,
+                () -> StoreSearch.firstWith(node.store(), Request.Probe.VALUE),
+                Optional::isPresent);
+        try {
+          for (Path file : probed.isPresent() ? LogTail.before(probed.get()) : List.<Path>of()) {
+            Files.setLastModifiedTime(file, FileTime.from(old));
+          }
+        } catch (IOException refused) {
+          progress.say("No file of %s will expire: %s.".formatted(node.name(), refused));
+        }
+      }
+    }
+  }
 
   /**
    * Gives every replica the time to learn of the topics. The loss of a topic that only the leader

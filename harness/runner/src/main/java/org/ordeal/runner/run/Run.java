@@ -230,9 +230,7 @@ public final class Run {
       Nemesis nemesis =
           new Nemesis(
               cluster, context.catalogue(), plan.schedule(), journal, events, progress::say);
-      plan.traits()
-          .longerFlushInterval(plan.configuration())
-          .ifPresent(nemesis::recordFlushInterval);
+      nemesis.recordSettings(plan.traits(), plan.configuration());
       findings.begin(nemesis, journal, fleet, HostDisk.of(run.path()));
       if (!disksAreProven(cluster)) {
         return;
@@ -316,14 +314,16 @@ public final class Run {
     LoadDefaults defaults = plan.workload().defaults();
     Layout layout = plan.layout(TOPICS, cluster.groups());
     progress.phase("set up");
+    Ageing ageing = new Ageing(plan, cluster, clock, progress);
+    ageing.fillLogs();
     fleet.awaitReady(SETUP_BOUND);
     fleet.setUp(plan.program(), layout, SETUP_BOUND);
     double rate = new WarmUp(plan, TOPICS, fleet, clock, progress).rate(run, layout, SETUP_BOUND);
-    Ageing ageing = new Ageing(plan, cluster, clock, progress);
     ageing.awaitTopics(layout);
     if (!logsAreOnFaultDisks(cluster)) {
       return;
     }
+    ageing.backdate();
     ageing.writeBack();
     Recovery recovery = new Recovery(cluster, fleet, journal, progress);
     DrainStage reader =

@@ -47,6 +47,14 @@ class LogTailTest {
   }
 
   @Test
+  void shouldNameOnlyEarlierFilesOfTheLog() throws IOException {
+    for (String file : List.of("commitlog/000.copy", "commitlog/001", "commitlog/002")) {
+      put(file, 0, "0.0");
+    }
+    assertThat(LogTail.before(store.resolve("commitlog/001"))).containsExactly(store.resolve(FILE));
+  }
+
+  @Test
   void shouldRemoveWhatAPowerLossDropped() throws IOException {
     append(0, 20);
     follow();

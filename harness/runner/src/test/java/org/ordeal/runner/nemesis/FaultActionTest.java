@@ -2,6 +2,9 @@ package org.ordeal.runner.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.ordeal.history.ClusterEvent.MessagesExpired;
+import java.util.Optional;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -47,5 +50,21 @@ class FaultActionTest {
     action.heal(brokers);
 
     assertThat(action.record().took()).isEqualTo(took);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"clock, 96, true", "clock, -96, true", "clock, 71, false", "pause, 96, false"})
+  void shouldLetMessagesExpireOnlyByAClockThatIsWrongByTheRetentionTime(
+      String name, long hours, boolean expires) {
+    List<String> nodes = List.of("n0");
+    Map<String, Object> offset = Map.of("offset_ms", hours * 3_600_000);
+    var traits = OlderFaults.traits(name, offset);
+    var entry =
+        new Schedule.Entry(0, 0, name, FaultTarget.ONE, nodes, offset, null, List.of(), traits);
+    FaultAction action = new FaultAction(0, entry, 1);
+    action.endNanos = 5_000_000_000L;
+
+    assertThat(action.expiry(Duration.ofHours(72)).map(MessagesExpired::beforeNanos))
+        .isEqualTo(expires ? Optional.of(5_000_000_000L) : Optional.empty());
   }
 }

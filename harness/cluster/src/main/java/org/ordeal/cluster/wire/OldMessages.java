@@ -1,0 +1,65 @@
+package org.ordeal.cluster.wire;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+
+/** Fills the beginning of a log with messages that no client reads and no check counts. */
+public final class OldMessages {
+
+  private static final int UPDATE_AND_CREATE_TOPIC = 17;
+  private static final int SEND_BATCH_MESSAGE = 320;
+  private static final String TOPIC = "ordeal-past";
+  private static final int MESSAGES = 32;
+  private static final int BODY_BYTES = 3 << 10;
+
+  /** Bytes that one {@link #send} adds to a log, at least. */
+  public static final int BATCH_BYTES = MESSAGES * BODY_BYTES;
+
+  private static final Duration BOUND = Duration.ofSeconds(10);
+
+  private OldMessages() {}
+
+  /**
+   * Sends one batch to a leader, and returns whether it was acknowledged.
+   *
+   * @param number of the batch; the first, 0, creates the topic
+   */
+  public static boolean send(InetSocketAddress leader, int number) {
+    Map<String, String> topic =
+        Map.of(
+            "topic", TOPIC, "defaultTopic", "TBW102", "readQueueNums", "1", "writeQueueNums", "1",
+            "perm", "6", "topicFilterType", "SINGLE_TAG", "order", "false");
+    // Producer, topic, default topic and its queues, queue, system flag, birth, flag, batch.
+    Map<String, String> header =
+        Map.of(
+            "a", TOPIC, "b", TOPIC, "c", "TBW102", "d", "1", "e", "0", "f", "0", "g", "1", "h", "0",
+            "i", "WAIT\1true", "m", "true");
+    try {
+      if (number == 0) {
+        WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, new byte[0], BOUND);
+      }
+      return WireConnection.call(leader, SEND_BATCH_MESSAGE, header, batch(number), BOUND)
+          .succeeded();
+    } catch (IOException silent) {
+      return false;
+    }
+  }
+
+  /** Each message is: length, magic, checksum, flag, body with length, properties with length. */
+  private static byte[] batch(int number) {
+    // No zeros, which a search of the files takes for the end of a log.
+    byte[] body = "x".repeat(BODY_BYTES).getBytes(StandardCharsets.US_ASCII);
+    byte[] keys = "KEYS\1past-%06d\2".formatted(number).getBytes(StandardCharsets.US_ASCII);
+    int length = 5 * Integer.BYTES + body.length + Short.BYTES + keys.length;
+    ByteBuffer batch = ByteBuffer.allocate(MESSAGES * length);
+    while (batch.hasRemaining()) {
+      batch.putInt(length).putInt(0).putInt(0).putInt(0).putInt(body.length).put(body);
+      batch.putShort((short) keys.length).put(keys);
+    }
+    return batch.array();
+  }
+}

@@ -1,0 +1,68 @@
+package org.ordeal.runner.plan;
+
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Configuration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.ordeal.cluster.Systems;
+import org.ordeal.model.configuration.HarnessSetting;
+import org.ordeal.model.configuration.StoreChoice;
+import org.ordeal.model.run.RunSpec;
+
+/**
+ * The settings of the store that a run's seed draws from the {@link StoreChoice}s of its system.
+ * They are no part of the specification, so runs that differ in them test one configuration.
+ *
+ * <p>Messages of the load do not expire, which could hide a loss. Instead the logs begin with
+ * files of other messages, which are made older than the retention time: a broker that deletes one
+ * file too many loses messages of the load.
+ *
+ * @param properties empty where nothing is drawn
+ */
+public record OldStore(Map<String, String> properties) {
+
+  private static final int SMALL_FILE_BYTES = 4 << 20;
+
+  /** A heavier load would fill small files faster than a real store ever rolls. */
+  private static final int MOST_PER_SECOND = 2 * RunPlan.MODEST_RATE;
+
+  private static final int MOST_MESSAGE_BYTES = 4096;
+
+  /**
+   * Draws the settings. There are none for a heavy load, if the user has set the store up, or under
+   * a fault that damages each file of the log: with many files that would excuse every loss.
+   */
+  static OldStore of(RunSpec request, Schedule schedule) {
+    List<StoreChoice> choices = Systems.traits(request.system()).storeChoices();
+    Map<String, String> given = request.cluster().properties();
+    RunSpec.Load load = request.load();
+    Map<String, String> drawn = new TreeMap<>();
+    if (load.full()
+        || Objects.requireNonNullElse(load.rate(), 0) > MOST_PER_SECOND
+        || Objects.requireNonNullElse(load.shape().messageBytes(), 0) > MOST_MESSAGE_BYTES
+        || schedule.faults().stream()
+            .anyMatch(fault -> fault.traits().has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES))
+        || given.containsKey(Configuration.RESERVED_HOURS)
+        || choices.stream()
+            .flatMap(choice -> choice.alternatives().stream())
+            .anyMatch(set -> set.keySet().stream().anyMatch(given::containsKey))) {
+      return new OldStore(drawn);
+    }
+    SeededRandom random = new SeededRandom(request.seed()).split("store");
+    for (StoreChoice choice : choices) {
+      if (choice.topologies().contains(request.cluster().topology())) {
+        drawn.putAll(random.pick(choice.alternatives()));
+      }
+    }
+    return new OldStore(drawn);
+  }
+
+  /** Returns the bytes of old messages with which each log begins: two files and a little, or 0. */
+  public long pastBytes() {
+    long file = Long.parseLong(properties.getOrDefault(HarnessSetting.COMMIT_LOG_FILES.key(), "0"));
+    return file > SMALL_FILE_BYTES ? 0 : file * 2 + file / 10;
+  }
+}

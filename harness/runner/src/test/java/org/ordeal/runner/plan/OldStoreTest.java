@@ -1,0 +1,69 @@
+package org.ordeal.runner.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.workloads.Workloads;
+
+class OldStoreTest {
+
+  private static final String FILES = "mappedFileSizeCommitLog";
+  private static final RunSpec APACHE =
+      RunSpec.of("durability")
+          .withSystem("rocketmq")
+          .withCluster(RunSpec.Cluster.of(Topology.SINGLE, Flush.SYNC));
+
+  private static RunPlan plan(RunSpec spec) {
+    return RunPlan.of(
+        spec, Workloads.all(), FaultCatalogue.ofClassPath(), Runtimes.named("process"));
+  }
+
+  private static List<Map<String, String>> drawn(RunSpec spec) {
+    return LongStream.rangeClosed(1, 8)
+        .mapToObj(seed -> plan(spec.withSeed(seed)).store().properties())
+        .toList();
+  }
+
+  @Test
+  void shouldDrawByTheSeedAndLeaveTheSpecificationAlone() {
+    assertThat(drawn(APACHE))
+        .isEqualTo(drawn(APACHE.withRate(RunPlan.MODEST_RATE)))
+        .anyMatch(store -> store.containsKey("storeType"))
+        .anyMatch(store -> !store.containsKey("storeType"))
+        .extracting(store -> store.get(FILES))
+        .contains("1048576", "67108864");
+    RunPlan plan = plan(APACHE);
+    assertThat(plan.spec().brokerProperties()).containsAllEntriesOf(plan.store().properties());
+    assertThat(plan.request()).isEqualTo(APACHE);
+  }
+
+  @Test
+  void shouldDrawOnlyWhatTheSystemDeclares() {
+    assertThat(drawn(APACHE.withSystem("rocketmq:5.1.0")))
+        .allMatch(store -> store.containsKey(FILES) && !store.containsKey("storeType"));
+    assertThat(drawn(APACHE.withSystem("exec:./broker"))).allMatch(Map::isEmpty);
+  }
+
+  @Test
+  void shouldDrawNothingForTheUsersStoreAHeavyLoadOrDamagedFiles() {
+    for (RunSpec spec :
+        List.of(
+            APACHE.withCluster(APACHE.cluster().withProperties(Map.of("storeType", "default"))),
+            APACHE.withCluster(APACHE.cluster().withProperties(Map.of("fileReservedTime", "9"))),
+            APACHE.withRate(1000),
+            APACHE.withFullLoad(true),
+            APACHE.withFaults(FaultRequest.parse(List.of("truncate")), Duration.ofMinutes(1)))) {
+      assertThat(plan(spec).store().properties()).isEmpty();
+      assertThat(plan(spec).store().pastBytes()).isZero();
+    }
+  }
+}
