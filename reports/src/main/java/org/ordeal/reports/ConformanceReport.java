@@ -68,8 +68,9 @@ public record ConformanceReport(String system, String startedAt, double seconds,
     public String text() {
       StringBuilder text =
           new StringBuilder("%-10s %s".formatted(comparison.outcome().word(), id()));
-      if (comparison.like().size() == 1) {
-        text.append(" (like ").append(comparison.like().getFirst()).append(')');
+      // Releases of one line, such as 5.5, seldom differ.
+      if (comparison.like().stream().map(v -> v.replaceFirst("\\.\\d+$", "")).distinct().count() == 1) {
+        text.append(" (like ").append(String.join(", ", comparison.like())).append(')');
       }
       if (comparison.outcome() != Outcome.SAME && comparison.outcome() != Outcome.CHOSEN) {
         text.append("\n    ").append((shows + " " + comparison.note()).strip());

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
     description = {
       "Compares a broker's answers with those of Apache RocketMQ.",
       "Sends raw requests of the remoting protocol to one broker and its NameServer. Each answer must"
-          + " be like the recorded one of 5.1.0 or 5.5.0.",
+          + " be like the recorded one of 5.1.0, 5.5.0 or 5.5.1.",
       "Exit code: 0 all alike; 1 a difference; 2 a case that differs in some tries, or has no recorded"
           + " answers; 64 wrong usage; 75 no broker."
     },
@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
 public final class ConformanceCommand extends Subcommand {
 
   private static final int PASSES = 3;
-  private static final List<String> ORACLES = List.of("rocketmq:5.1.0", "rocketmq:5.5.0");
+  private static final List<String> ORACLES = List.of("rocketmq:5.1.0", "rocketmq:5.5.0", "rocketmq:5.5.1");
 
   @Option(
       names = "--system",
@@ -107,7 +107,7 @@ public final class ConformanceCommand extends Subcommand {
       names = "--record",
       paramLabel = "DIR",
       description =
-          "Record the answers of Apache RocketMQ 5.1.0 and 5.5.0, or of --system, into this directory.")
+          "Record the answers of Apache RocketMQ 5.1.0, 5.5.0 and 5.5.1, or of --system, into this directory.")
   @Nullable Path record;
 
   @Option(

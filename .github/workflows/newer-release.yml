@@ -1,0 +1,43 @@
+# Tries a release of Apache RocketMQ that is newer than the newest that Ordeal was tested with.
+# A failure is a finding, or a change that the harness has to learn.
+name: newer-release
+on:
+  schedule:
+    - cron: "43 3 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  try:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: "25", cache: maven }
+      - id: release
+        shell: bash
+        run: |
+          tested=$(grep -oP 'String NEWEST = "\K[0-9.]+' harness/cluster/src/main/java/org/ordeal/cluster/systems/RocketmqProvider.java)
+          tags=$(git ls-remote --tags --refs https://github.com/apache/rocketmq | grep -oP 'rocketmq-all-\K[0-9]+\.[0-9]+\.[0-9]+$')
+          newest=$(printf '%s\n' "$tested" "$tags" | sort -V | tail -n 1)
+          echo "Tested: $tested. Newest: $newest." >> "$GITHUB_STEP_SUMMARY"
+          [ "$newest" = "$tested" ] || echo "system=rocketmq:$newest" >> "$GITHUB_OUTPUT"
+      - if: steps.release.outputs.system
+        env:
+          SYSTEM: ${{ steps.release.outputs.system }}
+        run: |
+          code=0
+          ./ordeal conformance --system "$SYSTEM" || code=$?
+          for seed in 1 2 3; do
+            ./ordeal run --system "$SYSTEM" --topology single --seed "$seed" || code=$?
+            ./ordeal run --system "$SYSTEM" --topology controller --hardened --seed "$seed" || code=$?
+          done
+          exit "$code"
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: newer-release
+          path: |
+            store
+            !store/**/nodes/*/store/**
