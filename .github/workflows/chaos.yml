@@ -132,6 +132,31 @@ jobs:
             store/detection
             !store/**/nodes/*/store/**
 
+  reach:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: reference, options: "" }
+          - { name: apache, options: "--system rocketmq --topology controller --hardened" }
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: "25", cache: maven }
+      # The job fails if the share of executed lines falls below the best of earlier nights.
+      - uses: actions/cache@v4
+        with:
+          path: store/reach/best
+          key: reach-${{ matrix.name }}-${{ github.run_id }}
+          restore-keys: reach-${{ matrix.name }}-
+      - run: benchmarks/reach.sh ${{ matrix.options }}
+      - if: always()
+        run: cat store/reach/reach.md >> "$GITHUB_STEP_SUMMARY"
+
   track-record:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     needs: build

@@ -53,6 +53,9 @@ final class JvmFlags {
   private static final List<String> PROXY =
       List.of("-Xmx320m", "-XX:MaxDirectMemorySize=512m", QUICK_COMPILER);
 
+  /** Variable with further options of the brokers' JVMs, such as an agent or a profiler. */
+  private static final String BROKER_OPTIONS = "ORDEAL_BROKER_JAVA_OPTIONS";
+
   private JvmFlags() {}
 
   /** Returns the flags that every node of that kind gets, and the system's own. */
@@ -65,6 +68,10 @@ final class JvmFlags {
           case NAMESERVER, CONTROLLER, CLIENT -> NAME_SERVER;
         });
     flags.addAll(own);
+    String more = kind == NodeKind.BROKER ? System.getenv(BROKER_OPTIONS) : null;
+    if (more != null && !more.isBlank()) {
+      flags.addAll(List.of(more.strip().split("\\s+")));
+    }
     return List.copyOf(flags);
   }
 }
