@@ -1,5 +1,6 @@
 package org.ordeal.cli.options;
 
+import org.ordeal.model.configuration.UntestedFeature;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,6 +106,7 @@ record Likeness(
                 files.nodes(),
                 servers == 0 ? "" : ", %d NameServers".formatted(size.nameServers));
     caveats.addAll(adopted.caveats());
+    caveats.addAll(UntestedFeature.notes(AdoptedProperties.said(files)));
     List<String> sentences = new ArrayList<>(List.of(summary));
     sentences.addAll(adopted.changes());
     Map<String, String> properties = new TreeMap<>(adopted.properties());

@@ -1,5 +1,6 @@
 package org.ordeal.cli.options;
 
+import org.ordeal.model.configuration.UntestedFeature;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -272,7 +273,9 @@ public final class RunOptions {
    */
   public List<Note> caveats(RunPlan plan, Map<String, String> settings) {
     return likeness == null
-        ? List.of()
+        ? UntestedFeature.notes(settings).stream()
+            .map(sentence -> new Note(Note.Kind.SETTING, sentence))
+            .toList()
         : likeness.caveats(plan, settings).stream()
             .map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence))
             .toList();

@@ -49,6 +49,14 @@ class LikenessTest {
   }
 
   @Test
+  void shouldDrawNoStoreAndNoteNoFeatureThatIsOff() throws IOException {
+    twoMastersTwoSlaves("enableLmq=false\nmessageStorePlugIn=", "enableLmq=false\nmessageStorePlugIn=");
+    RunPlan plan = plan("durability");
+    assertThat(plan.store().properties()).isEmpty();
+    assertThat(notes(plan, Map.of())).noneMatch(said -> said.contains("does not test"));
+  }
+
+  @Test
   void shouldKeepEveryDefaultThatTheHarnessChangesForItsConvenience() throws IOException {
     twoMastersTwoSlaves("", "");
     Map<String, String> told = plan("durability").spec().brokerProperties();
@@ -72,6 +80,8 @@ class LikenessTest {
           durability   | flushConsumerOffsetInterval=9000 | flushConsumerOffsetInterval=9000 is left out
           durability   | diskSpaceCleanForciblyRatio=50   | diskSpaceCleanForciblyRatio=50 is left out
           durability   | enableSlaveActingMaster=true     | cannot test this mode
+          durability   | enableLmq=true                   | have lite topics
+          durability   | messageStorePlugIn=a.TieredStore | have tiered storage
           """)
   void shouldNoteASettingThatIsNotKept(String workload, String line, String note)
       throws IOException {

@@ -1,5 +1,6 @@
 package org.ordeal.live.audit;
 
+import org.ordeal.model.configuration.UntestedFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -293,6 +294,11 @@ public final class Audit {
     watch.take(look);
     look.problems(groups).forEach(this::notRead);
     LivePromise now = LivePromise.of(look);
+    groups.stream()
+        .flatMap(now::of)
+        .flatMap(master -> UntestedFeature.notes(master.properties()).stream())
+        .distinct()
+        .forEach(said -> notes.add(new Note(Note.Kind.SETTING, said)));
     for (String group : groups) {
       description
           .change(group, now)

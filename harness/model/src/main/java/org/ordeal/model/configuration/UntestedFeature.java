@@ -1,0 +1,31 @@
+package org.ordeal.model.configuration;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** A feature of Apache RocketMQ of which no verdict says anything. */
+public enum UntestedFeature {
+  LITE_TOPICS("enableLmq", "lite topics"),
+  TIERED_STORAGE("messageStorePlugIn", "tiered storage or another store plug-in"),
+  SLAVE_ACTING_MASTER("enableSlaveActingMaster", "slave-acting-master");
+
+  private final String key;
+  private final String words;
+
+  UntestedFeature(String key, String words) {
+    this.key = key;
+    this.words = words;
+  }
+
+  /** Returns a sentence for each feature that the properties of a broker switch on. */
+  public static List<String> notes(Map<String, String> properties) {
+    return Arrays.stream(values())
+        .filter(each -> !properties.getOrDefault(each.key, "").matches("(?i)\\s*(false)?\\s*"))
+        .map(
+            each ->
+                "Your brokers have %s (%s), which Ordeal does not test."
+                    .formatted(each.words, each.key))
+        .toList();
+  }
+}
