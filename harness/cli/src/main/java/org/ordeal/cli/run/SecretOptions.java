@@ -1,5 +1,6 @@
 package org.ordeal.cli.run;
 
+import org.ordeal.runner.plan.OldStore;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.history.Schedule;
@@ -35,6 +36,7 @@ final class SecretOptions {
                     .formatted(name, run.path()));
           }
         });
-    return stored.withCluster(stored.cluster().withProperties(properties)).withSchedule(schedule);
+    RunSpec again = stored.withCluster(stored.cluster().withProperties(properties));
+    return OldStore.asIn(run.info(), again.withSchedule(schedule), schedule);
   }
 }

@@ -51,12 +51,7 @@ public record StoreChoice(List<Topology> topologies, List<Map<String, String>> a
     choices.add(among("commitLogRecoverMaxNum", 100_000));
     if (release.matches("5\\.5\\..*")) {
       Map<String, String> rocksDb =
-          Map.of(
-              "storeType", "defaultRocksDB",
-              "timerRocksDBEnable", "true",
-              "transRocksDBEnable", "true",
-              "popConsumerKVServiceInit", "true",
-              "popConsumerKVServiceEnable", "true");
+          Map.of("storeType", "defaultRocksDB", "transRocksDBEnable", "true", "transWriteOriginTransHalfEnable", "false");
       choices.add(
           new StoreChoice(
               Arrays.stream(Topology.values()).filter(each -> each != Topology.DLEDGER).toList(),

@@ -218,7 +218,8 @@ public final class FaultAction {
     if (end == null || !entry.traits().has(Trait.SHIFTS_CLOCK)) {
       return Optional.empty();
     }
-    long offset = entry.attributes().get("offset_ms") instanceof Number ms ? ms.longValue() : 0;
+    // A schedule may give the number as a text.
+    long offset = Long.parseLong(entry.attributes().getOrDefault("offset_ms", 0).toString());
     long leftMillis = Math.max(0, retention.toMillis() - Math.abs(offset));
     return leftMillis < end / 1_000_000
         ? Optional.of(new MessagesExpired(end - leftMillis * 1_000_000, ""))

@@ -1,5 +1,6 @@
 package org.ordeal.runner.plan;
 
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
@@ -31,8 +32,11 @@ public record OldStore(Map<String, String> properties) {
 
   private static final int MOST_MESSAGE_BYTES = 4096;
 
+  /** In a shorter run no file would expire. */
+  private static final long LEAST_MILLIS = 30_000;
+
   /**
-   * Draws the settings. There are none for a heavy load, if the user has set the store up, or under
+   * Draws the settings. There are none for a short or heavy load, if the user has set the store up, or under
    * a fault that damages each file of the log: with many files that would excuse every loss.
    */
   static OldStore of(RunSpec request, Schedule schedule) {
@@ -41,14 +45,13 @@ public record OldStore(Map<String, String> properties) {
     RunSpec.Load load = request.load();
     Map<String, String> drawn = new TreeMap<>();
     if (load.full()
+        || schedule.durationMillis() < LEAST_MILLIS
         || Objects.requireNonNullElse(load.rate(), 0) > MOST_PER_SECOND
         || Objects.requireNonNullElse(load.shape().messageBytes(), 0) > MOST_MESSAGE_BYTES
         || schedule.faults().stream()
             .anyMatch(fault -> fault.traits().has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES))
         || given.containsKey(Configuration.RESERVED_HOURS)
-        || choices.stream()
-            .flatMap(choice -> choice.alternatives().stream())
-            .anyMatch(set -> set.keySet().stream().anyMatch(given::containsKey))) {
+        || keys(choices).stream().anyMatch(given::containsKey)) {
       return new OldStore(drawn);
     }
     SeededRandom random = new SeededRandom(request.seed()).split("store");
@@ -58,6 +61,29 @@ public record OldStore(Map<String, String> properties) {
       }
     }
     return new OldStore(drawn);
+  }
+
+  /**
+   * Returns the repetition of a run with that run's store. Where the seed would now draw another,
+   * as for a shorter schedule or a run of an earlier version, the settings become properties.
+   */
+  public static RunSpec asIn(RunInfo run, RunSpec repetition, Schedule schedule) {
+    Map<String, String> recorded = new TreeMap<>(run.setup().brokerSettings());
+    recorded.keySet().retainAll(keys(Systems.traits(repetition.system()).storeChoices()));
+    Map<String, String> drawn = of(repetition, schedule).properties;
+    HarnessSetting files = HarnessSetting.COMMIT_LOG_FILES;
+    if (recorded.equals(drawn.isEmpty() ? Map.of(files.key(), files.value()) : drawn)) {
+      return repetition;
+    }
+    recorded.putAll(repetition.cluster().properties());
+    return repetition.withCluster(repetition.cluster().withProperties(recorded));
+  }
+
+  private static List<String> keys(List<StoreChoice> choices) {
+    return choices.stream()
+        .flatMap(choice -> choice.alternatives().stream())
+        .flatMap(set -> set.keySet().stream())
+        .toList();
   }
 
   /** Returns the bytes of old messages with which each log begins: two files and a little, or 0. */

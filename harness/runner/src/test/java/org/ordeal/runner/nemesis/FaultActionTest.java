@@ -57,7 +57,7 @@ class FaultActionTest {
   void shouldLetMessagesExpireOnlyByAClockThatIsWrongByTheRetentionTime(
       String name, long hours, boolean expires) {
     List<String> nodes = List.of("n0");
-    Map<String, Object> offset = Map.of("offset_ms", hours * 3_600_000);
+    Map<String, Object> offset = Map.of("offset_ms", Long.toString(hours * 3_600_000));
     var traits = OlderFaults.traits(name, offset);
     var entry =
         new Schedule.Entry(0, 0, name, FaultTarget.ONE, nodes, offset, null, List.of(), traits);

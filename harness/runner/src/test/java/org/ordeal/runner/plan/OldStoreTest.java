@@ -2,6 +2,9 @@ package org.ordeal.runner.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.ordeal.history.Schedule;
+import org.ordeal.model.run.RunInfo;
+import java.time.Instant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,27 @@ class OldStoreTest {
   }
 
   @Test
+  void shouldRepeatARunWithTheStoreThatItHad() {
+    RunPlan plan = plan(APACHE);
+    Schedule brief = new Schedule(1, 5_000, List.of());
+    RunInfo run = ran(plan.store().properties());
+    assertThat(OldStore.asIn(run, APACHE, plan.schedule())).isEqualTo(APACHE);
+    assertThat(OldStore.asIn(run, APACHE, brief).cluster().properties())
+        .isEqualTo(plan.store().properties());
+
+    RunInfo usual = ran(Map.of(FILES, "67108864"));
+    assertThat(OldStore.asIn(usual, APACHE, brief)).isEqualTo(APACHE);
+    assertThat(plan(OldStore.asIn(usual, APACHE, plan.schedule())).store().properties()).isEmpty();
+  }
+
+  private static RunInfo ran(Map<String, String> settings) {
+    RunPlan plan = plan(APACHE);
+    return new RunInfo(
+        RunInfo.Origin.here(List.of(), Instant.EPOCH), APACHE, "", plan.traits(),
+        RunInfo.Setup.of(settings), RunInfo.Criteria.of(plan.promise(), List.of()), null);
+  }
+
+  @Test
   void shouldDrawOnlyWhatTheSystemDeclares() {
     assertThat(drawn(APACHE.withSystem("rocketmq:5.1.0")))
         .allMatch(store -> store.containsKey(FILES) && !store.containsKey("storeType"));
@@ -60,6 +84,7 @@ class OldStoreTest {
             APACHE.withCluster(APACHE.cluster().withProperties(Map.of("storeType", "default"))),
             APACHE.withCluster(APACHE.cluster().withProperties(Map.of("fileReservedTime", "9"))),
             APACHE.withRate(1000),
+            APACHE.withTime(Duration.ofSeconds(12)),
             APACHE.withFullLoad(true),
             APACHE.withFaults(FaultRequest.parse(List.of("truncate")), Duration.ofMinutes(1)))) {
       assertThat(plan(spec).store().properties()).isEmpty();
