@@ -1,6 +1,5 @@
 package org.ordeal.replication;
 
-import java.util.concurrent.atomic.AtomicLong;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.entity.Task;
 import java.nio.ByteBuffer;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,9 @@ final class PendingAppends {
   /** Bytes of them; each is held several times over, in a heap of 256 MiB. */
   private static final long MAX_IN_FLIGHT_BYTES = 16 << 20;
 
-  /** Entries up to this length, as offsets and acknowledgements are, need not wait for large ones. */
+  /**
+   * Entries up to this length, as offsets and acknowledgements are, need not wait for large ones.
+   */
   private static final int SMALL_BYTES = 1 << 10;
 
   private final ReplicaConfig config;
@@ -118,7 +120,8 @@ final class PendingAppends {
       release(bytes);
       return CompletableFuture.completedFuture(
           new AppendOutcome.NotStored(
-              Cause.BUSY, "%d appends of %d bytes are under way already.".formatted(entries, before)));
+              Cause.BUSY,
+              "%d appends of %d bytes are under way already.".formatted(entries, before)));
     }
     var append = new PendingAppend(nowMillis, ended -> forget(ended, bytes));
     pending.add(append);

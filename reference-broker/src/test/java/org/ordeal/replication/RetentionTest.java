@@ -6,12 +6,12 @@ import static org.ordeal.replication.Drafts.bodies;
 import static org.ordeal.replication.Drafts.draft;
 import static org.ordeal.timing.Polling.await;
 
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
-import java.time.Instant;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,9 +79,10 @@ class RetentionTest {
         append(replica, draft("T", 0, "x".repeat(200)));
       }
       var segments =
-          new FileSystemDisk().list(config.commitLogDirectory()).stream()
-              .filter(name -> name.matches("\\d{20}"))
-              .toList();
+          new FileSystemDisk()
+              .list(config.commitLogDirectory()).stream()
+                  .filter(name -> name.matches("\\d{20}"))
+                  .toList();
       var old = Instant.now().minus(Drafts.RETENTION.multipliedBy(2));
       Files.setLastModifiedTime(
           config.commitLogDirectory().resolve(segments.getFirst()), FileTime.from(old));

@@ -69,7 +69,8 @@ public record ConformanceReport(String system, String startedAt, double seconds,
       StringBuilder text =
           new StringBuilder("%-10s %s".formatted(comparison.outcome().word(), id()));
       // Releases of one line, such as 5.5, seldom differ.
-      if (comparison.like().stream().map(v -> v.replaceFirst("\\.\\d+$", "")).distinct().count() == 1) {
+      if (comparison.like().stream().map(v -> v.replaceFirst("\\.\\d+$", "")).distinct().count()
+          == 1) {
         text.append(" (like ").append(String.join(", ", comparison.like())).append(')');
       }
       if (comparison.outcome() != Outcome.SAME && comparison.outcome() != Outcome.CHOSEN) {

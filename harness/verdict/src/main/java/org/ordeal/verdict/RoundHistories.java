@@ -68,7 +68,8 @@ final class RoundHistories implements AutoCloseable {
       if (operation.byNemesis()) {
         if (ClusterEvent.of(operation) instanceof ClusterEvent.RoleChanged change) {
           roles.put(change.node(), operation);
-        } else if (ClusterEvent.of(operation) instanceof ClusterEvent.LogRead || ClusterEvent.of(operation) instanceof ClusterEvent.MessagesExpired) {
+        } else if (ClusterEvent.of(operation) instanceof ClusterEvent.LogRead
+            || ClusterEvent.of(operation) instanceof ClusterEvent.MessagesExpired) {
           readings.add(operation);
         }
       } else if (sends(operation, OperationType.INVOKE)) {

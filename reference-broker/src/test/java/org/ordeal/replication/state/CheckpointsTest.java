@@ -157,7 +157,11 @@ class CheckpointsTest {
         store.log().truncatePrefix(first);
       }
       if (deleted) {
-        assertThat(store.log().deleteBefore(store.log().closedSegments(Long.MAX_VALUE).getFirst().end())).isOne();
+        assertThat(
+                store
+                    .log()
+                    .deleteBefore(store.log().closedSegments(Long.MAX_VALUE).getFirst().end()))
+            .isOne();
       }
     }
     var restarted = disk.powerLoss(new Random(1), 0);

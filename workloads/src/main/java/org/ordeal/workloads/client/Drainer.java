@@ -290,7 +290,10 @@ final class Drainer {
       long now = retrying(deadline, () -> wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
       if (now <= named) {
         // The beginning may have expired while it was read.
-        first = Math.max(first, retrying(deadline, () -> wire.minOffset(node.address(), queue, REQUEST_MILLIS)));
+        first =
+            Math.max(
+                first,
+                retrying(deadline, () -> wire.minOffset(node.address(), queue, REQUEST_MILLIS)));
         List<Object> read = List.of(first, Math.max(first, served));
         process.invoke(endName, queue.key(), node.node(), List.of(first, named));
         if (doubt == null) {

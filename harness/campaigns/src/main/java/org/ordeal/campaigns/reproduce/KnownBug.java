@@ -1,17 +1,17 @@
 package org.ordeal.campaigns.reproduce;
 
-import org.ordeal.model.configuration.HarnessSetting;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.run.Invocation;
@@ -75,7 +75,8 @@ public record KnownBug(
     Symptom symptom =
         bug.has("run")
             ? new FailedRun(
-                withUsualStore(Documents.overlay(RunSpec.of("durability"), bug.get("run"), RunSpec.class)),
+                withUsualStore(
+                    Documents.overlay(RunSpec.of("durability"), bug.get("run"), RunSpec.class)),
                 bug.get("anomaly").asText())
             : Documents.overlay(new WrongAnswer("", Map.of()), bug.get("case"), WrongAnswer.class);
     return new KnownBug(

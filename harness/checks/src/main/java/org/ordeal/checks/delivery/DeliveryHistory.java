@@ -1,6 +1,5 @@
 package org.ordeal.checks.delivery;
 
-import org.ordeal.history.Obligations.State;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,6 +20,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;

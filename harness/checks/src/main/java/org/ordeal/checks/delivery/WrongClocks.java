@@ -60,8 +60,8 @@ final class WrongClocks {
 
   /** Returns how far the clock was ahead or behind at first. */
   private static long offsetNanos(Map<?, ?> attributes) {
-    long millis =
-        attributes.get("offset_ms") instanceof Number offset ? offset.longValue() : OFFSET_MILLIS;
+    Object given = attributes.get("offset_ms"); // A schedule may give it as a text.
+    long millis = given == null ? OFFSET_MILLIS : (long) Double.parseDouble(given.toString());
     return Math.min(Math.abs(millis), Long.MAX_VALUE / 4_000_000) * 1_000_000;
   }
 

@@ -159,6 +159,7 @@ record LogAnalysis(String check, boolean drainRequired) {
   private static String reason(
       LogPass pass, Verdict verdict, DrainCoverage coverage, List<QueueLog> undrained) {
     LogAnomalies findings = pass.findings;
+    long expired = findings.count(MessageClass.EXPIRED.count());
     return switch (verdict) {
       case FAIL ->
           "Of %d acknowledged messages in %d queues: %s."
@@ -180,10 +181,11 @@ record LogAnalysis(String check, boolean drainRequired) {
                       coverage.reason(undrained.get(0)),
                       findings.count(MessageCounts.UNDECIDED));
       case PASS ->
-          "All %d acknowledged messages of %d queues are where they were acknowledged%s."
+          "All %d acknowledged messages of %d queues are where they were acknowledged%s%s."
               .formatted(
                   findings.count("acknowledged"),
                   pass.queueList.size(),
+                  expired == 0 ? "" : " or have expired (%d)".formatted(expired),
                   pass.queueList.stream().allMatch(QueueLog::drained)
                       ? ", on every node that was read"
                       : ", as far as reads went; the history has no drain, so losses were not"

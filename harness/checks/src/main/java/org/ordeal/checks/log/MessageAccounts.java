@@ -1,6 +1,5 @@
 package org.ordeal.checks.log;
 
-import org.ordeal.history.Obligations.State;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.ordeal.checks.log.Copies.Send;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations.State;
 
 /**
  * Accounts for every message that was sent: counts the outcomes of the sends and puts each
@@ -57,7 +57,9 @@ final class MessageAccounts {
         if (found == MessageClass.PARTLY_SERVED && leaderLacks(queue, value)) {
           findings.count(MessageCounts.FOLLOWER_ONLY, 1);
         }
-      } else if (values.seen(value) && values.seenQueue[value] == queue.number && !hasExpired(queue, value, values.seenOffset[value])) {
+      } else if (values.seen(value)
+          && values.seenQueue[value] == queue.number
+          && !hasExpired(queue, value, values.seenOffset[value])) {
         MessageClass found = classOf(queue, value, serving(queue, value, values.seenOffset[value]));
         // That bytes of it are somewhere is no comfort: nobody was promised that it is kept.
         classes[value] = found == MessageClass.UNREADABLE ? MessageClass.LOST : found;
@@ -142,7 +144,9 @@ final class MessageAccounts {
     return pass.expiry.everywhere(queue, offset, value, values.sentAt[value]);
   }
 
-  /** Returns how many replicas served a message in their last drain, or, if one did, let it expire. */
+  /**
+   * Returns how many replicas served a message in their last drain, or, if one did, let it expire.
+   */
   private int serving(QueueLog queue, int value, long offset) {
     int serving = 0;
     int expired = 0;

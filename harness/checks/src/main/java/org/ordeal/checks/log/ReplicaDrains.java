@@ -65,7 +65,11 @@ public final class ReplicaDrains {
     QueueLog log = pass.queues.get(queue);
     int number = pass.values.number(value);
     return log != null
-        && log.drains.values().stream().allMatch(drain -> drain.values.value(offset) == number || pass.expiry.on(drain, offset, ValueRecords.NONE));
+        && log.drains.values().stream()
+            .allMatch(
+                drain ->
+                    drain.values.value(offset) == number
+                        || pass.expiry.on(drain, offset, ValueRecords.NONE));
   }
 
   /**

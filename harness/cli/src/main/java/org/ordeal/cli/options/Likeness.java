@@ -1,6 +1,5 @@
 package org.ordeal.cli.options;
 
-import org.ordeal.model.configuration.UntestedFeature;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import org.ordeal.lint.rules.Finding;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.plan.RunPlan;
 import picocli.CommandLine.ParseResult;

@@ -1,6 +1,5 @@
 package org.ordeal.cli.options;
 
-import org.ordeal.model.configuration.UntestedFeature;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.LoadShape;

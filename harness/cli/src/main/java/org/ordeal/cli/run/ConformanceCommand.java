@@ -49,7 +49,8 @@ import picocli.CommandLine.Option;
 public final class ConformanceCommand extends Subcommand {
 
   private static final int PASSES = 3;
-  private static final List<String> ORACLES = List.of("rocketmq:5.1.0", "rocketmq:5.5.0", "rocketmq:5.5.1");
+  private static final List<String> ORACLES =
+      List.of("rocketmq:5.1.0", "rocketmq:5.5.0", "rocketmq:5.5.1");
 
   @Option(
       names = "--system",

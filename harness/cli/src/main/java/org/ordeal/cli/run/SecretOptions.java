@@ -1,6 +1,5 @@
 package org.ordeal.cli.run;
 
-import org.ordeal.runner.plan.OldStore;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.history.Schedule;
@@ -8,6 +7,7 @@ import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.OldStore;
 import picocli.CommandLine.Option;
 
 /** The option that gives a stored run its secret properties back, to repeat it. */

@@ -50,7 +50,8 @@ class LikenessTest {
 
   @Test
   void shouldDrawNoStoreAndNoteNoFeatureThatIsOff() throws IOException {
-    twoMastersTwoSlaves("enableLmq=false\nmessageStorePlugIn=", "enableLmq=false\nmessageStorePlugIn=");
+    twoMastersTwoSlaves(
+        "enableLmq=false\nmessageStorePlugIn=", "enableLmq=false\nmessageStorePlugIn=");
     RunPlan plan = plan("durability");
     assertThat(plan.store().properties()).isEmpty();
     assertThat(notes(plan, Map.of())).noneMatch(said -> said.contains("does not test"));

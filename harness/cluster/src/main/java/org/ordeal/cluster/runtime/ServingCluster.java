@@ -1,6 +1,5 @@
 package org.ordeal.cluster.runtime;
 
-import org.ordeal.cluster.wire.OldMessages;
 import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,6 +33,7 @@ import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.wire.BrokerTopics;
+import org.ordeal.cluster.wire.OldMessages;
 import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultRequirement;
@@ -255,7 +255,8 @@ public final class ServingCluster implements RunningCluster {
       Optional<RoleReport> leader = Optional.empty();
       for (int sent = 0; (long) sent * OldMessages.BATCH_BYTES < bytes; ) {
         leader = leader.isPresent() ? leader : RoleReport.leader(roles(), group);
-        if (leader.isPresent() && OldMessages.send(dialled(node(leader.get().node()).member()), sent)) {
+        if (leader.isPresent()
+            && OldMessages.send(dialled(node(leader.get().node()).member()), sent)) {
           sent++;
         } else if (++refusals > MOST_REFUSALS) {
           return false;

@@ -31,13 +31,43 @@ public final class OldMessages {
   public static boolean send(InetSocketAddress leader, int number) {
     Map<String, String> topic =
         Map.of(
-            "topic", TOPIC, "defaultTopic", "TBW102", "readQueueNums", "1", "writeQueueNums", "1",
-            "perm", "6", "topicFilterType", "SINGLE_TAG", "order", "false");
+            "topic",
+            TOPIC,
+            "defaultTopic",
+            "TBW102",
+            "readQueueNums",
+            "1",
+            "writeQueueNums",
+            "1",
+            "perm",
+            "6",
+            "topicFilterType",
+            "SINGLE_TAG",
+            "order",
+            "false");
     // Producer, topic, default topic and its queues, queue, system flag, birth, flag, batch.
     Map<String, String> header =
         Map.of(
-            "a", TOPIC, "b", TOPIC, "c", "TBW102", "d", "1", "e", "0", "f", "0", "g", "1", "h", "0",
-            "i", "WAIT\1true", "m", "true");
+            "a",
+            TOPIC,
+            "b",
+            TOPIC,
+            "c",
+            "TBW102",
+            "d",
+            "1",
+            "e",
+            "0",
+            "f",
+            "0",
+            "g",
+            "1",
+            "h",
+            "0",
+            "i",
+            "WAIT\1true",
+            "m",
+            "true");
     try {
       if (number == 0) {
         WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, new byte[0], BOUND);

@@ -1,6 +1,5 @@
 package org.ordeal.live.audit;
 
-import org.ordeal.model.configuration.UntestedFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.ordeal.history.OperationType;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.Promise;

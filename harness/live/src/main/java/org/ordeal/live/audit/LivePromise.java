@@ -86,9 +86,7 @@ record LivePromise(ClusterSnapshot look, List<Master> masters) {
   }
 
   private static Optional<Duration> reserved(Stream<Configuration> masters) {
-    return masters
-        .map(Configuration::retention)
-        .min(Comparator.naturalOrder());
+    return masters.map(Configuration::retention).min(Comparator.naturalOrder());
   }
 
   /** Returns how long a master of a group leaves a message unsynced, if that is unusually long. */

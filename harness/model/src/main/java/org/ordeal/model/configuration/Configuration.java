@@ -22,7 +22,7 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
   public static final String RESERVED_HOURS = "fileReservedTime";
 
   /** Apache's default of {@link #RESERVED_HOURS}. */
-  public static final Duration RETENTION = Duration.ofHours(72);
+  public static final Duration RETENTION = Duration.ofDays(3);
 
   /** The properties that a promise depends on. */
   public static final List<String> PROMISING =

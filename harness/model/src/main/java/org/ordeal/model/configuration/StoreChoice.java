@@ -46,12 +46,13 @@ public record StoreChoice(List<Topology> topologies, List<Map<String, String>> a
     choices.add(among("maxHashSlotNum", 100));
     choices.add(among("maxIndexNum", 1000, 4000));
     choices.add(
-        among("deleteWhen", IntStream.range(0, 24).mapToObj("%02d"::formatted).collect(joining(";"))));
+        among(
+            "deleteWhen",
+            IntStream.range(0, 24).mapToObj("%02d"::formatted).collect(joining(";"))));
     // Recovery looks back only so many files of the log: minutes here, hours in a real store.
     choices.add(among("commitLogRecoverMaxNum", 100_000));
     if (release.matches("5\\.5\\..*")) {
-      Map<String, String> rocksDb =
-          Map.of("storeType", "defaultRocksDB", "transRocksDBEnable", "true", "transWriteOriginTransHalfEnable", "false");
+      Map<String, String> rocksDb = Map.of("storeType", "defaultRocksDB");
       choices.add(
           new StoreChoice(
               Arrays.stream(Topology.values()).filter(each -> each != Topology.DLEDGER).toList(),

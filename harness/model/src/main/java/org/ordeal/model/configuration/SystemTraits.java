@@ -1,11 +1,11 @@
 package org.ordeal.model.configuration;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.Objects;
-import java.util.List;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -103,14 +103,20 @@ public record SystemTraits(
 
   /** Creates the traits of a system whose store has the same settings in every run. */
   public SystemTraits(
-      String title, Lineage lineage, String release, long leaderTimeoutMillis,
-      Set<Behaviour> behaviours, Set<Unpromised> unpromised, Set<Defect> defects) {
+      String title,
+      Lineage lineage,
+      String release,
+      long leaderTimeoutMillis,
+      Set<Behaviour> behaviours,
+      Set<Unpromised> unpromised,
+      Set<Defect> defects) {
     this(title, lineage, release, leaderTimeoutMillis, behaviours, unpromised, defects, List.of());
   }
 
   /** Returns the traits of the reference broker or a mutant: it promises everything. */
   public static SystemTraits reference(String title) {
-    return new SystemTraits(title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), Set.of(), StoreChoice.common());
+    return new SystemTraits(
+        title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), Set.of(), StoreChoice.common());
   }
 
   /**

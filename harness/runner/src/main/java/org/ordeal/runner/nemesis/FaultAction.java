@@ -1,6 +1,5 @@
 package org.ordeal.runner.nemesis;
 
-import org.ordeal.history.ClusterEvent.MessagesExpired;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,6 +19,7 @@ import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
@@ -219,7 +219,8 @@ public final class FaultAction {
       return Optional.empty();
     }
     // A schedule may give the number as a text.
-    long offset = Long.parseLong(entry.attributes().getOrDefault("offset_ms", 0).toString());
+    long offset =
+        (long) Double.parseDouble(entry.attributes().getOrDefault("offset_ms", 0).toString());
     long leftMillis = Math.max(0, retention.toMillis() - Math.abs(offset));
     return leftMillis < end / 1_000_000
         ? Optional.of(new MessagesExpired(end - leftMillis * 1_000_000, ""))

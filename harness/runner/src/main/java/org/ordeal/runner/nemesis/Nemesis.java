@@ -1,7 +1,5 @@
 package org.ordeal.runner.nemesis;
 
-import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.model.configuration.Configuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +24,8 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.SeededRandom;

@@ -1,25 +1,25 @@
 package org.ordeal.runner.plan;
 
-import org.ordeal.model.run.RunInfo;
-import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.Schedule;
-import org.ordeal.model.configuration.Configuration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.ordeal.cluster.Systems;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.StoreChoice;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 
 /**
  * The settings of the store that a run's seed draws from the {@link StoreChoice}s of its system.
  * They are no part of the specification, so runs that differ in them test one configuration.
  *
- * <p>Messages of the load do not expire, which could hide a loss. Instead the logs begin with
- * files of other messages, which are made older than the retention time: a broker that deletes one
- * file too many loses messages of the load.
+ * <p>Messages of the load do not expire, which could hide a loss. Instead the logs begin with files
+ * of other messages, which are made older than the retention time: a broker that deletes one file
+ * too many loses messages of the load.
  *
  * @param properties empty where nothing is drawn
  */
@@ -36,8 +36,9 @@ public record OldStore(Map<String, String> properties) {
   private static final long LEAST_MILLIS = 30_000;
 
   /**
-   * Draws the settings. There are none for a short or heavy load, if the user has set the store up, or under
-   * a fault that damages each file of the log: with many files that would excuse every loss.
+   * Draws the settings. There are none for a short or heavy load, if the user has set the store up,
+   * or under a fault that damages each file of the log: with many files that would excuse every
+   * loss.
    */
   static OldStore of(RunSpec request, Schedule schedule) {
     List<StoreChoice> choices = Systems.traits(request.system()).storeChoices();

@@ -1,17 +1,14 @@
 package org.ordeal.runner.run;
 
-import org.ordeal.workloads.control.Request;
-import org.ordeal.runner.load.StoreSearch;
-import org.ordeal.runner.load.LogTail;
-import org.ordeal.cluster.ClusterNode;
-import java.util.Optional;
-import java.time.Instant;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
@@ -20,8 +17,11 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.load.LogTail;
+import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Request;
 
 /** Brings a new cluster into the state of a long-running cluster, before the load begins. */
 record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress progress) {

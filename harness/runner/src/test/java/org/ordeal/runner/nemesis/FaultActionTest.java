@@ -2,16 +2,16 @@ package org.ordeal.runner.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.ordeal.history.ClusterEvent.MessagesExpired;
-import java.util.Optional;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Order;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
@@ -64,7 +64,7 @@ class FaultActionTest {
     FaultAction action = new FaultAction(0, entry, 1);
     action.endNanos = 5_000_000_000L;
 
-    assertThat(action.expiry(Duration.ofHours(72)).map(MessagesExpired::beforeNanos))
+    assertThat(action.expiry(Duration.ofDays(3)).map(MessagesExpired::beforeNanos))
         .isEqualTo(expires ? Optional.of(5_000_000_000L) : Optional.empty());
   }
 }

@@ -2,18 +2,18 @@ package org.ordeal.runner.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.ordeal.history.Schedule;
-import org.ordeal.model.run.RunInfo;
-import java.time.Instant;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.Runtimes;
+import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.workloads.Workloads;
 
@@ -66,8 +66,13 @@ class OldStoreTest {
   private static RunInfo ran(Map<String, String> settings) {
     RunPlan plan = plan(APACHE);
     return new RunInfo(
-        RunInfo.Origin.here(List.of(), Instant.EPOCH), APACHE, "", plan.traits(),
-        RunInfo.Setup.of(settings), RunInfo.Criteria.of(plan.promise(), List.of()), null);
+        RunInfo.Origin.here(List.of(), Instant.EPOCH),
+        APACHE,
+        "",
+        plan.traits(),
+        RunInfo.Setup.of(settings),
+        RunInfo.Criteria.of(plan.promise(), List.of()),
+        null);
   }
 
   @Test
