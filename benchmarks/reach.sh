@@ -20,7 +20,7 @@ runs='for seed in ${SEEDS:-1 2 3 4 5 6 7 8 9 10}; do "$@" --seed "$seed" || [ $?
 share="$("${JAVA_HOME:+$JAVA_HOME/bin/}java" -cp "$lib/*" "$root/benchmarks/reach/Reach.java" \
   "$(echo "$lib"/org.jacoco.agent-*.jar)" 'org.ordeal.*:org.apache.rocketmq.*' \
   'ordeal-reference-broker.*|rocketmq-(broker|store)-.*' "$store/reach.md" \
-  bash -c "$runs" runs "$root/ordeal" run --store "$store/runs" "$@")"
+  bash -c "$runs" runs "$root/ordeal" run application --faults mixed --store "$store/runs" "$@")"
 best="$(cat "$store/best" 2>/dev/null || echo 0)"
 echo "$share % of the lines were executed, at best $best % before; see $store/reach.md."
 [ "$share" -le "$best" ] || echo "$share" >"$store/best"

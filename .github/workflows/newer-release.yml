@@ -30,8 +30,8 @@ jobs:
           code=0
           ./ordeal conformance --system "$SYSTEM" || code=$?
           for seed in 1 2 3; do
-            ./ordeal run --system "$SYSTEM" --topology single --seed "$seed" || code=$?
-            ./ordeal run --system "$SYSTEM" --topology controller --hardened --seed "$seed" || code=$?
+            ./ordeal run application --faults mixed --system "$SYSTEM" --topology single --seed "$seed" || code=$?
+            ./ordeal run application --faults mixed --system "$SYSTEM" --topology controller --hardened --seed "$seed" || code=$?
           done
           exit "$code"
       - uses: actions/upload-artifact@v4
