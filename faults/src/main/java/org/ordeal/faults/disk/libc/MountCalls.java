@@ -5,9 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,43 +21,16 @@ public final class MountCalls {
   private static final int CONTROL_BYTES = 32;
   private static final long GOING_DOWN = 0x8004587dL;
 
-  private static final MethodHandle MOUNT =
-      Native.function("mount", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS);
-  private static final MethodHandle IOCTL =
-      Native.variadic("ioctl", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS), 2);
-  private static final MethodHandle SOCKETPAIR =
-      Native.function("socketpair", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS);
-  private static final MethodHandle RECVMSG =
-      Native.function("recvmsg", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT);
-  private static final MethodHandle POSIX_SPAWN =
-      Native.function(
-          "posix_spawn", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS);
-  private static final MethodHandle WAITPID =
-      Native.function("waitpid", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT);
-
-  private static final MethodHandle UMOUNT2 =
-      Native.function("umount2", JAVA_INT, ADDRESS, JAVA_INT);
-
   private MountCalls() {}
 
   /** See {@code umount2(2)}. */
   public static int umount2(String path, int flags) {
-    return Native.callWithArena(
-        (state, arena) -> (int) UMOUNT2.invokeExact(state, Native.string(arena, path), flags));
+    return Native.call("umount2", path, flags);
   }
 
   /** See {@code mount(2)}. Strings have one char for each byte. */
   public static int mount(String source, String target, String type, long flags, String options) {
-    return Native.callWithArena(
-        (state, arena) ->
-            (int)
-                MOUNT.invokeExact(
-                    state,
-                    Native.string(arena, source),
-                    Native.string(arena, target),
-                    Native.string(arena, type),
-                    flags,
-                    Native.string(arena, options)));
+    return Native.call("mount", source, target, type, flags, options);
   }
 
   /**
@@ -67,9 +38,9 @@ public final class MountCalls {
    * EXT4_IOC_SHUTDOWN}.
    */
   public static int shutDown(int fd, int flags) {
-    return Native.callWithArena(
-        (state, arena) ->
-            (int) IOCTL.invokeExact(state, fd, GOING_DOWN, arena.allocateFrom(JAVA_INT, flags)));
+    try (Arena arena = Arena.ofConfined()) {
+      return Native.call("ioctl", fd, GOING_DOWN, arena.allocateFrom(JAVA_INT, flags));
+    }
   }
 
   /** Descriptor that a helper handed over, and its exit status. */
@@ -88,9 +59,8 @@ public final class MountCalls {
       List<String> command, String variable, Map<String, String> environment) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment pair = arena.allocate(8, 4);
-      MemorySegment state = Native.state();
-      int made =
-          Native.result((int) SOCKETPAIR.invokeExact(state, AF_UNIX, SOCK_STREAM, 0, pair), state);
+
+      int made = Native.call("socketpair", AF_UNIX, SOCK_STREAM, 0, pair);
       if (made < 0) {
         return new Handover(made, -1);
       }
@@ -105,27 +75,24 @@ public final class MountCalls {
       variables.add(variable + "=" + theirs);
       MemorySegment pid = arena.allocate(JAVA_INT);
       int spawned =
-          (int)
-              POSIX_SPAWN.invokeExact(
-                  state,
-                  pid,
-                  Native.string(arena, command.getFirst()),
-                  MemorySegment.NULL,
-                  MemorySegment.NULL,
-                  arguments,
-                  strings(arena, variables));
+          Native.call(
+              "posix_spawn",
+              pid,
+              command.getFirst(),
+              MemorySegment.NULL,
+              MemorySegment.NULL,
+              arguments,
+              strings(arena, variables));
       Libc.close(theirs);
       if (spawned != 0) {
         Libc.close(ours);
         return new Handover(-spawned, -1);
       }
-      int descriptor = receive(arena, state, ours);
+      int descriptor = receive(arena, ours);
       Libc.close(ours);
       MemorySegment status = arena.allocate(JAVA_INT);
-      int waited = (int) WAITPID.invokeExact(state, pid.get(JAVA_INT, 0), status, 0);
+      int waited = Native.call("waitpid", pid.get(JAVA_INT, 0), status, 0);
       return new Handover(descriptor, waited < 0 ? -1 : (status.get(JAVA_INT, 0) >> 8) & 0xff);
-    } catch (Throwable e) {
-      throw Native.unexpected(e);
     }
   }
 
@@ -142,7 +109,7 @@ public final class MountCalls {
    * One message with a descriptor beside it (SCM_RIGHTS); the descriptor lies behind the control
    * header.
    */
-  private static int receive(Arena arena, MemorySegment state, int socket) throws Throwable {
+  private static int receive(Arena arena, int socket) {
     MemorySegment data = arena.allocate(1);
     MemorySegment vector = arena.allocate(16, 8);
     vector.set(ADDRESS, 0, data);
@@ -153,8 +120,7 @@ public final class MountCalls {
     message.set(JAVA_LONG, 24, 1);
     message.set(ADDRESS, 32, control);
     message.set(JAVA_LONG, 40, CONTROL_BYTES);
-    long received =
-        Native.result((long) RECVMSG.invokeExact(state, socket, message, MSG_CMSG_CLOEXEC), state);
+    long received = Native.callLong("recvmsg", socket, message, MSG_CMSG_CLOEXEC);
     if (received < 0) {
       return (int) received;
     }
