@@ -12,8 +12,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -29,9 +28,7 @@ public final class WireConnection implements AutoCloseable {
   private static final int CLIENT_VERSION = 433;
 
   private final Socket socket;
-  private final ReentrantLock writing = new ReentrantLock();
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
+  private final Object writing = new Object();
   private final Map<Integer, WireAnswer> answers = new HashMap<>();
   private final Deque<WireAnswer> requests = new ArrayDeque<>();
   private boolean closed;
@@ -94,24 +91,18 @@ public final class WireConnection implements AutoCloseable {
 
   /** Sends bytes; a connection that the server has closed is seen when the answer is awaited. */
   public void send(byte[] frame) {
-    writing.lock();
     try {
-      socket.getOutputStream().write(frame);
+      synchronized (writing) {
+        socket.getOutputStream().write(frame);
+      }
     } catch (IOException e) {
       end();
-    } finally {
-      writing.unlock();
     }
   }
 
-  private void end() {
-    lock.lock();
-    try {
-      closed = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized void end() {
+    closed = true;
+    notifyAll();
   }
 
   /** Waits for the answer to a request. */
@@ -139,20 +130,16 @@ public final class WireConnection implements AutoCloseable {
         });
   }
 
-  private Arrival await(Duration atMost, Supplier<Optional<WireAnswer>> search)
+  private synchronized Arrival await(Duration atMost, Supplier<Optional<WireAnswer>> search)
       throws InterruptedException {
-    long left = atMost.toNanos();
-    lock.lockInterruptibly();
-    try {
-      while (true) {
-        Optional<WireAnswer> found = search.get();
-        if (found.isPresent() || closed || left <= 0) {
-          return new Arrival(found, closed);
-        }
-        left = changed.awaitNanos(left);
+    long deadline = System.nanoTime() + atMost.toNanos();
+    while (true) {
+      Optional<WireAnswer> found = search.get();
+      long left = deadline - System.nanoTime();
+      if (found.isPresent() || closed || left <= 0) {
+        return new Arrival(found, closed);
       }
-    } finally {
-      lock.unlock();
+      TimeUnit.NANOSECONDS.timedWait(this, left);
     }
   }
 
@@ -167,18 +154,13 @@ public final class WireConnection implements AutoCloseable {
     }
   }
 
-  private void keep(WireAnswer command) {
-    lock.lock();
-    try {
-      if (command.answers()) {
-        answers.put(command.opaque(), command);
-      } else {
-        requests.add(command);
-      }
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+  private synchronized void keep(WireAnswer command) {
+    if (command.answers()) {
+      answers.put(command.opaque(), command);
+    } else {
+      requests.add(command);
     }
+    notifyAll();
   }
 
   @Override
