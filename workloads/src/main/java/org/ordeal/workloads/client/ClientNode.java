@@ -37,7 +37,6 @@ public final class ClientNode implements AutoCloseable {
 
   private static final String WARM_UP = "";
   private static final long POLL_MILLIS = 3_000;
-  private static final int WARM_UP_SEGMENT_BYTES = 4 << 20;
 
   private final ClientConfig config;
   private final Programs programs;
@@ -84,11 +83,7 @@ public final class ClientNode implements AutoCloseable {
     Path directory = Path.of(config.directory());
     Recorder recorder =
         Recorder.open(
-            directory,
-            config.firstProcess(),
-            config.firstWarmUpProcess(),
-            config.originNanos(),
-            Recorder.SEGMENT_BYTES);
+            directory, config.firstProcess(), config.firstWarmUpProcess(), config.originNanos());
     ClientNode node;
     try {
       node = new ClientNode(config, programs, access, recorder);
@@ -210,8 +205,7 @@ public final class ClientNode implements AutoCloseable {
             Path.of(config.directory(), "warm-up"),
             config.firstWarmUpProcess(),
             config.endProcess(),
-            config.originNanos(),
-            WARM_UP_SEGMENT_BYTES);
+            config.originNanos());
     warmUp = apart;
     ClientProgram program = program(wanted.workload(), apart);
     running.put(WARM_UP, program);

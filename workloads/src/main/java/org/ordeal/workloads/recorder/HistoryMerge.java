@@ -8,7 +8,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
+import java.util.Spliterators;
+import java.util.stream.StreamSupport;
 import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.workloads.recorder.ClientLog.Event;
 
 /**
  * The operation logs of all client nodes and the fault runner's events as one history: in order of
@@ -21,15 +25,17 @@ import org.ordeal.history.Operation;
  */
 public final class HistoryMerge implements Iterator<Operation> {
 
-  private record Head(Frame.Event event, Iterator<Frame.Event> rest, int source) {}
+  private record Head(Event event, Iterator<Event> rest, int source) {}
 
   private final PriorityQueue<Head> heads =
       new PriorityQueue<>(
-          Comparator.comparing(Head::event, ClientLog.BY_TIME).thenComparingInt(Head::source));
+          Comparator.comparingLong((Head head) -> head.event.operation().time())
+              .thenComparing(head -> head.event.operation().type() != OperationType.INVOKE)
+              .thenComparingInt(Head::source));
   private long index;
   private long intendedNanos = -1;
 
-  private HistoryMerge(List<Iterator<Frame.Event>> sources) {
+  private HistoryMerge(List<Iterator<Event>> sources) {
     for (int i = 0; i < sources.size(); i++) {
       advance(sources.get(i), i);
     }
@@ -45,27 +51,20 @@ public final class HistoryMerge implements Iterator<Operation> {
    */
   public static HistoryMerge open(List<Path> clientDirectories, Iterator<Operation> others)
       throws IOException {
-    List<Iterator<Frame.Event>> sources = new ArrayList<>();
+    List<Iterator<Event>> sources = new ArrayList<>();
     for (Path directory : clientDirectories) {
-      sources.add(ClientLog.open(directory));
+      for (Path file : ClientLog.files(directory)) {
+        sources.add(new ClientLog(file));
+      }
     }
     sources.add(
-        new Iterator<>() {
-          @Override
-          public boolean hasNext() {
-            return others.hasNext();
-          }
-
-          @Override
-          public Frame.Event next() {
-            Operation operation = others.next();
-            return new Frame.Event(operation, -1);
-          }
-        });
+        StreamSupport.stream(Spliterators.spliteratorUnknownSize(others, 0), false)
+            .map(other -> new Event(other, -1))
+            .iterator());
     return new HistoryMerge(sources);
   }
 
-  private void advance(Iterator<Frame.Event> source, int number) {
+  private void advance(Iterator<Event> source, int number) {
     if (source.hasNext()) {
       heads.add(new Head(source.next(), source, number));
     }
@@ -85,16 +84,7 @@ public final class HistoryMerge implements Iterator<Operation> {
     advance(head.rest, head.source);
     intendedNanos = head.event.intendedNanos();
     Operation raw = head.event.operation();
-    return new Operation(
-        index++,
-        raw.time(),
-        raw.process(),
-        raw.type(),
-        raw.f(),
-        raw.value(),
-        raw.key(),
-        raw.node(),
-        raw.error());
+    return ClientLog.with(raw, index++, raw.time(), raw.value());
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.ordeal.workloads.recorder;
 
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 
 /**
@@ -15,7 +16,7 @@ public final class RecordedProcess {
   private final @Nullable Tally tally;
   private int number;
   private int values;
-  private long lastTime = Long.MIN_VALUE;
+
   private long intended = -1;
   private @Nullable String openF;
   private @Nullable String openKey;
@@ -57,19 +58,11 @@ public final class RecordedProcess {
       throw new IllegalStateException(
           "Process %d cannot invoke %s: its %s is still open.".formatted(number, f, openF));
     }
-    long time = tick();
+
     openF = f;
     openKey = key;
     recorder.append(
-        time,
-        intended >= 0 ? Math.min(intended, time) : time,
-        number,
-        OperationType.INVOKE,
-        f,
-        value,
-        key,
-        node,
-        null);
+        new Operation(0, 0, number, OperationType.INVOKE, f, value, key, node, null), intended);
     intended = -1;
     count(OperationType.INVOKE, f);
   }
@@ -103,7 +96,7 @@ public final class RecordedProcess {
           "Process %d cannot complete anything: nothing is open.".formatted(number));
     }
     openF = null;
-    recorder.append(tick(), -1, number, type, f, value, openKey, node, error);
+    recorder.append(new Operation(0, 0, number, type, f, value, openKey, node, error), -1);
     count(type, f);
   }
 
@@ -116,13 +109,5 @@ public final class RecordedProcess {
   /** Returns whether an operation is open. */
   public boolean isOpen() {
     return openF != null;
-  }
-
-  /**
-   * Strictly increasing within the process, so that its events keep their order in a sort by time.
-   */
-  private long tick() {
-    lastTime = Math.max(recorder.now(), lastTime + 1);
-    return lastTime;
   }
 }

@@ -26,7 +26,7 @@ class LoadGeneratorTest {
   @TempDir Path directory;
 
   private Recorder recorder() throws Exception {
-    return Recorder.open(directory, 0, 100_000, System.nanoTime(), 1 << 20);
+    return Recorder.open(directory, 0, 100_000, System.nanoTime());
   }
 
   private static Request.Load load(double rate, long millis) {

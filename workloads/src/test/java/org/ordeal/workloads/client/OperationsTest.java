@@ -120,7 +120,7 @@ class OperationsTest {
   /** A consumer then asks for its committed offset, before a commit can hide its loss. */
   @Test
   void shouldTellAConsumerThatItsPollOrCommitWasRefused() throws Exception {
-    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime(), 4096)) {
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       Operations operations =
           new Operations(environment(recorder), MessageSizes.exactly(100), 10_000);
       assertThat(operations.tryPoll(recorder.newProcess(), QUEUE, 7)).isEqualTo(-1);
@@ -153,7 +153,7 @@ class OperationsTest {
   /** Brokers copy topics that have attributes in another way than those that have none. */
   @Test
   void shouldGiveNewTopicsAMessageTypeAndOthersNone() throws Exception {
-    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime(), 4096)) {
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       assertThat(
               new Names(environment(recorder), "x-", 10_000)
                   .create(recorder.newProcess(), "g0", Names.Kind.TOPIC))
@@ -176,7 +176,7 @@ class OperationsTest {
 
   /** Asks once; the completion that was recorded. */
   private Operation maxOffset() throws IOException, InterruptedException {
-    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime(), 4096)) {
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       new Operations(environment(recorder), MessageSizes.exactly(100), 10_000)
           .maxOffset(recorder.newProcess(), QUEUE);
     }

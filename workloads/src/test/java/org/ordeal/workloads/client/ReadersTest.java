@@ -34,7 +34,7 @@ class ReadersTest {
   }
 
   private void runAndClose(ClientProgram.Background reader) throws IOException {
-    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime(), 65_536);
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime());
         Readers _ = new Readers(recorder, Map.of("reader", reader))) {
       waiting.join();
     }

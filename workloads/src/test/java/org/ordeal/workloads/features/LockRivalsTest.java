@@ -97,7 +97,7 @@ class LockRivalsTest {
     String address = "127.0.0.1:" + server.localListenPort();
     ClientConfig config =
         new ClientConfig("c0", List.of(address), directory.toString(), 0, 10, 0, address);
-    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime(), 65_536);
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime());
         ExecutorService owners = Executors.newSingleThreadExecutor()) {
       LockRivals rivals =
           new LockRivals(

@@ -24,7 +24,7 @@ class RecorderKillIT {
     private Writer() {}
 
     public static void main(String[] args) throws IOException {
-      Recorder recorder = Recorder.open(Path.of(args[0]), 0, 1000, System.nanoTime(), 1 << 16);
+      Recorder recorder = Recorder.open(Path.of(args[0]), 0, 1000, System.nanoTime());
       for (int i = 0; i < 4; i++) {
         Thread.ofPlatform()
             .start(

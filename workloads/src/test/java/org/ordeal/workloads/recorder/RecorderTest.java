@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,8 +14,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -26,8 +29,8 @@ class RecorderTest {
 
   @TempDir Path directory;
 
-  private Recorder open(int segmentBytes) throws IOException {
-    return Recorder.open(directory, 10, 1_000_000, ORIGIN, segmentBytes);
+  private Recorder open() throws IOException {
+    return Recorder.open(directory, 10, 1_000_000, ORIGIN);
   }
 
   private List<Operation> merged() throws IOException {
@@ -39,7 +42,7 @@ class RecorderTest {
 
   @Test
   void shouldReadBackWhatWasRecorded() throws IOException {
-    try (Recorder recorder = open(4096)) {
+    try (Recorder recorder = open()) {
       RecordedProcess process = recorder.newProcess();
       process.invoke("send", "t0-b-0", null, "v1");
       process.ok("n0", List.of(3L, "v1"));
@@ -69,7 +72,7 @@ class RecorderTest {
 
   @Test
   void shouldRetireAProcessWhoseOutcomeNobodyKnows() throws IOException {
-    try (Recorder recorder = open(4096)) {
+    try (Recorder recorder = open()) {
       RecordedProcess process = recorder.newProcess();
       int before = process.number();
       process.invoke("send", "k", null, "v");
@@ -80,10 +83,10 @@ class RecorderTest {
   }
 
   @Test
-  void shouldKeepEveryEventOfManyWritersAcrossSegments() throws Exception {
+  void shouldKeepEveryEventOfManyWritersInOrderOfTime() throws Exception {
     int writers = 8;
     int each = 2_000;
-    try (Recorder recorder = open(16 * 1024)) {
+    try (Recorder recorder = open()) {
       List<Thread> threads = new ArrayList<>();
       for (int w = 0; w < writers; w++) {
         int writer = w;
@@ -123,11 +126,11 @@ class RecorderTest {
   @Test
   void shouldContinueProcessNumbersInItsNextLife() throws IOException {
     RecordedProcess first;
-    try (Recorder recorder = open(4096)) {
+    try (Recorder recorder = open()) {
       first = recorder.newProcess();
       first.invoke("send", "k", null, "left open by a kill");
     }
-    try (Recorder recorder = open(4096)) {
+    try (Recorder recorder = open()) {
       RecordedProcess second = recorder.newProcess();
       assertThat(second.number()).isGreaterThan(first.number());
       second.invoke("send", "k", null, "after");
@@ -140,68 +143,59 @@ class RecorderTest {
   }
 
   @Test
-  void shouldSkipAHoleThatAKillLeft() throws IOException {
-    try (Recorder recorder = open(4096)) {
+  void shouldLeaveOutALineThatAKillCutOff() throws IOException {
+    try (Recorder recorder = open()) {
       RecordedProcess process = recorder.newProcess();
-      process.invoke("send", "k", null, "before the hole");
-      process.ok("n0", List.of(0L, "in the hole"));
-      RecordedProcess other = recorder.newProcess();
-      other.invoke("send", "k", null, "behind the hole");
+      process.invoke("send", "k", null, "whole");
+      process.ok("n0", List.of(0L, "cut off"));
     }
-    int invokeBytes =
-        Frame.encode(0, 0, 0, OperationType.INVOKE, "send", "before the hole", "k", null, null)
-            .length;
-    try (RandomAccessFile file =
-        new RandomAccessFile(SegmentFile.in(directory).getFirst().path().toFile(), "rw")) {
-      file.seek(SegmentFile.HEADER_BYTES + invokeBytes);
-      file.write(new byte[Frame.HEADER_BYTES]);
+    Path log = ClientLog.file(directory, 0);
+    Files.writeString(log, Files.readString(log).replaceFirst("off.*\\n", ""));
+    try (Recorder recorder = open()) {
+      recorder.newProcess().invoke("send", "k", null, "next life");
     }
 
-    assertThat(merged())
-        .extracting(Operation::value)
-        .containsExactly("before the hole", "behind the hole");
+    assertThat(merged()).extracting(Operation::value).containsExactly("whole", "next life");
   }
 
   @Test
-  void shouldNotTrustAFrameWhoseBytesWereChanged() throws IOException {
-    try (Recorder recorder = open(4096)) {
-      recorder.newProcess().invoke("send", "k", null, "sound");
+  void shouldRefuseALogWithADamagedLine() throws IOException {
+    try (Recorder recorder = open()) {
       recorder.newProcess().invoke("send", "k", null, "spoilt");
+      recorder.newProcess().invoke("send", "k", null, "sound");
     }
-    int bytes =
-        Frame.encode(0, 0, 0, OperationType.INVOKE, "send", "sound", "k", null, null).length;
-    try (RandomAccessFile file =
-        new RandomAccessFile(SegmentFile.in(directory).getFirst().path().toFile(), "rw")) {
-      file.seek(SegmentFile.HEADER_BYTES + bytes + 20);
-      file.write(0x55);
-    }
+    Path log = ClientLog.file(directory, 0);
+    Files.writeString(log, Files.readString(log).replace("spoilt", "\0"));
 
-    assertThat(merged()).extracting(Operation::value).containsExactly("sound");
+    assertThatThrownBy(this::merged).isInstanceOf(HistoryFormatException.class);
   }
 
   @Test
-  void shouldOrderEventsByTimeHoweverLateTheyWereWritten() throws IOException {
-    try (Recorder recorder = open(4096)) {
-      for (int i = 1; i <= 20_000; i++) {
-        recorder.append(1000L + i, 0, 1, OperationType.INVOKE, "x", (long) i, null, null, null);
-      }
-      recorder.append(5, 0, 2, OperationType.INVOKE, "x", 0L, null, null, null);
+  void shouldGoOnAfterAnInterruptedWriterAndAValueThatIsNoData() throws IOException {
+    try (Recorder recorder = open()) {
+      assertThatThrownBy(() -> recorder.newProcess().invoke("send", "k", null, new Object()))
+          .isInstanceOf(IllegalArgumentException.class);
+      Thread.currentThread().interrupt();
+      recorder.newProcess().invoke("send", "k", null, "interrupted");
+      assertThat(Thread.interrupted()).isTrue();
+      recorder.newProcess().invoke("send", "k", null, "later");
     }
 
-    List<Operation> history = merged();
-
-    assertThat(history.getFirst().value()).isEqualTo(0L);
-    assertThat(history).extracting(Operation::time).isSorted();
+    assertThat(merged()).extracting(Operation::value).containsExactly("interrupted", "later");
   }
 
   @Test
   void shouldMergeClientsAndOthersByTimeWithInvocationsFirst(@TempDir Path otherClient)
       throws IOException {
-    try (Recorder a = open(4096);
-        Recorder b = Recorder.open(otherClient, 100, 200, System.nanoTime(), 4096)) {
-      a.append(10, 7, 10, OperationType.INVOKE, "send", "a", null, null, null);
-      a.append(20, -1, 10, OperationType.OK, "send", "a", null, null, null);
-      b.append(20, 20, 100, OperationType.INVOKE, "send", "b", null, null, null);
+    AtomicLong clock = new AtomicLong(10);
+    try (Recorder a = Recorder.open(directory, 10, 20, clock::get);
+        Recorder b = Recorder.open(otherClient, 100, 200, clock::get)) {
+      RecordedProcess process = a.newProcess();
+      process.due(7);
+      process.invoke("send", null, null, "a");
+      clock.set(20);
+      process.ok(null, "a");
+      b.newProcess().invoke("send", null, null, "b");
     }
     Operation fault =
         new Operation(
@@ -223,8 +217,23 @@ class RecorderTest {
   }
 
   @Test
+  void shouldLeaveOpenWhatCompletesAfterTheEndAndBeginNothing() throws IOException {
+    RecordedProcess late;
+    try (Recorder recorder = open()) {
+      late = recorder.newProcess();
+      late.invoke("send", "k", null, "v");
+    }
+
+    late.ok("n0", "v");
+
+    assertThatThrownBy(() -> late.invoke("send", "k", null, "w"))
+        .isInstanceOf(UncheckedIOException.class);
+    assertThat(merged()).hasSize(1);
+  }
+
+  @Test
   void shouldRefuseASecondInvocationOfABusyProcess() throws IOException {
-    try (Recorder recorder = open(4096)) {
+    try (Recorder recorder = open()) {
       RecordedProcess process = recorder.newProcess();
       process.invoke("send", "k", null, "v");
 

@@ -41,7 +41,7 @@ final class FakeAuditClient {
     this.cluster = cluster;
 
     LongSupplier nanos = () -> cluster.clock.originNanos() + cluster.clock.nanos() - originNanos;
-    recorder = Recorder.open(directory, processes, processes + 1_000, nanos, 1 << 16);
+    recorder = Recorder.open(directory, processes, processes + 1_000, nanos);
     process = recorder.newProcess();
   }
 

@@ -48,7 +48,7 @@ final class FakeFleet implements Fleet {
 
   @Override
   public void awaitReady(Duration bound) throws IOException {
-    Recorder opened = Recorder.open(directory, 0, 1000, cluster::nanos, 1 << 20);
+    Recorder opened = Recorder.open(directory, 0, 1000, cluster::nanos);
     recorder = opened;
     process = opened.newProcess();
   }

@@ -53,7 +53,7 @@ final class OneLogFleet implements Fleet {
   OneLogFleet(RunningCluster cluster) {
     this.cluster = cluster;
     try {
-      recorder = Recorder.open(directories().getFirst(), 0, 1000, cluster::nanos, 1 << 20);
+      recorder = Recorder.open(directories().getFirst(), 0, 1000, cluster::nanos);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

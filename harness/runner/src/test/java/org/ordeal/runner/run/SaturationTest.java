@@ -25,8 +25,7 @@ class SaturationTest {
   /** The same where further sends got no answer in 4 s. */
   private Saturation after(double seconds, Phases phases, int timedOut) throws Exception {
     Path client = directory.resolve("client" + seconds);
-    try (Recorder recorder =
-        Recorder.open(client, 0, 10, System.nanoTime() - 100 * SECOND, 1 << 16)) {
+    try (Recorder recorder = Recorder.open(client, 0, 10, System.nanoTime() - 100 * SECOND)) {
       RecordedProcess process = recorder.newProcess();
       for (int i = 0; i < 5; i++) {
         process.due(recorder.now() - (long) (seconds * SECOND));
