@@ -38,7 +38,7 @@ class FaultNamesTest {
           "Signals kill",
           "NodeClock clock",
           "LatencySection latency",
-          "TimelineData latency",
+          "RunTimeline latency",
           "Disturbances restart");
 
   /** Matches comments too, so that a quotation mark in one starts no literal. */
