@@ -135,6 +135,12 @@ public enum AnomalyKind {
   SKIPPED_BY_TAG(
       "skipped-by-tag",
       "An acknowledged message that a replica serves, but not to the consumer of its tag."),
+  NOT_FOUND("not-found", "A message that a replica serves, but does not find by its id or time."),
+  NOT_FOUND_BY_KEY(
+      "not-found-by-key", "A message that a replica serves, but does not find by its key."),
+  GONE_AFTER_RESTART(
+      "gone-after-restart",
+      "A message that a replica served in the drain, and not after the closing restart."),
   /** Found by the verdict itself, in every workload. */
   NOT_SERVING(
       "not-serving", "With no fault in force, sends were refused for long, or a server ended."),
@@ -200,7 +206,8 @@ public enum AnomalyKind {
       case TORN_BATCH -> check.equals("batches");
       case UNSERVED_READS -> check.equals("read-availability");
       case SKIPPED_BY_TAG -> check.equals("tags");
-      case NOT_SERVING, OTHER -> false;
+      case NOT_FOUND, NOT_FOUND_BY_KEY, GONE_AFTER_RESTART -> check.equals("inspection");
+case NOT_SERVING, OTHER -> false;
     };
   }
 

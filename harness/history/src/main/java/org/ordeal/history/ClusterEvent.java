@@ -134,7 +134,7 @@ public sealed interface ClusterEvent {
   /** The run started a node that was down; with an error, it tried to. */
   record NodeStarted(String node, @Nullable String error) implements ClusterEvent {}
 
-  /** The run has begun, or completed, the restart of all brokers before a second drain. */
+  /** The run has begun, or completed, the restart of all brokers before they are read again. */
   record BrokersRestarted(boolean complete) implements ClusterEvent {}
 
   /** A node wrote the stacks of its threads to its console. */

@@ -1,5 +1,6 @@
 package org.ordeal.history;
 
+import java.util.Locale;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -40,11 +41,54 @@ public final class LogOperations {
    */
   public static final String DRAIN_END = "drain-end";
 
-  /** As {@link #DRAIN}, between two faults of a series; it may begin where the last one ended. */
+  /**
+   * As {@link #DRAIN}, between two faults of a series, where it may begin at the end of the last
+   * one; or after the closing restart of all brokers.
+   */
   public static final String REVIEW = "review";
 
   /** As {@link #DRAIN_END}, of a {@link #REVIEW}; {@code min} is the offset at which it began. */
   public static final String REVIEW_END = "review-end";
+
+  /**
+   * Ask a NameServer for the route of every topic, until each leads to the leaders. The error of a
+   * {@code fail} says which one does not, or begins with {@link #UNANSWERED}.
+   */
+  public static final String ROUTES = "routes";
+
+  /**
+   * Look for the message at an offset of one node by another path; ok value {@code [path, wanted,
+   * found]}, see {@link Lookup}. The error of a {@code fail} begins with {@link #UNANSWERED}.
+   */
+  public static final String LOOKUP = "lookup";
+
+  /** The error of an inspection that learned nothing begins with this. */
+  public static final String UNANSWERED = "unanswered: ";
+
+  /** Paths to a message. Wanted is its value, and found a list of values, unless said otherwise. */
+  public enum Lookup {
+    /** A key that the application has set. */
+    KEY,
+    /** The id that the client has made. */
+    UNIQUE_KEY,
+    /** The id that the broker has made, which is a position in its log. */
+    ID,
+    /**
+     * Wanted is its store time in milliseconds; found are those of the message before the offset
+     * that the node names, and of the one at it, each -1 where there is none.
+     */
+    TIME;
+
+    /** Returns whether a broker needs its index of keys for it. */
+    public boolean usesKeyIndex() {
+      return this == KEY || this == UNIQUE_KEY;
+    }
+
+    /** Returns the path as part of a sentence. */
+    public String words() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
 
   /** Values that a node's log holds, as its files show; ok value a list of them. */
   public static final String FOUND_IN_FILES = "found-in-files";
@@ -67,6 +111,11 @@ public final class LogOperations {
   /** Returns whether an operation of this name belongs to a review, which checks do not see. */
   public static boolean reviews(String f) {
     return f.equals(REVIEW) || f.equals(REVIEW_END);
+  }
+
+  /** Returns whether an operation of this name belongs to a review or to an inspection. */
+  public static boolean inspects(String f) {
+    return reviews(f) || f.equals(ROUTES) || f.equals(LOOKUP);
   }
 
   /** Returns whether an operation of this name appends. */

@@ -1,5 +1,6 @@
 package org.ordeal.verdict;
 
+import org.ordeal.verdict.evidence.Inspection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class Judge {
   Judge(RunInfo info, RunEvidence evidence, HistorySource history, WorkloadChecks checks) {
     this.info = info;
     this.evidence = evidence;
-    this.history = evidence.rounds().isEmpty() ? history : RoundHistories.withoutReviews(history);
+    this.history = evidence.rounds().isEmpty() ? history : RoundHistories.withoutReviews(history, evidence.rounds());
     this.rounds = new Rounds(info, evidence, history, checks.known());
     this.checks = checks;
   }
@@ -159,12 +160,16 @@ public final class Judge {
     Proofs proofs = new Proofs(evidence.faults(), service, floor, info.topology().elects());
     Accounts accounts = new Accounts(service, excuses, evidence.faults());
     accounts.add(history, found.values(), proofs);
+    Inspection inspection = Inspection.of(history);
+    inspection.result().ifPresent(result -> found.put(result.check(), result));
     found.replaceAll((_, result) -> withLateReads(result, excuses, budget));
     if (info.traits().lineage() == SystemTraits.Lineage.UNDECLARED) {
       found.replaceAll((_, result) -> ofUndeclaredSystem(result, excuses, budget));
     }
     List<String> unrecovered = new ArrayList<>(evidence.nodes().unrecovered());
     List<Doubt> doubts = new ArrayList<>(evidence.doubts());
+    Map<String, String> unrouted = doubts.isEmpty() ? inspection.unrouted() : Map.of();
+    unrecovered.addAll(unrouted.keySet());
     List<String> needNoDrain = new ArrayList<>(evidence.nodes().withoutMessages());
     needNoDrain.addAll(unrecovered);
     doubts.addAll(service.gaps(evidence.acknowledged(), needNoDrain));
@@ -207,7 +212,7 @@ public final class Judge {
     MessageCounts messages = accounts.messages(found.values());
     return results(
         judgement,
-        judgement.verdict() == Verdict.PASS ? proofs.summary(proven, accounts.obligations()) : "",
+        judgement.verdict() == Verdict.PASS ? proofs.summary(proven, accounts.obligations()) : String.join(" ", unrouted.values()),
         messages,
         accounts.obligations(),
         proven,

@@ -1,5 +1,6 @@
 package org.ordeal.verdict;
 
+import java.util.Objects;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,9 +50,11 @@ final class RoundHistories implements AutoCloseable {
     this.operations = history.open();
   }
 
-  /** Returns a history without its reviews. */
-  static HistorySource withoutReviews(HistorySource history) {
-    return history.only(event -> !LogOperations.reviews(event.f()));
+  /** Returns a history without the reviews that its rounds are judged by. */
+  static HistorySource withoutReviews(HistorySource history, List<RunEvidence.Round> rounds) {
+    long last =
+        rounds.stream().map(RunEvidence.Round::reviewedNanos).filter(Objects::nonNull).reduce(-1L, Math::max);
+    return history.only(event -> event.time() > last || !LogOperations.reviews(event.f()));
   }
 
   /** Returns the history of the next round. */

@@ -140,6 +140,13 @@ public final class ClientNode implements AutoCloseable {
           program(drain.workload()).settle(drain);
           yield new Drainer(wire, recorder, topics).drain(drain);
         }
+        case Request.Inspect inspect -> inspect(inspect);
+        case Request.End() -> {
+          endLoad();
+running.values().forEach(ClientProgram::close);
+running.clear();
+yield new Reply.Done();
+        }
         case Request.Shutdown() -> {
           shutdown.countDown();
           yield new Reply.Done();
@@ -152,6 +159,23 @@ public final class ClientNode implements AutoCloseable {
       throw e;
     } catch (Exception e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Reply inspect(Request.Inspect request) throws InterruptedException {
+    try (BrokerWire fresh = new BrokerWire()) {
+      Inspector inspector = new Inspector(fresh, recorder.newProcess(), request.cluster());
+      if (request.messages()) {
+        inspector.messages();
+      }
+      return inspector.routes(config.nameServers());
+    }
+  }
+
+  private synchronized void endLoad() throws InterruptedException {
+    if (load != null) {
+      load.end();
+      load = null;
     }
   }
 
@@ -182,9 +206,7 @@ public final class ClientNode implements AutoCloseable {
   }
 
   private synchronized Reply startLoad(Request.Load wanted) throws Exception {
-    if (load != null) {
-      load.end();
-    }
+    endLoad();
     load = LoadGenerator.start(recorder, wanted, traffic(wanted, program(wanted.workload())));
     return new Reply.Done();
   }
@@ -197,9 +219,7 @@ public final class ClientNode implements AutoCloseable {
 
   /** Records as a load does, since that is a part of its cost, but to a directory of its own. */
   private synchronized Reply startWarmUp(Request.Load wanted) throws Exception {
-    if (load != null) {
-      load.end();
-    }
+    endLoad();
     Recorder apart =
         Recorder.open(
             Path.of(config.directory(), "warm-up"),
@@ -225,8 +245,7 @@ public final class ClientNode implements AutoCloseable {
     if (apart == null || load == null) {
       return;
     }
-    load.end();
-    load = null;
+    endLoad();
     warmUp = null;
     Objects.requireNonNull(running.remove(WARM_UP)).close();
     apart.discard();

@@ -19,6 +19,8 @@ import java.util.Map;
   @JsonSubTypes.Type(value = Request.Review.class, name = "review"),
   @JsonSubTypes.Type(value = Request.Follow.class, name = "follow"),
   @JsonSubTypes.Type(value = Request.Drain.class, name = "drain"),
+  @JsonSubTypes.Type(value = Request.Inspect.class, name = "inspect"),
+  @JsonSubTypes.Type(value = Request.End.class, name = "end"),
   @JsonSubTypes.Type(value = Request.Shutdown.class, name = "shutdown")
 })
 public sealed interface Request {
@@ -141,6 +143,17 @@ public sealed interface Request {
    * clients have waited ({@code settle}). Answered by {@link Reply.Done}.
    */
   record Follow(Layout layout) implements Request {}
+
+  /**
+   * Ask each NameServer for every route, over new connections and into the history. Answered by
+   * {@link Reply.Drained}, with an entry for each NameServer.
+   *
+   * @param messages whether to ask each broker for some messages by key, id and time, too
+   */
+  record Inspect(Drain cluster, boolean messages) implements Request {}
+
+  /** Stop the load for good, with its consumers. Answered by {@link Reply.Done}. */
+  record End() implements Request {}
 
   /** Close everything and exit with code 0. Answered by {@link Reply.Done} just before. */
   record Shutdown() implements Request {}

@@ -61,7 +61,7 @@ final class LogModel extends ObjectModel {
           LogOperations.COMMIT,
           LogOperations.COMMITTED ->
           true;
-      default -> LogOperations.reviews(f);
+      default -> LogOperations.inspects(f);
     };
   }
 

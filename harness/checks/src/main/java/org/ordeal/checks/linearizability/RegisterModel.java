@@ -48,7 +48,7 @@ final class RegisterModel extends ObjectModel {
   public boolean ignores(String f) {
     return switch (f) {
       case LogOperations.DRAIN, LogOperations.DRAIN_END, LogOperations.FOUND_IN_FILES -> true;
-      default -> LogOperations.reviews(f);
+      default -> LogOperations.inspects(f);
     };
   }
 

@@ -44,6 +44,15 @@ public enum Unpromised {
       Duration.ofSeconds(30), // a controller forgets a silent master after 10 s, then elects
       "Apache RocketMQ does not promise that a read finds every acknowledged message, or the end of a"
           + " queue, while a master is replaced: one that was deposed may go on answering."),
+  /** Lookups by key, once a broker has crashed or has cut its log. */
+  KEYS_AFTER_FAULTS(
+      Set.of("inspection"),
+      EnumSet.of(AnomalyKind.NOT_FOUND_BY_KEY),
+      When.AFTER_FAULTS,
+      Duration.ofDays(365), // nothing mends the index later
+      "Apache RocketMQ does not sync its index of keys, and after a crash rebuilds only its end:"
+          + " a key may then find nothing."),
+
   /** Reads of messages that are not in the index of their queue yet. */
   READS_BEFORE_INDEXING(
       Set.of("log", "linearizable-log"),

@@ -244,6 +244,23 @@ public final class ClientFleet implements Fleet {
     return any().ask(review, Reply.Drained.class, ANSWER.plusMillis(millis));
   }
 
+  @Override
+  public Reply.Drained inspect(Request.Inspect inspection) throws IOException, InterruptedException {
+    Request.Drain cluster = inspection.cluster();
+    Duration bound = ANSWER.multipliedBy(cluster.nodes().size() + 1L).plusMillis(cluster.timeoutMillis());
+    return any().ask(inspection, Reply.Drained.class, bound);
+  }
+
+  @Override
+  public void end() throws IOException, InterruptedException {
+    for (Client client : clients) {
+      ClientControl control = connect(client);
+      if (control != null) {
+        control.ask(new Request.End(), Reply.Done.class, ANSWER.multipliedBy(6));
+      }
+    }
+  }
+
   private ClientControl any() throws IOException, InterruptedException {
     for (Client client : clients) {
       ClientControl control = connect(client);

@@ -71,6 +71,12 @@ public interface Fleet extends AutoCloseable {
   /** Reads what is new from each node, into the history; the load must be held. */
   Reply.Drained review(Request.Review review) throws IOException, InterruptedException;
 
+  /** Asks what a new client would ask, into the history; returns an entry for each NameServer. */
+  Reply.Drained inspect(Request.Inspect inspection) throws IOException, InterruptedException;
+
+  /** Stops the load for good, with its consumers, on every client node. */
+  void end() throws IOException, InterruptedException;
+
   /** Returns the directories with the operation logs. */
   List<Path> directories();
 

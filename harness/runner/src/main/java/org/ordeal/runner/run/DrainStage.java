@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import org.ordeal.runner.plan.Series;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -57,21 +58,43 @@ record DrainStage(
    * @param old whether to read the older messages again, too
    */
   boolean review(boolean old) throws IOException, InterruptedException {
-    long millis = plan.request().faults().recovery().toMillis();
-    // Messages that brokers hold back go on arriving; only the last drain judges them.
+    Reply.Drained read = read(still(), old);
+    findings.reviewed(read);
+    return read.complete();
+  }
+
+  /** Leaves out messages that brokers hold back: they go on arriving until the last drain. */
+  private Layout still() {
     List<String> topics =
         layout.topics().stream().filter(t -> !MessageType.of(t).isHeld()).toList();
-    Layout still =
-        topics.isEmpty() ? layout : new Layout(topics, layout.groups(), layout.queuesPerGroup());
-    Request.Drain drain = new Request.Drain(plan.program(), still, brokers(), millis);
+    return topics.isEmpty() ? layout : new Layout(topics, layout.groups(), layout.queuesPerGroup());
+  }
+
+  private Reply.Drained read(Layout some, boolean old) throws IOException, InterruptedException {
+    long millis = plan.request().faults().recovery().toMillis();
+    Request.Drain drain = new Request.Drain(plan.program(), some, brokers(), millis);
     cluster.openSlaves(true);
     try {
-      Reply.Drained read = fleet.review(new Request.Review(drain, old));
-      findings.reviewed(read);
-      return read.complete();
+      return fleet.review(new Request.Review(drain, old));
     } finally {
       cluster.openSlaves(false);
     }
+  }
+
+  /** Returns whether every NameServer has every route within the time of a recovery. */
+  boolean routes() throws IOException, InterruptedException {
+    Reply.Drained routes = fleet.inspect(new Request.Inspect(everything(patience()), false));
+    findings.reviewed(routes);
+    return routes.complete();
+  }
+
+  private Request.Drain everything(Duration bound) {
+    return new Request.Drain(plan.program(), layout, brokers(), bound.toMillis());
+  }
+
+  private Duration patience() {
+    Duration bound = plan.request().faults().recovery();
+    return findings.waitedInVain() && bound.compareTo(SECOND_WAIT) > 0 ? SECOND_WAIT : bound;
   }
 
   /** Returns the results of the round that was reviewed last, if the workload has any yet. */
@@ -88,29 +111,57 @@ record DrainStage(
     return HistorySource.of(run.history());
   }
 
+  /** Drains and inspects the cluster, restarts all brokers, and reads once more. */
   void drain(Recovery recovery) throws IOException, InterruptedException {
     Duration bound = plan.request().faults().recovery();
     progress.phase("drain");
-    findings.drained(
-        drainOnce(
-            findings.waitedInVain() && bound.compareTo(SECOND_WAIT) > 0 ? SECOND_WAIT : bound));
+    Reply.Drained first = drainOnce(patience());
+    findings.drained(first);
+    boolean sound = first != null && first.complete() && findings.unrecovered().isEmpty();
+    if (sound) {
+      inspect();
+    }
     WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), context.checks());
     Collection<CheckResult> results = checks.judge(written(), CheckBudget.standard()).values();
-    if (results.stream().noneMatch(WorkloadChecks::missesMessages)) {
-      if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
-        // No restart: it might deliver what was stuck, and hide that it was.
-        searchFiles();
-      }
-      return;
+    if (results.stream().anyMatch(WorkloadChecks::missesMessages)) {
+      progress.say(
+          "Acknowledged messages are missing: looking into the brokers' files, restarting the brokers"
+              + " and reading once more, since what is on disk and not readable is not lost.");
+      searchFiles();
+      recovery.restartBrokers(false); // consumers still run, and a kill would be a fault to them
+      findings.recovered(recovery.await(bound));
+      findings.drained(drainOnce(bound));
+    } else if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
+      searchFiles();
+    } else if (sound && !Series.hidesDamage(plan.schedule().faults())) {
+      killAndReadAgain(recovery, bound);
     }
-    progress.say(
-        "Acknowledged messages are missing: looking into the brokers' files, restarting the brokers"
-            + " and reading once more, since what is on disk and not readable is not lost.");
-    searchFiles();
-    recovery.restartBrokers();
-    Recovery.Outcome back = recovery.await(bound);
-    findings.recovered(back);
-    findings.drained(drainOnce(bound));
+  }
+
+  private void inspect() throws IOException, InterruptedException {
+    cluster.openSlaves(true);
+    try {
+      fleet.inspect(new Request.Inspect(everything(patience()), true));
+    } finally {
+      cluster.openSlaves(false);
+    }
+  }
+
+  /**
+   * Shows what brokers have in their memory only. The reading is a review, which the checks of the
+   * workload do not see: to them, a timer that fires again now would be a duplicate without a
+   * fault. Brokers that may lose messages to a kill are stopped in an orderly way.
+   */
+  private void killAndReadAgain(Recovery recovery, Duration bound)
+      throws IOException, InterruptedException {
+    progress.phase("restart");
+    fleet.end();
+    recovery.restartBrokers(!plan.configuration().forgetsWhenKilled());
+    findings.recovered(recovery.await(bound));
+    if (findings.unrecovered().isEmpty()) {
+      findings.drained(read(layout, true));
+    }
+    findings.unrecoveredSince("This showed when all brokers were restarted after the drain.");
   }
 
   /** Searches the brokers' files for missing messages, as evidence beside the drain. */

@@ -136,14 +136,16 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
   }
 
   /**
-   * Stops every broker in an orderly way and starts it again: what is on disk is read anew. They
-   * are stopped in parallel, since Apache's broker takes ten seconds to stop.
+   * Ends every broker and starts it again: what is on disk is read anew. They are ended in
+   * parallel, since Apache's broker takes ten seconds to stop.
+   *
+   * @param kill whether by SIGKILL, rather than in an orderly way
    */
-  void restartBrokers() throws InterruptedException {
+  void restartBrokers(boolean kill) throws InterruptedException {
     journal.write(new BrokersRestarted(false));
     List<ClusterNode> brokers =
         cluster.nodes().stream().filter(n -> n.member().kind() == NodeKind.BROKER).toList();
-    List<Callable<Void>> stops = brokers.stream().map(this::stopping).toList();
+    List<Callable<Void>> stops = brokers.stream().map(broker -> stopping(broker, kill)).toList();
     try (ExecutorService side = Executors.newVirtualThreadPerTaskExecutor()) {
       side.invokeAll(stops);
     }
@@ -151,10 +153,10 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     journal.write(new BrokersRestarted(true));
   }
 
-  private Callable<Void> stopping(ClusterNode broker) {
+  private Callable<Void> stopping(ClusterNode broker, boolean kill) {
     return () -> {
       try {
-        broker.stop();
+        if (kill) { broker.kill(); } else { broker.stop(); }
       } catch (FaultException | RuntimeException stuck) {
         progress.say(String.valueOf(stuck.getMessage()));
       }

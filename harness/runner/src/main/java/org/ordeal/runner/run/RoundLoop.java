@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import org.ordeal.history.NodeKind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -124,6 +125,10 @@ record RoundLoop(
     boolean old = faults.stream().anyMatch(fault -> fault.traits().takes(LossCause.DAMAGED));
     if (!reader.review(old)) {
       return "its replicas did not come to agree";
+    }
+    // A later election would mend the routes, and hide that they were missing.
+    if (faults.stream().anyMatch(fault -> fault.target().kind() == NodeKind.NAMESERVER) && !reader.routes()) {
+      return "a NameServer lacks routes";
     }
     return findings.roundEnds(clock.nanos()) ? null : "the harness has a doubt";
   }

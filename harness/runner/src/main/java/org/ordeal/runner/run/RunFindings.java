@@ -1,5 +1,6 @@
 package org.ordeal.runner.run;
 
+import java.util.SequencedSet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -26,7 +27,7 @@ final class RunFindings {
 
   private final List<Doubt> doubts = new ArrayList<>();
   private final Set<String> unrecovered = new LinkedHashSet<>();
-  private final Set<String> recoveryReasons = new LinkedHashSet<>();
+  private final SequencedSet<String> recoveryReasons = new LinkedHashSet<>();
   private final List<Note> notes = new ArrayList<>();
   private @Nullable Nemesis nemesis;
   private @Nullable NemesisJournal journal;
@@ -109,6 +110,13 @@ final class RunFindings {
     proofs.add(result);
     if (result.verdict() != Verdict.PASS) {
       doubt(result.reason());
+    }
+  }
+
+  /** Says since when nodes are unrecovered, if any are. */
+  void unrecoveredSince(String sentence) {
+    if (!unrecovered.isEmpty()) {
+      recoveryReasons.addFirst(sentence);
     }
   }
 

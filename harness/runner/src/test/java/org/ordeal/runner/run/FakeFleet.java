@@ -153,15 +153,20 @@ final class FakeFleet implements Fleet {
         reader.ok("n0", value);
       }
     }
+    return end(LogOperations.DRAIN_END, nodes, readable.size());
+  }
+
+  private Reply.Drained end(String f, List<ServingNode> nodes, long messages) {
+    RecordedProcess reader = process;
     for (ServingNode node : nodes) {
       if (reader != null) {
-        reader.invoke(LogOperations.DRAIN_END, "q0", node.node(), null);
-        reader.ok(node.node(), List.of(0L, (long) readable.size()));
+        reader.invoke(f, "q0", node.node(), null);
+        reader.ok(node.node(), List.of(0L, messages));
       }
     }
     return new Reply.Drained(
         nodes.stream()
-            .map(n -> new Reply.NodeDrain(n.node(), Reply.Outcome.COMPLETE, readable.size(), null))
+            .map(n -> new Reply.NodeDrain(n.node(), Reply.Outcome.COMPLETE, messages, null))
             .toList());
   }
 
@@ -172,7 +177,17 @@ final class FakeFleet implements Fleet {
 
   @Override
   public Reply.Drained review(Request.Review review) {
-    throw new UnsupportedOperationException();
+    return end(LogOperations.REVIEW_END, review.drain().nodes(), log.size() + lost.size());
+  }
+
+  @Override
+  public Reply.Drained inspect(Request.Inspect inspection) {
+    return new Reply.Drained(List.of());
+  }
+
+  @Override
+  public void end() {
+    running = false;
   }
 
   @Override

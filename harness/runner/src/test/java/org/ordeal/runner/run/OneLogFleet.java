@@ -40,6 +40,8 @@ final class OneLogFleet implements Fleet {
   boolean comesBack = true;
   Reply.Outcome drainEnds = Reply.Outcome.COMPLETE;
   Runnable beforeDrain = () -> {};
+Runnable atEnd = () -> {};
+boolean routed = true;
 
   private final RunningCluster cluster;
   private final Recorder recorder;
@@ -114,7 +116,7 @@ final class OneLogFleet implements Fleet {
   public Reply.Drained review(Request.Review review) throws InterruptedException {
     cluster.sleep(Duration.ofSeconds(1));
     boolean marked =
-        reviewed > 0 && reviewed <= log.size() && Objects.equals(mark, log.get(reviewed - 1));
+        !review.old() && reviewed > 0 && reviewed <= log.size() && Objects.equals(mark, log.get(reviewed - 1));
     reviewedFrom.add(marked ? reviewed : 0);
     reviewed = log.size();
     mark = log.getLast();
@@ -151,6 +153,24 @@ final class OneLogFleet implements Fleet {
   /** Removes the newest messages. */
   void truncate(int messages) {
     log.subList(log.size() - messages, log.size()).clear();
+  }
+
+  @Override
+  public Reply.Drained inspect(Request.Inspect inspection) {
+    process.invoke(LogOperations.ROUTES, null, "ns0", null);
+    if (routed) {
+      process.ok("ns0", null);
+    } else {
+      process.fail("ns0", null, "routes nothing");
+    }
+    Reply.Outcome outcome = routed ? Reply.Outcome.COMPLETE : Reply.Outcome.UNRECOVERED;
+    return new Reply.Drained(List.of(new Reply.NodeDrain("ns0", outcome, 0, null)));
+  }
+
+  @Override
+  public void end() {
+    atEnd.run();
+    running = false;
   }
 
   @Override

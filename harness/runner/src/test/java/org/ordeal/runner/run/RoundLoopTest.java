@@ -53,7 +53,8 @@ class RoundLoopTest {
   private final Map<Integer, Consumer<OneLogFleet>> harm = new HashMap<>();
 
   private final AtomicReference<OneLogFleet> fleet = new AtomicReference<>();
-  private int stopAfterVerdicts = -1;
+  private FaultTarget target = FaultTarget.ALL;
+private int stopAfterVerdicts = -1;
   private Duration cold = Duration.ZERO;
 
   @Test
@@ -63,9 +64,29 @@ class RoundLoopTest {
     assertThat(run.results().verdict()).as(run.results().reason()).isEqualTo(PASS);
     assertThat(said).hasSize(3).allMatch(line -> line.matches("[123]/3 pass: .*"));
     assertThat(verdicts(run)).containsExactly(PASS, PASS, PASS);
-    assertThat(fleet().reviewedFrom).doesNotHaveDuplicates().isSorted();
+    assertThat(fleet().reviewedFrom.subList(0, 3)).doesNotHaveDuplicates().isSorted();
+    assertThat(fleet().reviewedFrom).as("all again after the closing kill").hasSize(4).endsWith(0);
     assertThat(run.directory().info().spec().load().time()).isLessThan(Duration.ofSeconds(20));
     assertThat(ScheduleFile.read(run.directory().executed()).durationMillis()).isLessThan(30_000);
+  }
+
+  @Test
+  void shouldFailAMessageThatTheClosingKillTakes() {
+    harm.put(0, log -> log.atEnd = () -> log.truncate(2));
+    RunOutcome run = run("kill");
+
+    assertThat(run.results().broken()).containsExactly("gone-after-restart");
+  }
+
+  @Test
+  void shouldEndTheSeriesAndFailWhereANameServerLacksRoutes() {
+    target = FaultTarget.NAMESERVERS;
+    harm.put(0, log -> log.routed = false);
+    RunOutcome run = run("kill", "kill");
+
+    assertThat(verdicts(run)).containsExactly(FAIL);
+    assertThat(run.results().unrecovered()).containsExactly("ns0");
+    assertThat(run.results().reason()).contains("For a new client, ns0 routes nothing.");
   }
 
   @Test
@@ -224,8 +245,7 @@ class RoundLoopTest {
             List.of(
                 new FakeFault(
                     "kill",
-                    Set.of(FaultRequirement.PROCESS),
-                    List.of("all"),
+                    Set.of(FaultRequirement.PROCESS), List.of("all", "nameservers"),
                     false,
                     FakeFault.Conduct.TAKES,
                     inForce),
@@ -240,7 +260,7 @@ class RoundLoopTest {
         Stream.of(faults)
             .map(
                 fault ->
-                    new Schedule.Entry(1_000, 900, fault, FaultTarget.ALL, List.of("n0"), Map.of()))
+                    new Schedule.Entry(1_000, 900, fault, target, List.of(target.kind().node(0)), Map.of()))
             .map(entry -> new Schedule(1, 3_000, List.of(entry)))
             .toList();
     RunSpec single =

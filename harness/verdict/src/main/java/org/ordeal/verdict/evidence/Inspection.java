@@ -1,0 +1,228 @@
+package org.ordeal.verdict.evidence;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.DeliveryAnomalies;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.LogOperations.Lookup;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistorySource;
+
+/**
+ * The check of the closing inspection, which belongs to every workload: NameServers have every
+ * route, a message that a broker serves is found by every other path too, and it is still served
+ * after all brokers were killed and started again. For one thread.
+ *
+ * <p>That kill excuses nothing. It comes when all replicas agree and nothing is sent, and it takes
+ * nothing from the page cache.
+ */
+public final class Inspection {
+
+  private record Replica(String node, String queue) {}
+
+  /** A hash of each message that one reading of a replica has returned; 0 for none. */
+  private static final class Served {
+    long first = -1;
+    int[] hashes = new int[0];
+    boolean ended;
+
+    void add(long offset, @Nullable Object value) {
+      first = first < 0 ? offset : first;
+      // A history whose offsets go back or leap is judged by the checks of the workload.
+      long at = offset - first;
+      if (at >= 0 && at < hashes.length + (1 << 24)) {
+        hashes = at < hashes.length ? hashes : Arrays.copyOf(hashes, (int) at * 2 + 16);
+        hashes[(int) at] = String.valueOf(value).hashCode() << 1 | 1;
+      }
+    }
+
+    int at(long offset) {
+      return offset < first || offset - first >= hashes.length ? 0 : hashes[(int) (offset - first)];
+    }
+  }
+
+  private final long startNanos = System.nanoTime();
+  private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
+  private final Map<String, Long> counts = new TreeMap<>();
+  private final Map<String, String> unrouted = new TreeMap<>();
+
+  /** The drains that no reading after a restart has been compared with yet. */
+  private final Map<Replica, Served> drained = new HashMap<>();
+
+  private final Map<Replica, Served> readAgain = new HashMap<>();
+  private @Nullable String doubt;
+  private boolean restarted;
+  private boolean wrongClocks;
+  private boolean expires;
+
+  private Inspection() {}
+
+  /**
+   * Reads a history once.
+   *
+   * @throws IOException if the history cannot be read
+   */
+  public static Inspection of(HistorySource history) throws IOException {
+    Inspection inspection = new Inspection();
+    try (OperationStream operations = history.open()) {
+      operations.forEachRemaining(inspection::take);
+    }
+    return inspection;
+  }
+
+  private void take(Operation operation) {
+    if (operation.byNemesis()) {
+      ClusterEvent event = ClusterEvent.of(operation);
+      restarted |= event instanceof ClusterEvent.BrokersRestarted;
+      expires |= event instanceof ClusterEvent.MessagesExpired;
+      wrongClocks |=
+          event instanceof ClusterEvent.FaultChanged change
+              && change.fault().traits().has(Trait.SHIFTS_CLOCK, Trait.UNKNOWN);
+      return;
+    }
+    if (operation.type() == OperationType.INVOKE) {
+      return;
+    }
+    switch (operation.f()) {
+      case LogOperations.ROUTES, LogOperations.LOOKUP -> answered(operation);
+      case LogOperations.DRAIN, LogOperations.DRAIN_END -> {
+        if (restarted) {
+          drained.clear(); // a second drain, which the checks of the workload judge
+        } else {
+          read(operation, drained);
+        }
+      }
+      case LogOperations.REVIEW, LogOperations.REVIEW_END -> {
+        if (restarted && read(operation, readAgain).ended) {
+          compare(operation);
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void answered(Operation answer) {
+    String error = String.valueOf(answer.error());
+    if (answer.type() == OperationType.OK) {
+      counts.merge(answer.f(), 1L, Long::sum);
+      if (answer.value() instanceof List<?> lookup && lookup.getLast() instanceof List<?> found) {
+        judge(answer, Lookup.valueOf(String.valueOf(lookup.getFirst())), lookup.get(1), found);
+      }
+    } else if (error.startsWith(LogOperations.UNANSWERED) || answer.node() == null) {
+      doubt = "%s could not be inspected (%s).".formatted(answer.node(), error);
+    } else {
+      unrouted.put(answer.node(), "For a new client, %s %s.".formatted(answer.node(), error));
+    }
+  }
+
+  private void judge(Operation lookup, Lookup path, Object wanted, List<?> found) {
+    if (path == Lookup.TIME ? wrongClocks || borders(found, wanted) : found.contains(wanted)) {
+      return;
+    }
+    String message = path == Lookup.TIME ? "a message of the time " : "the message ";
+    anomalies.add(
+        path.usesKeyIndex() ? AnomalyKind.NOT_FOUND_BY_KEY : AnomalyKind.NOT_FOUND,
+        lookup.key(),
+        "%s serves %s%s of %s, but does not find it by its %s."
+            .formatted(lookup.node(), message, wanted, lookup.key(), path.words()),
+        Map.of("found", found),
+        lookup);
+  }
+
+  /**
+   * Returns whether a search by time has ended between an older message and one that is not older.
+   * Any bisection does, even where times are out of order. Of messages with the very time that was
+   * asked for, older releases of Apache RocketMQ return any.
+   */
+  private static boolean borders(List<?> found, Object wanted) {
+    if (found.size() != 2) {
+      return false;
+    }
+    long time = ((Number) wanted).longValue();
+    long before = ((Number) found.getFirst()).longValue();
+    long at = ((Number) found.getLast()).longValue();
+    return at < 0 ? before >= 0 && before < time : before < time ? at >= time : before == time && at == time;
+  }
+
+  private static Replica replica(Operation read) {
+    return new Replica(String.valueOf(read.node()), String.valueOf(read.key()));
+  }
+
+  private static Served read(Operation read, Map<Replica, Served> into) {
+    Served served = into.computeIfAbsent(replica(read), _ -> new Served());
+    if (read.f().equals(LogOperations.DRAIN_END) || read.f().equals(LogOperations.REVIEW_END)) {
+      served.ended =
+          read.type() == OperationType.OK
+              || String.valueOf(read.error()).startsWith(LogOperations.ENDS_SHORT);
+    } else if (read.value() instanceof List<?> messages) {
+      for (Object message : messages) {
+        if (message instanceof List<?> pair
+            && pair.size() == 2
+            && pair.getFirst() instanceof Number offset) {
+          served.add(offset.longValue(), pair.getLast());
+        }
+      }
+    }
+    return served;
+  }
+
+  private void compare(Operation end) {
+    Served before = drained.remove(replica(end));
+    Served after = readAgain.remove(replica(end));
+    if (before == null || after == null) {
+      return;
+    }
+    long kept =
+        expires && end.value() instanceof List<?> ends && ends.getFirst() instanceof Number first
+            ? first.longValue()
+            : 0;
+    for (long at = Math.max(kept, before.first); at < before.first + before.hashes.length; at++) {
+      if (before.at(at) != 0 && before.at(at) == after.at(at)) {
+        counts.merge("read-again", 1L, Long::sum);
+      } else if (before.at(at) != 0) {
+        anomalies.add(
+            AnomalyKind.GONE_AFTER_RESTART,
+            end.key(),
+            "%s served a message at offset %d of %s, and serves %s there since all brokers were restarted."
+                .formatted(end.node(), at, end.key(), after.at(at) == 0 ? "none" : "another"),
+            Map.of("offset", at),
+            end);
+      }
+    }
+  }
+
+  /** Returns the NameServers that lacked a route for longer than a recovery, a sentence each. */
+  public Map<String, String> unrouted() {
+    return unrouted;
+  }
+
+  /** Returns the result; empty for a history without an inspection. */
+  public Optional<CheckResult> result() {
+    String open =
+        doubt != null || !restarted || drained.isEmpty()
+            ? doubt
+            : "Not every queue was read again after the restart of all brokers.";
+    long operations = counts.values().stream().mapToLong(Long::longValue).sum();
+    String passed =
+        "%d answers of NameServers had every route, %d lookups found their message, and %d copies of messages were read again after a restart of all brokers."
+            .formatted(count(LogOperations.ROUTES), count(LogOperations.LOOKUP), count("read-again"));
+    return Optional.of(anomalies.result("inspection", open, passed, operations, startNanos, counts))
+        .filter(_ -> operations > 0 || open != null || !anomalies.none());
+  }
+
+  private long count(String name) {
+    return counts.getOrDefault(name, 0L);
+  }
+}

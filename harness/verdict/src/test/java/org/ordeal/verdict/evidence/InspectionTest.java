@@ -1,0 +1,151 @@
+package org.ordeal.verdict.evidence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
+
+class InspectionTest {
+
+  private final List<Operation> history = new ArrayList<>();
+
+  @ParameterizedTest
+  @CsvSource({"KEY, NOT_FOUND_BY_KEY", "UNIQUE_KEY, NOT_FOUND_BY_KEY", "ID, NOT_FOUND"})
+  void shouldWantTheMessageAmongThoseFound(String path, AnomalyKind kind) throws IOException {
+    add(LogOperations.LOOKUP, List.of(path, "a", List.of("b", "a")), null);
+    assertThat(result().verdict()).isEqualTo(Verdict.PASS);
+
+    add(LogOperations.LOOKUP, List.of(path, "a", List.of()), null);
+    add(LogOperations.LOOKUP, List.of(path, "a", List.of("b")), null);
+    assertThat(result().count(kind)).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "9, 10, PASS",
+    "-1, 10, PASS",
+    "10, 10, PASS",
+    "9, 11, PASS",
+    "10, 11, FAIL",
+    "8, 9, FAIL",
+    "-1, 9, FAIL",
+    "11, 12, FAIL",
+    "10, -1, FAIL",
+    "-1, -1, FAIL"
+  })
+  void shouldWantASearchByTimeToEndAtThatTime(long before, long at, Verdict verdict)
+      throws IOException {
+    add(LogOperations.LOOKUP, List.of("TIME", 10L, List.of(before, at)), null);
+    assertThat(result().verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SHIFTS_CLOCK, PASS", "ENDS_PROCESS, FAIL"})
+  void shouldExcuseASearchByTimeAfterAWrongClockOnly(FaultTraits.Trait trait, Verdict verdict)
+      throws IOException {
+    add(
+        new ClusterEvent.FaultChanged(
+            new ClusterEvent.Fault(
+                "f", 0, FaultTraits.of(trait), FaultTarget.ONE, List.of("n0"), Map.of(), null),
+            ClusterEvent.Stage.IN_FORCE,
+            null));
+    add(LogOperations.LOOKUP, List.of("TIME", 10L, List.of(11L, 12L)), null);
+    assertThat(result().verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void shouldNameANameServerThatLacksARouteButNotOneThatWasNotHeard() throws IOException {
+    add(LogOperations.ROUTES, null, null);
+    assertThat(result().verdict()).isEqualTo(Verdict.PASS);
+
+    add(LogOperations.ROUTES, null, LogOperations.UNANSWERED + "no connection");
+    assertThat(result().verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(inspection().unrouted()).isEmpty();
+
+    add(LogOperations.ROUTES, null, "routes the topic t to no master of g0, which n0 leads");
+    assertThat(inspection().unrouted()).containsOnlyKeys("n0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, abc, 0", "0, abcd, 0", "0, ab, 1", "0, axc, 1", "1, bc, 1", "0, '', 3"})
+  void shouldWantEveryMessageAgainAfterTheRestart(int first, String values, long gone)
+      throws IOException {
+    drainAndRestart();
+    read(LogOperations.REVIEW, first, values);
+    assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(gone);
+    assertThat(result().verdict()).isEqualTo(gone == 0 ? Verdict.PASS : Verdict.FAIL);
+  }
+
+  @Test
+  void shouldLetOnlyTheHeadOfAQueueExpire() throws IOException {
+    add(new ClusterEvent.MessagesExpired(0, ""));
+    drainAndRestart();
+    read(LogOperations.REVIEW, 1, "b");
+    assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(1);
+  }
+
+  @Test
+  void shouldDoubtARestartAfterWhichNothingWasRead() throws IOException {
+    drainAndRestart();
+    assertThat(result().verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldLeaveASecondDrainToTheChecksOfTheWorkload() throws IOException {
+    drainAndRestart();
+    read(LogOperations.DRAIN, 0, "a");
+    assertThat(inspection().result()).isEmpty();
+  }
+
+  private void drainAndRestart() {
+    read(LogOperations.DRAIN, 0, "abc");
+    add(new ClusterEvent.BrokersRestarted(false));
+    add(new ClusterEvent.BrokersRestarted(true));
+  }
+
+  private void read(String f, long first, String values) {
+    add(
+        f,
+        IntStream.range(0, values.length())
+            .mapToObj(i -> List.of(first + i, values.substring(i, i + 1)))
+            .toList(),
+        null);
+    add(f + "-end", List.of(first, first + values.length()), null);
+  }
+
+  private void add(ClusterEvent event) {
+    history.add(event.at(history.size(), history.size()));
+  }
+
+  private void add(String f, @Nullable Object value, @Nullable String error) {
+    int at = history.size();
+    OperationType end = error == null ? OperationType.OK : OperationType.FAIL;
+    history.add(new Operation(at, at, 1, OperationType.INVOKE, f, null, "q0", "n0", null));
+    history.add(new Operation(at + 1, at + 1, 1, end, f, value, "q0", "n0", error));
+  }
+
+  private Inspection inspection() throws IOException {
+    return Inspection.of(HistorySource.of("test", history));
+  }
+
+  private CheckResult result() throws IOException {
+    return inspection().result().orElseThrow();
+  }
+}

@@ -1,0 +1,268 @@
+package org.ordeal.workloads.client;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.message.MessageClientIDSetter;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.LogOperations.Lookup;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Leadership;
+import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.ServingNode;
+import org.ordeal.workloads.recorder.RecordedProcess;
+
+/**
+ * Asks what a client that has just started would ask: each NameServer for every route, and each
+ * broker for a sample of its messages by key, id and time. Running clients keep their routes and
+ * read by offset, so they notice none of this. Records the answers, as {@link LogOperations#ROUTES}
+ * and {@link LogOperations#LOOKUP}. For one use, by one thread.
+ */
+final class Inspector {
+
+  private static final long REQUEST_MILLIS = 3_000;
+  private static final long RETRY_MILLIS = 200;
+
+  /** Time that a broker's index may lag behind its queues, which hold still. */
+  private static final long INDEX_LAG_NANOS = 3_000_000_000L;
+
+  /** Messages that are looked up on each broker, but at least both ends of each queue. */
+  private static final int SAMPLE = 24;
+
+  /** Start of the names of the topics that workloads make. */
+  private static final String OWN_TOPICS = "ordeal";
+
+  private final BrokerWire wire;
+  private final RecordedProcess process;
+  private final Request.Drain cluster;
+  private long indexedNanos;
+
+  /**
+   * Prepares an inspection.
+   *
+   * @param wire one that has no connection yet
+   */
+  Inspector(BrokerWire wire, RecordedProcess process, Request.Drain cluster) {
+    this.wire = wire;
+    this.process = process;
+    this.cluster = cluster;
+  }
+
+  /** Waits, within the request's bound, until each NameServer has every route. */
+  Reply.Drained routes(List<String> nameServers) throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(cluster.timeoutMillis());
+    List<Reply.NodeDrain> answers = new ArrayList<>();
+    for (String address : nameServers) {
+      String node = Leaders.nodeOf(address);
+      process.invoke(LogOperations.ROUTES, null, node, null);
+      String amiss = null;
+      while (process.isOpen()) {
+        boolean last = System.nanoTime() > deadline;
+        try {
+          amiss = missingRoute(address);
+          if (amiss == null) {
+            process.ok(node, null);
+          } else if (last) {
+            process.fail(node, null, amiss);
+          }
+        } catch (RemotingException | MQBrokerException unanswered) {
+          amiss = Outcomes.text(unanswered);
+          if (last) {
+            process.fail(node, null, LogOperations.UNANSWERED + amiss);
+          }
+        }
+        Thread.sleep(process.isOpen() ? RETRY_MILLIS : 0);
+      }
+      Reply.Outcome outcome = amiss == null ? Reply.Outcome.COMPLETE : Reply.Outcome.UNRECOVERED;
+      answers.add(new Reply.NodeDrain(node, outcome, 0, amiss));
+    }
+    return new Reply.Drained(answers);
+  }
+
+  /** Names a topic of a leader that a NameServer does not route to that group's leader. */
+  private @Nullable String missingRoute(String nameServer)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    for (String group : cluster.layout().groups()) {
+      List<ServingNode> leaders = new ArrayList<>();
+      for (ServingNode node : cluster.nodes()) {
+        if (node.group().equals(group)
+            && Leadership.claimedIn(wire.brokerConfig(node.address(), REQUEST_MILLIS))) {
+          leaders.add(node);
+        }
+      }
+      if (leaders.isEmpty()) {
+        throw new RemotingException("No broker of %s claims to lead.".formatted(group));
+      }
+      for (String topic : wire.topics(leaders.getFirst().address(), REQUEST_MILLIS)) {
+        if (topic.startsWith(OWN_TOPICS) || cluster.layout().topics().contains(topic)) {
+          Optional<String> master = master(nameServer, topic, group);
+          if (leaders.stream().noneMatch(leader -> master.equals(Optional.of(leader.node())))) {
+            return "routes the topic %s to %s of %s, which %s leads"
+                .formatted(topic, master.orElse("no master"), group, leaders.getFirst().node());
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  private Optional<String> master(String nameServer, String topic, String group)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    try {
+      return wire.route(nameServer, topic, REQUEST_MILLIS).getBrokerDatas().stream()
+          .filter(brokers -> group.equals(brokers.getBrokerName()))
+          .map(brokers -> brokers.getBrokerAddrs().get(MixAll.MASTER_ID))
+          .filter(Objects::nonNull)
+          .map(Leaders::nodeOf)
+          .findFirst();
+    } catch (MQBrokerException refused) {
+      if (refused.getResponseCode() != ResponseCode.TOPIC_NOT_EXIST) {
+        throw refused;
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Looks up messages that are spread evenly over each queue of each broker. */
+  void messages() throws InterruptedException {
+    indexedNanos = System.nanoTime() + INDEX_LAG_NANOS;
+    for (ServingNode node : cluster.nodes()) {
+      List<Layout.Queue> queues =
+          cluster.layout().queues().stream().filter(q -> q.group().equals(node.group())).toList();
+      try {
+        Properties settings = wire.brokerConfig(node.address(), REQUEST_MILLIS);
+        boolean indexed = Boolean.parseBoolean(settings.getProperty("messageIndexEnable", "true"));
+        for (Layout.Queue queue : queues) {
+          sample(node, queue, Math.max(1, SAMPLE / queues.size() - 1), indexed);
+        }
+      } catch (RemotingException | MQBrokerException unanswered) {
+        process.invoke(LogOperations.LOOKUP, null, node.node(), null);
+        process.fail(node.node(), null, LogOperations.UNANSWERED + Outcomes.text(unanswered));
+      }
+    }
+  }
+
+  private void sample(ServingNode node, Layout.Queue queue, int steps, boolean indexed)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    long first = Math.max(0, wire.minOffset(node.address(), queue, REQUEST_MILLIS));
+    long span = wire.maxOffset(node.address(), queue, REQUEST_MILLIS) - 1 - first;
+    for (long offset :
+        LongStream.rangeClosed(0, steps).map(i -> first + span * i / steps).distinct().toArray()) {
+      MessageExt message = at(node, queue, offset).orElse(null);
+      String value = message == null ? null : WholeMessage.read(message, queue);
+      // Only a damaged message has a colon in its value, and other checks judge it.
+      if (message != null && value != null && !value.contains(":")) {
+        for (Lookup path : Lookup.values()) {
+          if (indexed || !path.usesKeyIndex()) {
+            lookUp(node, queue, message, value, path);
+          }
+        }
+      }
+    }
+  }
+
+  private void lookUp(
+      ServingNode node, Layout.Queue queue, MessageExt message, String value, Lookup path)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    Object wanted = path == Lookup.TIME ? message.getStoreTimestamp() : value;
+    List<?> found = ask(node, queue, message, path);
+    while (found != null
+        && path.usesKeyIndex()
+        && !found.contains(value)
+        && System.nanoTime() < indexedNanos) {
+      Thread.sleep(RETRY_MILLIS);
+      found = ask(node, queue, message, path);
+    }
+    // A message may expire at any time.
+    if (found != null && at(node, queue, message.getQueueOffset()).isPresent()) {
+      process.invoke(LogOperations.LOOKUP, queue.key(), node.node(), message.getQueueOffset());
+      process.ok(node.node(), List.of(path.name(), wanted, found));
+    }
+  }
+
+  /** Returns what a path leads to; null if the message or the broker lacks the path. */
+  private @Nullable List<?> ask(
+      ServingNode node, Layout.Queue queue, MessageExt message, Lookup path)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    try {
+      return switch (path) {
+        case KEY -> byKey(node, queue, message.getKeys(), false);
+        case UNIQUE_KEY -> byKey(node, queue, MessageClientIDSetter.getUniqID(message), true);
+        case ID -> {
+          Map<String, Object> id = Map.of("offset", message.getCommitLogOffset());
+          yield values(call(node, queue, RequestCode.VIEW_MESSAGE_BY_ID, id));
+        }
+        case TIME -> {
+          Map<String, Object> time =
+              Map.of("queueId", queue.id(), "timestamp", message.getStoreTimestamp());
+          RemotingCommand answer = call(node, queue, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, time);
+          long offset = Long.parseLong(answer.getExtFields().get("offset"));
+          yield List.of(
+              at(node, queue, offset - 1).map(MessageExt::getStoreTimestamp).orElse(-1L),
+              at(node, queue, offset).map(MessageExt::getStoreTimestamp).orElse(-1L));
+        }
+      };
+    } catch (MQBrokerException refused) {
+      return switch (refused.getResponseCode()) {
+        case ResponseCode.REQUEST_CODE_NOT_SUPPORTED -> null;
+        case ResponseCode.QUERY_NOT_FOUND, ResponseCode.SYSTEM_ERROR -> List.of();
+        default -> throw refused;
+      };
+    }
+  }
+
+  private @Nullable List<String> byKey(
+      ServingNode node, Layout.Queue queue, @Nullable String keys, boolean unique)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    if (keys == null) {
+      return null;
+    }
+    Map<String, Object> query =
+        Map.ofEntries(
+            Map.entry("key", keys.substring(keys.lastIndexOf(' ') + 1)),
+            Map.entry("maxNum", BrokerWire.PULL_MESSAGES),
+            Map.entry("beginTimestamp", 0),
+            Map.entry("endTimestamp", Long.MAX_VALUE),
+            Map.entry(MixAll.UNIQUE_MSG_QUERY_FLAG, unique));
+    return values(call(node, queue, RequestCode.QUERY_MESSAGE, query));
+  }
+
+  private RemotingCommand call(
+      ServingNode node, Layout.Queue queue, int code, Map<String, Object> fields)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+    request.addExtField("topic", queue.topic());
+    fields.forEach((name, value) -> request.addExtField(name, value.toString()));
+    return wire.invoke(node.address(), request, REQUEST_MILLIS);
+  }
+
+  private static List<String> values(RemotingCommand answer) {
+    byte[] body = Objects.requireNonNullElse(answer.getBody(), new byte[0]);
+    return MessageDecoder.decodes(ByteBuffer.wrap(body)).stream().map(WholeMessage::read).toList();
+  }
+
+  private Optional<MessageExt> at(ServingNode node, Layout.Queue queue, long offset)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    return offset < 0
+        ? Optional.empty()
+        : wire.pull(node.address(), queue, offset, 1, REQUEST_MILLIS).messages().stream()
+            .filter(message -> message.getQueueOffset() == offset)
+            .findFirst();
+  }
+}
