@@ -109,7 +109,7 @@ jobs:
       matrix:
         include:
           - { name: directed, options: "--seeds 10" }
-          - { name: blind, options: "--blind --seeds 10" }
+          - { name: blind, options: "--blind --time 7m" }
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4

@@ -1,5 +1,8 @@
 package org.ordeal.detection;
 
+import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.time.Duration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +27,14 @@ public final class Benchmark {
      *
      * @throws InterruptedException where the user asked to stop
      */
-    Trial run(Subject subject, Mode mode, long seed, String build) throws InterruptedException;
+    Trial run(Subject subject, long seed, String build) throws InterruptedException;
+  }
+
+  /** Executes one command of a blind search. */
+  @FunctionalInterface
+  interface Steps {
+    /** Runs a step from 1 on; one that needs more than the given time is ended, and is void. */
+    Trial run(Subject subject, long step, String build, Duration most) throws InterruptedException;
   }
 
   private final Path directory;
@@ -56,42 +66,84 @@ public final class Benchmark {
    * @throws InterruptedException where the user asked to stop; what was run is kept
    * @throws EnvironmentException where the build has changed meanwhile
    */
-  public List<Trial> of(Subject subject, Mode mode, int seeds) throws InterruptedException {
-    String build = MutantProvider.digest(harness + MutantBuild.digest(subject));
+  public List<Trial> of(Subject subject, int seeds) throws InterruptedException {
     List<Trial> trials = new ArrayList<>();
-    for (long seed = 1; seed <= seeds; seed++) {
-      Path file =
-          directory.resolve("trials/%s-%s-%d.json".formatted(subject.id(), mode.label(), seed));
-      Trial trial = Files.exists(file) ? Documents.read(file, Trial.class) : null;
-      if (trial == null
-          || !trial.build().equals(build)
-          || trial.outcome() == DetectionOutcome.VOID) {
-        trial = conclusive(subject, mode, seed, build);
-        if (!digest.get().equals(harness)) {
-          throw new EnvironmentException(
-              "Ordeal was built anew during the benchmark, so the last run does not count. Start the benchmark again.");
-        }
-        Documents.save(file, trial);
-      }
-      trials.add(trial);
-      if (trial.outcome() == DetectionOutcome.CAUGHT) {
-        break;
-      }
+    while (trials.size() < seeds && !caught(trials)) {
+      trials.add(
+          trial(
+              subject,
+              Mode.DIRECTED,
+              trials.size() + 1,
+              // What proves nothing, as it may on a busy machine, is run again.
+              kept -> kept.outcome() != DetectionOutcome.VOID,
+              (_, seed, build) ->
+                  Trials.untilProven(
+                      () -> tell(runs.run(subject, seed, build)),
+                      trial -> trial.outcome() != DetectionOutcome.VOID)));
     }
     return List.copyOf(trials);
   }
 
-  /** Runs a subject, and again while that proves nothing, as it may on a busy machine. */
-  private Trial conclusive(Subject subject, Mode mode, long seed, String build)
+  /**
+   * Runs the steps of a blind search until one fails, or their time is used up. A void step costs
+   * its time like any other. The first search for a subject is kept for good, see {@link
+   * #firstTry}.
+   */
+  List<Trial> blind(Subject subject, Duration budget, Steps steps) throws InterruptedException {
+    List<Trial> trials = new ArrayList<>();
+    Duration left = budget;
+    while (left.isPositive() && !caught(trials)) {
+      Duration most = left;
+      Trial trial =
+          trial(
+              subject,
+              Mode.BLIND,
+              trials.size() + 1,
+              kept -> kept.outcome() == DetectionOutcome.VOID || kept.seconds() <= most.toSeconds() + 1,
+              (_, step, build) -> tell(steps.run(subject, step, build, most)));
+      if (firstTry(subject).equals(trials)) {
+        Documents.save(firstTryFile(subject), Stream.concat(trials.stream(), Stream.of(trial)).toList());
+      }
+      trials.add(trial);
+      left = left.minusMillis(Math.round(trial.seconds() * 1_000));
+    }
+    return List.copyOf(trials);
+  }
+
+  /** Returns the steps of the first blind search for a subject, whichever build made it. */
+  List<Trial> firstTry(Subject subject) {
+    Path file = firstTryFile(subject);
+    return Files.exists(file) ? List.of(Documents.read(file, Trial[].class)) : List.of();
+  }
+
+  private Path firstTryFile(Subject subject) {
+    return directory.resolve("first-try/%s.json".formatted(subject.id()));
+  }
+
+  private static boolean caught(List<Trial> trials) {
+    return trials.stream().anyMatch(trial -> trial.outcome() == DetectionOutcome.CAUGHT);
+  }
+
+  /** Returns the stored trial if it is of this build and still counts, and else makes it. */
+  private Trial trial(Subject subject, Mode mode, long seed, Predicate<Trial> counts, Runs anew)
       throws InterruptedException {
-    return Trials.untilProven(
-        () -> tell(runs.run(subject, mode, seed, build)),
-        trial -> trial.outcome() != DetectionOutcome.VOID);
+    String build = MutantProvider.digest(harness + MutantBuild.digest(subject));
+    Path file = directory.resolve("trials/%s-%s-%d.json".formatted(subject.id(), mode.label(), seed));
+    Trial trial = Files.exists(file) ? Documents.read(file, Trial.class) : null;
+    if (trial == null || !trial.build().equals(build) || !counts.test(trial)) {
+      trial = anew.run(subject, seed, build);
+      if (!digest.get().equals(harness)) {
+        throw new EnvironmentException(
+            "Ordeal was built anew during the benchmark, so the last run does not count. Start the benchmark again.");
+      }
+      Documents.save(file, trial);
+    }
+    return trial;
   }
 
   private Trial tell(Trial trial) {
     progress.accept(
-        "%-24s %s, seed %d: %s%s; wrong code ran %d times, %.0f s"
+        "%-24s %s %d: %s%s; wrong code ran %d times, %.0f s"
             .formatted(
                 trial.subject(),
                 trial.mode().label(),

@@ -1,5 +1,6 @@
 package org.ordeal.detection;
 
+import java.time.Duration;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  ordeal detect",
       "  ordeal detect ack-before-fsync stale-leader",
-      "  ordeal detect --blind --seeds 10"
+      "  ordeal detect --blind --time 10m"
     })
 public final class DetectCommand extends Subcommand implements PluginCommand {
 
@@ -48,16 +49,23 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
   @Option(
       names = "--blind",
       description =
-          "Draw the faults of mutants from the seed, as 'ordeal run --faults mixed' does; workload and settings remain"
-              + " those written for the bug. Default: its schedule too.")
+          "Know nothing of a mutant: try run, conformance, explore and further seeds of run, all with"
+              + " their defaults. Default: use the scenario that was written for it.")
   private boolean blind;
+
+  @Option(
+      names = "--time",
+      paramLabel = "DURATION",
+      defaultValue = "10m",
+      description = "Time for each mutant with --blind. Default: ${DEFAULT-VALUE}.")
+  private Duration time;
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       defaultValue = "3",
       description =
-          "Largest number of runs of each; a bug that is caught is not run again. Default:"
+          "Largest number of directed runs of each; a bug that is caught is not run again. Default:"
               + " ${DEFAULT-VALUE}.")
   private int seeds;
 
@@ -70,11 +78,19 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
 
   @Override
   public Integer call() {
-    if (seeds < 1) {
-      throw new UsageException("--seeds must be at least 1.");
+    if (seeds < 1 || !time.isPositive()) {
+      throw new UsageException("--seeds must be at least 1, and --time more than 0.");
+    }
+    if (spec.commandLine().getParseResult().hasMatchedOption(blind ? "--seeds" : "--time")) {
+      throw new UsageException("--blind is limited by --time, and a directed benchmark by --seeds.");
     }
     List<Subject> subjects =
-        names.isEmpty() ? Subjects.all() : names.stream().map(Subjects::named).toList();
+        names.isEmpty()
+            ? Subjects.all().stream().filter(subject -> !(blind && subject.control())).toList()
+            : names.stream().map(Subjects::named).toList();
+    if (blind && subjects.stream().anyMatch(Subject::control)) {
+      throw new UsageException("A control is nothing but its scenario: run it without --blind.");
+    }
     Console console = Console.of(spec, false);
     return console.interruptible(INTERRUPTED, () -> run(subjects, console));
   }
@@ -87,13 +103,12 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
                 Trials.harnessDigest() + new ReferenceProvider().resolve("", console::say).digest(),
             new MutantRuns(directory.resolve("runs"), console.trials()),
             console::say);
-    List<Score> scores = new ArrayList<>();
+    BlindRuns steps = new BlindRuns(directory.resolve("runs"), console.trials());
+List<Score> scores = new ArrayList<>();
     Mode mode = blind ? Mode.BLIND : Mode.DIRECTED;
     try {
       for (Subject subject : subjects) {
-        // Controls differ in their faults: with drawn ones they would all be the same.
-        Mode own = subject.control() ? Mode.DIRECTED : mode;
-        scores.add(new Score(subject, benchmark.of(subject, own, seeds)));
+        scores.add(new Score(subject, blind ? benchmark.blind(subject, time, steps) : benchmark.of(subject, seeds)));
       }
     } catch (InterruptedException asked) {
       console.say(INTERRUPTED);
@@ -104,6 +119,12 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
     Documents.save(
         directory.resolve("detection-%s.json".formatted(mode.label())),
         scores.stream().flatMap(score -> score.trials().stream()).toList());
+    if (blind) {
+      List<Score> first =
+          scores.stream().map(one -> new Score(one.subject(), benchmark.firstTry(one.subject()))).toList();
+      Documents.saveText(directory.resolve("first-try.md"), Score.table(first));
+      console.say("At their first try: %d of %d caught.".formatted(first.stream().filter(Score::good).count(), first.size()));
+    }
     Predicate<Score> control = score -> score.subject().control();
     console.result(
         "%s: %d of %d mutants caught, %d of %d controls quiet. %s"

@@ -37,14 +37,14 @@ public enum DetectionOutcome {
   /**
    * Judges one run.
    *
-   * @param found the anomalies that failed it, by name
+   * @param named whether what failed it names the bug
    * @param reached how often wrong code ran
    */
-  static DetectionOutcome of(Subject subject, Results results, Set<String> found, long reached) {
-    if (results.verdict() == Verdict.UNKNOWN) {
+  static DetectionOutcome of(Subject subject, Verdict verdict, boolean named, long reached) {
+ if (verdict == Verdict.UNKNOWN) {
       return VOID;
     }
-    boolean failed = results.verdict() == Verdict.FAIL;
+    boolean failed = verdict == Verdict.FAIL;
     if (subject.control()) {
       return failed ? FALSE_ALARM : QUIET;
     }
@@ -54,6 +54,6 @@ public enum DetectionOutcome {
     if (!failed) {
       return SURVIVED;
     }
-    return subject.anomalies().stream().anyMatch(found::contains) ? CAUGHT : CAUGHT_BY_ANOTHER;
+    return named ? CAUGHT : CAUGHT_BY_ANOTHER;
   }
 }

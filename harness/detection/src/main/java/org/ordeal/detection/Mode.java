@@ -3,11 +3,11 @@ package org.ordeal.detection;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** Ways to choose the faults of a run. */
+/** Ways to look for the bug of a mutant. */
 public enum Mode {
   /** The schedule that was written for the mutant. */
   DIRECTED,
-  /** A schedule drawn from the seed. Workload and settings remain those written for the mutant. */
+  /** Default commands, the same for every mutant. */
   BLIND;
 
   /** Returns the name in documents. */

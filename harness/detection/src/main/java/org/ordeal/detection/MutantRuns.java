@@ -12,40 +12,36 @@ import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
 
 /**
- * Runs of mutants and controls on real clusters.
+ * Runs of mutants and controls on real clusters, each with the scenario that was written for it.
  *
  * @param store where run directories go
  */
 public record MutantRuns(Path store, Trials trials) implements Benchmark.Runs {
 
-  private static final Duration BLIND_TIME = Duration.ofSeconds(30);
-
   @Override
-  public Trial run(Subject subject, Mode mode, long seed, String build)
+  public Trial run(Subject subject, long seed, String build)
       throws InterruptedException {
-    RunSpec spec = request(subject, mode, seed);
+    RunSpec spec = request(subject, seed);
     long begun = System.nanoTime();
     Invocation invocation = new Invocation(List.of("ordeal", "detect", subject.id()), store);
     RunOutcome outcome = trials.run(Trials.plan(spec), invocation);
     Set<String> found = outcome.results().broken();
-    long reached = MutantSystem.reached(outcome.directory());
+    long reached = MutantSystem.reached(outcome.directory().path());
+boolean named = subject.anomalies().stream().anyMatch(found::contains);
     return new Trial(
-        subject.id(),
-        mode,
-        seed,
+        subject.id(), Mode.DIRECTED, seed,
         build,
-        DetectionOutcome.of(subject, outcome.results(), found, reached),
+        DetectionOutcome.of(subject, outcome.results().verdict(), named, reached),
         List.copyOf(found),
         reached,
         (System.nanoTime() - begun) / 1e9,
         outcome.directory().path().toString());
   }
 
-  static RunSpec request(Subject subject, Mode mode, long seed) {
+  private static RunSpec request(Subject subject, long seed) {
     Subject.Scenario scenario = subject.scenario();
     LoadShape shape = new LoadShape(null, null, scenario.messageBytes());
-    RunSpec common =
-        RunSpec.of(scenario.workload())
+    return RunSpec.of(scenario.workload())
             .withSystem("mutant:" + subject.id())
             .withCluster(
                 RunSpec.Cluster.of(scenario.topology(), scenario.flush())
@@ -54,16 +50,10 @@ public record MutantRuns(Path store, Trials trials) implements Benchmark.Runs {
             .withLoad(
                 new RunSpec.Load(
                     scenario.workload(),
-                    BLIND_TIME,
-                    scenario.rate(),
+                    Duration.ofSeconds(scenario.seconds()), scenario.rate(),
                     scenario.clients(),
                     shape,
                     true))
-            .withSeed(seed);
-    return switch (mode) {
-      case DIRECTED ->
-          common.withSchedule(scenario.schedule(seed)).withRequirement(scenario.require());
-      case BLIND -> common.withFaults(List.of(FaultRequest.MIXED), BLIND_TIME);
-    };
-  }
+            .withSeed(seed).withSchedule(scenario.schedule(seed)).withRequirement(scenario.require());
+}
 }

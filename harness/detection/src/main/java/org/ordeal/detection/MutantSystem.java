@@ -37,16 +37,12 @@ record MutantSystem(
   /** File in the directory of a node: how often its wrong code ran, as a number of 8 bytes. */
   private static final String COUNTER = "mutant.reached";
 
-  /** Returns how often the wrong code ran in a run, on all nodes together. */
-  static long reached(RunDirectory run) {
+  /** Returns how often the wrong code ran, on all nodes that have their files below a directory. */
+  static long reached(Path directory) {
     long sum = 0;
-    try (Stream<Path> nodes = Files.list(run.file("nodes"))) {
-      for (Path node : nodes.toList()) {
-        Path counter = node.resolve(COUNTER);
-        if (Files.isRegularFile(counter)) {
-          sum +=
-              ByteBuffer.wrap(Files.readAllBytes(counter)).order(ByteOrder.nativeOrder()).getLong();
-        }
+    try (Stream<Path> counters = Files.find(directory, 6, (file, _) -> file.endsWith(COUNTER))) {
+      for (Path counter : counters.toList()) {
+        sum += ByteBuffer.wrap(Files.readAllBytes(counter)).order(ByteOrder.nativeOrder()).getLong();
       }
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

@@ -6,6 +6,7 @@ import java.util.List;
  * One run of a mutant or a control.
  *
  * @param subject its name
+ * @param seed of a directed run; the number of a blind step
  * @param build digest of all that was measured and that measured
  * @param anomalies names of the anomalies that failed the run, {@code unrecovered} among them
  * @param reached how often wrong code ran, on all nodes together

@@ -1,5 +1,7 @@
 package org.ordeal.detection;
 
+import java.util.stream.LongStream;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -59,10 +61,10 @@ class BenchmarkTest {
     return new Benchmark(
         directory,
         build,
-        (subject, mode, seed, digest) -> {
+        (subject, seed, digest) -> {
           ran.add(subject.id() + seed);
           DetectionOutcome outcome = outcomes[(int) seed - 1];
-          return new Trial(subject.id(), mode, seed, digest, outcome, List.of(), 1, 2, "run");
+          return new Trial(subject.id(), Mode.DIRECTED, seed, digest, outcome, List.of(), 1, 2, "run");
         },
         _ -> {});
   }
@@ -71,7 +73,7 @@ class BenchmarkTest {
   void shouldNotKeepARunDuringWhichTheBuildChanged() {
     Benchmark benchmark =
         benchmark(() -> "after %d runs".formatted(ran.size()), DetectionOutcome.CAUGHT);
-    assertThatThrownBy(() -> benchmark.of(subject("m", "lost"), Mode.DIRECTED, 1))
+    assertThatThrownBy(() -> benchmark.of(subject("m", "lost"), 1))
         .hasMessageContaining("built anew");
     assertThat(directory).isEmptyDirectory();
   }
@@ -83,24 +85,24 @@ class BenchmarkTest {
       DetectionOutcome.SURVIVED, DetectionOutcome.CAUGHT, DetectionOutcome.VOID
     };
 
-    assertThat(benchmark("a", outcomes).of(mutant, Mode.DIRECTED, 1)).hasSize(1);
-    List<Trial> trials = benchmark("a", outcomes).of(mutant, Mode.DIRECTED, 3);
+    assertThat(benchmark("a", outcomes).of(mutant, 1)).hasSize(1);
+    List<Trial> trials = benchmark("a", outcomes).of(mutant, 3);
 
     assertThat(ran).containsExactly("m1", "m2");
     assertThat(new Score(mutant, trials).outcome()).isEqualTo(DetectionOutcome.CAUGHT);
     assertThat(Score.table(List.of(new Score(mutant, trials)))).contains("| caught |", "| 2 | 4 |");
 
     // What another build has shown is no evidence of this one.
-    benchmark("b", outcomes).of(mutant, Mode.DIRECTED, 3);
+    benchmark("b", outcomes).of(mutant, 3);
     assertThat(ran).containsExactly("m1", "m2", "m1", "m2");
   }
 
   @Test
   void shouldRepeatWhatProvedNothing() throws Exception {
-    assertThat(benchmark("a", DetectionOutcome.VOID).of(subject("m", "lost"), Mode.BLIND, 1))
+    assertThat(benchmark("a", DetectionOutcome.VOID).of(subject("m", "lost"), 1))
         .hasSize(1);
     assertThat(ran).containsExactly("m1", "m1", "m1");
-    benchmark("a", DetectionOutcome.CAUGHT).of(subject("m", "lost"), Mode.BLIND, 1);
+    benchmark("a", DetectionOutcome.CAUGHT).of(subject("m", "lost"), 1);
     assertThat(ran).hasSize(4);
   }
 
@@ -109,7 +111,7 @@ class BenchmarkTest {
     Subject control = subject("c");
     List<Trial> trials =
         benchmark("a", DetectionOutcome.QUIET, DetectionOutcome.FALSE_ALARM, DetectionOutcome.QUIET)
-            .of(control, Mode.DIRECTED, 3);
+            .of(control, 3);
     assertThat(trials).hasSize(3);
     assertThat(new Score(control, trials).outcome()).isEqualTo(DetectionOutcome.FALSE_ALARM);
     assertThat(new Score(control, trials).good()).isFalse();
@@ -122,7 +124,7 @@ class BenchmarkTest {
       throws Exception {
     Subject control = subject("c");
     List<Trial> trials =
-        benchmark("a", DetectionOutcome.QUIET, last, last, last).of(control, Mode.DIRECTED, 2);
+        benchmark("a", DetectionOutcome.QUIET, last, last, last).of(control, 2);
     assertThat(new Score(control, trials).good()).isEqualTo(good);
   }
 
@@ -137,27 +139,49 @@ class BenchmarkTest {
   })
   void shouldTellABlindCheckFromAWeakWorkload(
       Verdict verdict, String found, long reached, String outcome) {
-    Results results = results(verdict);
-    Set<String> names = found.isEmpty() ? Set.of() : Set.of(found);
-    assertThat(DetectionOutcome.of(subject("m", "lost"), results, names, reached).words())
+    assertThat(DetectionOutcome.of(subject("m", "lost"), verdict, found.equals("lost"), reached).words())
         .isEqualTo(outcome);
   }
 
-  private static Results results(Verdict verdict) {
-    return new Results(
-        verdict,
-        0,
-        "",
-        MessageCounts.of(Map.of()),
-        Obligations.NONE,
-        List.of(),
-        List.of(),
-        List.of(),
-        Map.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of());
+  /** Searches with steps of a minute each. */
+  private List<Trial> blind(String build, int minutes, DetectionOutcome... outcomes)
+      throws InterruptedException {
+    return benchmark(build)
+        .blind(
+            subject("m", "lost"),
+            Duration.ofMinutes(minutes),
+            (subject, step, digest, _) -> {
+              ran.add(build + step);
+              DetectionOutcome outcome = outcomes[(int) step - 1];
+              return new Trial(subject.id(), Mode.BLIND, step, digest, outcome, List.of(), 1, 60, "run");
+            });
+  }
+
+  @Test
+  void shouldSearchBlindWithinItsTimeAndGoOnWhereItStopped() throws Exception {
+    DetectionOutcome[] outcomes = {
+      DetectionOutcome.VOID, DetectionOutcome.SURVIVED, DetectionOutcome.CAUGHT
+    };
+
+    assertThat(blind("a", 2, outcomes)).hasSize(2);
+    assertThat(blind("a", 9, outcomes)).hasSize(3);
+    assertThat(blind("a", 1, outcomes)).hasSize(1);
+    assertThat(ran).containsExactly("a1", "a2", "a3");
+  }
+
+  @Test
+  void shouldKeepTheFirstTryWhateverLaterBuildsFind() throws Exception {
+    List<Trial> first = blind("a", 1, DetectionOutcome.NOT_REACHED);
+    blind("b", 5, DetectionOutcome.NOT_REACHED, DetectionOutcome.CAUGHT);
+
+    assertThat(benchmark("b").firstTry(subject("m", "lost"))).isEqualTo(first);
+  }
+
+  @Test
+  void shouldGiveBlindCommandsNoOptionButASeed() {
+    assertThat(LongStream.rangeClosed(1, 9).mapToObj(BlindRuns::command).toList())
+        .doesNotHaveDuplicates()
+        .allMatch(words -> words.stream().filter(w -> w.startsWith("-")).allMatch("--seed"::equals));
   }
 
   @Test

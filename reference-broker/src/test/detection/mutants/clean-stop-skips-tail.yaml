@@ -1,0 +1,23 @@
+summary: A broker that stops cleanly notes its whole log as dispatched, though the last entries are in no queue yet.
+promise: All members serve the same message at an offset, also after a planned restart.
+anomalies: [divergence, gone-after-restart, inconsistent-offset, lost, unreadable, unrecovered]
+from: [rocketmq#467]
+# Needs: SIGTERM while the member has stored entries that it has not applied.
+code:
+  edits:
+    - file: org/ordeal/replication/JRaftReplica.java
+      find: store.checkpoint(files, files.applied().image()); // JRaft applies no more.
+      replace: |
+        var image = files.applied().image();
+        if (image.index() < files.log().lastIndex()) {
+          org.ordeal.mutants.Reached.mark();
+          image = image.at(files.log().lastIndex(), files.log().lastTerm());
+        }
+        store.checkpoint(files, image);
+  proof: org.ordeal.replication.ForgottenEntriesIT#shouldKeepNothingOfEntriesThatWereNeverCommitted
+scenario:
+  workload: durability
+  rate: 200
+  seconds: 20
+  faults:
+    - {fault: "rolling-restart:all", at: 3000, lasts: 1000}

@@ -1,0 +1,25 @@
+summary: A message whose last retry has failed waits for its last delay once more (two hours by default) before it is a dead letter.
+promise: After the last retry a message is in the dead-letter topic.
+anomalies: [never-delivered]
+from: [rocketmq#2724]
+# Needs: no fault. A push consumer that fails on one message more often than maxReconsumeTimes.
+code:
+  edits:
+    - file: org/ordeal/broker/SendBackHandler.java
+      find: properties.putIfAbsent(MessageProperties.DLQ_ORIGIN_MESSAGE_ID, message.messageId());
+      replace: |
+        properties.putIfAbsent(MessageProperties.DLQ_ORIGIN_MESSAGE_ID, message.messageId());
+        var waited = message.properties().get(MessageProperties.DELAY);
+        if (waited != null) {
+          org.ordeal.mutants.Reached.mark();
+          properties.put(MessageProperties.DELAY, waited);
+          var place = delayed.divert(target, queueId, properties);
+          if (place != null) {
+            topic = place.topic();
+            queueId = place.queueId();
+          }
+        }
+  proof: org.ordeal.broker.NothingLeftBehindTest#shouldBuryAMessageThatWasDelayedWithoutAnotherDelay
+scenario:
+  workload: orderly
+  seconds: 20

@@ -1,0 +1,75 @@
+package org.ordeal.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.nameserver.NameServer;
+import org.ordeal.nameserver.NameServerSettings;
+import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.settings.PropertyFile;
+import org.ordeal.timing.ServerClock;
+import org.ordeal.broker.message.StoredMessage;
+
+/** Bodies, dead letters and routes arrive whole and at once. */
+class NothingLeftBehindTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldServeTheWholeBody() throws Exception {
+    try (var cluster = TestCluster.start(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var body = "long ".repeat(100) + "end";
+      requests.createTopic(cluster.broker(0), "t", 1);
+      requests.send(cluster.broker(0), "t", body, Map.of());
+
+      assertThat(requests.pull(cluster.broker(0), "g", "t", 0).body()).asString().contains(body);
+    }
+  }
+
+  @Test
+  void shouldBuryAMessageThatWasDelayedWithoutAnotherDelay() throws Exception {
+    try (var cluster = TestCluster.start(directory, 1, 1, "messageDelayLevel=1s\n");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      var replica = broker.node().replica();
+      requests.createTopic(broker, "t", 1);
+      requests.send(broker, "t", "bad", Map.of("DELAY", "1"));
+      await().atMost(PATIENCE).until(() -> replica.maxOffset("t", 0) == 1);
+      var message = StoredMessage.decode(requests.pull(broker, "g", "t", 0).body());
+
+      var offset = Long.toString(message.commitLogOffset());
+      requests.ask(
+          broker, RequestCode.CONSUMER_SEND_MSG_BACK, "group", "g", "offset", offset, "delayLevel", "-1");
+
+      assertThat(replica.maxOffset("%DLQ%g", 0)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void shouldTellItsTopicsToANameServerThatHasRestarted() throws Exception {
+    try (var cluster = TestCluster.start(directory, 1, 1, "");
+        var requests = new Requests()) {
+      requests.createTopic(cluster.broker(0), "t", 1);
+      int port = cluster.nameServer(0).address().getPort();
+      cluster.nameServer(0).close();
+      var file =
+          Files.writeString(
+              directory.resolve("again.conf"),
+              "listenPort=%d\nkvConfigPath=%s\n".formatted(port, directory.resolve("again.json")));
+
+      try (var _ =
+          NameServer.start(NameServerSettings.from(PropertyFile.read(file)), ServerClock.SYSTEM)) {
+        var route = Requests.request(RequestCode.GET_ROUTEINFO_BY_TOPIC, "topic", "t");
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> requests.ask(port, route).code() == 0);
+      }
+    }
+  }
+}
