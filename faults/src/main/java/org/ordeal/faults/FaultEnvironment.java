@@ -56,6 +56,14 @@ public interface FaultEnvironment {
     return Optional.empty();
   }
 
+  /**
+   * Sends a message to a broker, and returns its words if it answers that it takes no writes; empty
+   * if it takes the message, gives another answer or none, or cannot be asked.
+   */
+  default Optional<String> refusesWrites(String broker) {
+    return Optional.empty();
+  }
+
   /** Which faults hold which nodes; one object for the life of the environment. */
   NodeHolds holds();
 

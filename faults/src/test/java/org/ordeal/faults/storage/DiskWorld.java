@@ -1,5 +1,6 @@
 package org.ordeal.faults.storage;
 
+import java.io.File;
 import eu.rekawek.toxiproxy.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,9 @@ import org.ordeal.faults.disk.DiskVariant;
  * itself writes to the disks.
  */
 final class DiskWorld implements FaultEnvironment, AutoCloseable {
-  private final DiskControl control;
+  boolean guardsDisks = true;
+
+private final DiskControl control;
   private final Path directory;
   private final @Nullable DiskLinks links;
   private final List<Broker> brokers = List.of(new Broker("n0"), new Broker("n1"));
@@ -88,6 +91,14 @@ final class DiskWorld implements FaultEnvironment, AutoCloseable {
   @Override
   public Optional<String> leader(String group) {
     return Optional.of("n0");
+  }
+
+  /** Refuses as a broker does that guards its disk, at each look. */
+  @Override
+  public Optional<String> refusesWrites(String broker) {
+    File disk = of(broker).toFile();
+    return Optional.of("disk full")
+        .filter(_ -> guardsDisks && disk.getUsableSpace() < disk.getTotalSpace() / 10);
   }
 
   @Override

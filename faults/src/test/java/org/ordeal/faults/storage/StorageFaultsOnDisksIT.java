@@ -94,6 +94,26 @@ class StorageFaultsOnDisksIT {
     return fault.inject(world, new Order("f1", FaultTarget.ONE, List.of("n0"), attributes, 42));
   }
 
+  @Test
+  void shouldLeaveADiskNearlyFullAndTakeRefusalsAsEvidence() throws Exception {
+    Injection nearlyFull = inject(new DiskNearlyFullFault(), Map.of());
+    write(world.of("n0").resolve("more"), filled('m', PAGE), true);
+    assertThat(world.refusesWrites("n1")).isEmpty();
+    nearlyFull.heal();
+
+    assertThat(nearlyFull.took()).isTrue();
+    assertThat(words(nearlyFull)).containsExactly("refuses writes: disk full", "refuses writes no more");
+  }
+
+  @Test
+  void shouldHaveNoEvidenceOfANearlyFullDiskThatTheBrokerIgnores() throws Exception {
+    world.guardsDisks = false;
+    Injection nearlyFull = inject(new DiskNearlyFullFault(), Map.of("wait_ms", 1));
+    nearlyFull.heal();
+
+    assertThat(nearlyFull.took()).isFalse();
+  }
+
   private static byte[] filled(char with, int length) {
     byte[] bytes = new byte[length];
     Arrays.fill(bytes, (byte) with);

@@ -55,6 +55,11 @@ public record FaultTraits(
     STALLS_SYNCS(LossCause.UNREPLICATED),
     /** Refuses writes that need new space. */
     FILLS_DISK,
+    /**
+     * Lasts until a broker refuses all writes, which may take it a minute. It may delete old
+     * messages to make room.
+     */
+    STOPS_WRITES,
     /** Fails reads of disks. A broker may stop then. */
     FAILS_READS,
     /** Fails writes or syncs, and drops what they should have stored. */

@@ -1,5 +1,6 @@
 package org.ordeal.cluster.runtime;
 
+import org.ordeal.cluster.wire.Probes;
 import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -327,6 +328,11 @@ public final class ServingCluster implements RunningCluster {
             .map(RoleReport::node)
             .collect(Collectors.toSet());
     return namedLeader(group).filter(claimants::contains);
+  }
+
+  @Override
+  public Optional<String> refusesWrites(String broker) {
+    return Probes.refusesWrites(dialled(node(broker).member()), ROLE_BOUND);
   }
 
   @Override

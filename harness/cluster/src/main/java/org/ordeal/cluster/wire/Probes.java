@@ -1,6 +1,12 @@
 package org.ordeal.cluster.wire;
 
 import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ordeal.workloads.client.ClusterAccess;
+import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.control.Request;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -23,7 +29,9 @@ public final class Probes {
   /** An unsupported request code: every server answers it at once, and it does nothing. */
   private static final int UNSERVED = 9_999_999;
 
-  private static final int BOLT_REQUEST_HEADER_BYTES = 22;
+  private static final int SEND_MESSAGE = 10;
+private static final int SERVICE_NOT_AVAILABLE = 14;
+private static final int BOLT_REQUEST_HEADER_BYTES = 22;
   private static final int BOLT_ANSWER_HEADER_BYTES = 20;
 
   private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
@@ -69,6 +77,22 @@ public final class Probes {
       outcome = Outcome.CLOSED;
     }
     return new Link.Probe(outcome, System.nanoTime() - start);
+  }
+
+  /** Sends a message to the probe topic, and returns the remark of an answer "not available". */
+  public static Optional<String> refusesWrites(InetSocketAddress broker, Duration atMost) {
+    Map<String, String> fields = new HashMap<>(Map.of("defaultTopic", "TBW102"));
+    Stream.of("topic", "producerGroup").forEach(f -> fields.put(f, ClusterAccess.OWN.probeTopic()));
+    Stream.of("queueId", "sysFlag", "flag", "bornTimestamp").forEach(f -> fields.put(f, "0"));
+    fields.put("defaultTopicQueueNums", "1");
+    try {
+      byte[] body = MessageBody.of(Request.Probe.VALUE, 0);
+      return Optional.of(WireConnection.call(broker, SEND_MESSAGE, fields, body, atMost))
+          .filter(answer -> answer.code() == SERVICE_NOT_AVAILABLE)
+          .map(WireAnswer::remark);
+    } catch (IOException silent) {
+      return Optional.empty();
+    }
   }
 
   /**
