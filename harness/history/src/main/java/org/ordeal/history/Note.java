@@ -30,6 +30,8 @@ public record Note(Kind kind, String sentence) {
     UNLIKE_FILES,
     /** The groups could have elected other leaders under the faults, and none did. */
     NO_FAIL_OVER,
+    /** Mixed faults left the disks alone, since the machine cannot make them fail. */
+    NO_DISK_FAULTS,
     /** A log of faults has a line of which an audit saw nothing. */
     UNSEEN_FAULT,
     /** A broker of an audit began anew, and no longer knew the topic. */

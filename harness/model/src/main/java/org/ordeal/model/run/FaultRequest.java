@@ -19,7 +19,7 @@ import org.ordeal.model.failure.UsageException;
 public record FaultRequest(
     String fault, @Nullable FaultTarget target, Map<String, Object> attributes) {
 
-  /** Stands for patterns of faults that the planner chooses. */
+  /** Stands for faults that the planner chooses. */
   public static final FaultRequest MIXED = new FaultRequest("mixed", null);
 
   public FaultRequest {

@@ -198,6 +198,11 @@ public record RunSpec(
       rounds = List.copyOf(Objects.requireNonNullElse(rounds, List.of()));
     }
 
+    /** Returns whether Ordeal is to choose the faults. */
+    public boolean mixed() {
+      return requests.equals(List.of(FaultRequest.MIXED));
+    }
+
     /** Makes faults that keep their exact times. */
     public Faults(List<FaultRequest> requests, @Nullable Schedule schedule, Duration recovery) {
       this(requests, schedule, recovery, Pace.EXACT, List.of());

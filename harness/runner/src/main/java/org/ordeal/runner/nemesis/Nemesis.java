@@ -82,8 +82,19 @@ public final class Nemesis {
     this.say = say;
     SeededRandom seeds = new SeededRandom(schedule.seed()).split("injections");
     for (int i = 0; i < schedule.faults().size(); i++) {
-      actions.add(
-          new FaultAction(i, schedule.faults().get(i), seeds.split("injection " + i).nextLong()));
+      Schedule.Entry entry = schedule.faults().get(i);
+      Trigger when = entry.when();
+      // The seed draws the group: a leader that is hit under another fault is of that one's group.
+      boolean alike =
+          entry.target() == FaultTarget.LEADER
+              && when != null
+              && when.event() == Event.IN_FORCE
+              && when.number() < i;
+      long seed =
+          alike && when != null
+              ? actions.get(when.number()).seed
+              : seeds.split("injection " + i).nextLong();
+      actions.add(new FaultAction(i, entry, seed));
     }
   }
 

@@ -33,8 +33,8 @@ enum FaultPattern {
   FLAPPING_LEADER(3),
   /** Of the two members that have the newest entries, one dies and the other loses its disk. */
   EMPTIED_VOTER(3),
-  /** All brokers lose power at an I/O operation, or the leader crashes again in its recovery. */
-  CRASH_AT_OPERATION(1);
+  /** All brokers lose power as one of them creates a file. */
+  CRASH_AT_CREATION(1);
 
   /**
    * One fault of a pattern.
@@ -42,8 +42,12 @@ enum FaultPattern {
    * @param fault as on the command line
    * @param delayMillis time since the start of the step before
    * @param millis how long it is in force
+   * @param follows whether the delay counts from the healing of the step before instead
    */
-  record Step(String fault, long delayMillis, long millis) {
+  record Step(String fault, long delayMillis, long millis, boolean follows) {
+    Step(String fault, long delayMillis, long millis) {
+      this(fault, delayMillis, millis, false);
+    }
     FaultRequest request() {
       return FaultRequest.parse(List.of(fault)).getFirst();
     }
@@ -92,18 +96,10 @@ enum FaultPattern {
               new Step("kill:follower", 0, 4_500),
               new Step("kill:leader", 2_500, 2_000 + away),
               new Step("disk-loss:another", soon, 500));
-      case CRASH_AT_OPERATION -> round(new Step(atOperation(random), 0, down));
-    };
-  }
-
-  /** Draws only operations that Apache RocketMQ and the reference make under any workload. */
-  private static String atOperation(RandomGenerator random) {
-    String moment = random.nextBoolean() ? "@moment=before" : "@moment=after";
-    return switch (random.nextInt(4)) {
-      case 0 -> "power-loss:all@keep=0.5@operation=write@nth=" + random.nextInt(1, 4) + moment;
-      case 1 -> "power-loss:all@keep=0.5@operation=fsync@nth=" + random.nextInt(1, 4) + moment;
-      case 2 -> "power-loss:all@keep=0.5@operation=create" + moment;
-      default -> "kill:leader@during=start@operation=fsync" + moment;
+      case CRASH_AT_CREATION -> {
+        String moment = random.nextBoolean() ? "before" : "after";
+        yield round(new Step("power-loss:all@keep=0.5@operation=create@moment=" + moment, 0, down));
+      }
     };
   }
 

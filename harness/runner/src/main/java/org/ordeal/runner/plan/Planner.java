@@ -1,5 +1,7 @@
 package org.ordeal.runner.plan;
 
+import org.ordeal.model.failure.OrdealException;
+import org.ordeal.model.configuration.Configuration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -78,37 +80,54 @@ public final class Planner {
    *     take, or a time too short for any
    */
   public Schedule plan(long seed, long durationMillis, List<FaultRequest> requests) {
-    boolean mixed =
-        requests.stream().anyMatch(each -> each.fault().equals(FaultRequest.MIXED.fault()));
-    if (mixed && !requests.equals(List.of(FaultRequest.MIXED))) {
+    if (requests.stream().anyMatch(each -> each.fault().equals(FaultRequest.MIXED.fault()))) {
       throw new UsageException(
           "--faults mixed chooses faults and targets itself: give it alone, or name the faults.");
     }
-    List<ValidRequest> chosen = mixed ? List.of() : requests.stream().map(this::choose).toList();
+    List<ValidRequest> chosen = requests.stream().map(this::choose).toList();
     if (requests.isEmpty()) {
       return new Schedule(seed, durationMillis, List.of());
     }
-    if (durationMillis < LEAST_WITH_FAULTS) {
-      throw new UsageException(
-          "A load of %d ms leaves no room for faults with quiet time before and after; give --time at least %d ms, or --faults none."
-              .formatted(durationMillis, LEAST_WITH_FAULTS));
-    }
-    if (mixed) {
-      if (Selection.groups(members).size() > 1) {
-        throw new UsageException(
-            "--faults mixed aims at the members of one group: give --groups 1, or name the faults.");
-      }
-      int brokers = Selection.of(members, NodeKind.BROKER).size();
-      return declare(
-          new MixedSchedule(catalogue, seed, before(durationMillis, chosen), durationMillis)
-              .draw(brokers));
-    }
-    SeededRandom random = new SeededRandom(seed);
+    requireRoom(durationMillis);
+SeededRandom random = new SeededRandom(seed);
     List<SlotContent> acts = acts(random.split("order"), chosen, durationMillis);
     List<Schedule.Entry> entries = lay(random, acts, durationMillis);
     entries.sort(
         Comparator.comparingLong(Schedule.Entry::atMillis).thenComparing(Schedule.Entry::fault));
     return new Schedule(seed, durationMillis, entries);
+  }
+
+  private static void requireRoom(long durationMillis) {
+    if (durationMillis < LEAST_WITH_FAULTS) {
+      throw new UsageException(
+          "A load of %d ms leaves no room for faults with quiet time before and after; give --time at least %d ms, or --faults none."
+              .formatted(durationMillis, LEAST_WITH_FAULTS));
+    }
+  }
+
+  /**
+   * Draws the schedule of {@code --faults mixed}, from the faults that this cluster can take.
+   *
+   * @throws UsageException for a time too short for any
+   */
+  public Schedule mixed(long seed, long durationMillis, Configuration configuration) {
+    requireRoom(durationMillis);
+    List<List<String>> groups =
+        Selection.groups(members).values().stream()
+            .map(group -> group.stream().map(PlannedNode::name).toList())
+            .toList();
+    return declare(
+        new MixedSchedule(catalogue, configuration, groups, this::possible)
+            .draw(seed, before(durationMillis, List.of()), durationMillis));
+  }
+
+  private boolean possible(FaultRequest request) {
+    try {
+      choose(request);
+      return true;
+    } catch (OrdealException refused) {
+      return false;
+    }
   }
 
   /**

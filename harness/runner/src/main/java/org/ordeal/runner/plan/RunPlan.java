@@ -1,5 +1,9 @@
 package org.ordeal.runner.plan;
 
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.model.configuration.Topology;
+import java.util.HashSet;
+import java.util.Set;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,9 +122,13 @@ public record RunPlan(
     if (request.load().time().toMillis() < 1_000 && request.faults().schedule() == null) {
       throw new UsageException("--time must be at least 1s, or the run would prove nothing.");
     }
-    Planner planner =
-        new Planner(
-            catalogue, spec.members(), runtime.offers(), workload.beforeFaults().toMillis());
+    Set<FaultRequirement> offers = new HashSet<>(runtime.offers());
+    if (request.faults().mixed()
+        && !(spec.topology() == Topology.DLEDGER
+            && Systems.traits(request.system()).lineage() == SystemTraits.Lineage.REFERENCE)) {
+      offers.remove(FaultRequirement.COMMANDS); // other systems take only some of them
+    }
+    Planner planner = new Planner(catalogue, spec.members(), offers, workload.beforeFaults().toMillis());
     Configuration configuration =
         new Configuration(request.cluster().topology(), request.cluster().flush(), settings(spec));
     Schedule schedule;
@@ -130,6 +138,11 @@ public record RunPlan(
       schedule = planner.declare(request.faults().schedule());
     }
     checkControllers(spec, schedule);
+    if (Systems.traits(request.system()).lineage() == SystemTraits.Lineage.REFERENCE
+        && schedule.faults().stream().anyMatch(entry -> entry.traits().has(Trait.STOPS_WRITES))) {
+      throw new ImpossibleException(
+          "The reference broker takes writes until its disk is full, so a nearly full disk would prove nothing.");
+    }
 
     Promise documented = Promises.documented(configuration, schedule, groups(spec));
     return new RunPlan(
@@ -152,12 +165,12 @@ public record RunPlan(
 
   private static Schedule draw(
       Planner planner, RunSpec request, Configuration configuration, List<List<String>> groups) {
-    Schedule drawn =
-        planner.plan(request.seed(), request.load().time().toMillis(), request.faults().requests());
+    if (request.faults().mixed()) {
+      return planner.mixed(request.seed(), request.load().time().toMillis(), configuration);
+    }
+    Schedule drawn = planner.plan(request.seed(), request.load().time().toMillis(), request.faults().requests());
     return Systems.traits(request.system())
         .reactionToSilence(configuration)
-        // The steps of mixed faults wait for events.
-        .filter(_ -> !request.faults().requests().contains(FaultRequest.MIXED))
         .map(reaction -> SilentFaults.outlasting(drawn, reaction))
         // Two losses with nothing but a longer partition between them still count as one.
         .filter(

@@ -54,7 +54,15 @@ public record Series(Schedule schedule, List<Integer> starts) {
   private static boolean needsItsTime(Schedule.Entry entry) {
     Schedule.Trigger when = entry.when();
     return !entry.roles().isEmpty()
-        || (when != null && when.event() != Schedule.Event.IN_FORCE && !when.followsRecovery());
+        || (when != null && !joins(when) && !when.followsRecovery());
+  }
+
+  /** Returns whether a fault begins under another, or in the recovery from it. */
+  private static boolean joins(Schedule.Trigger when) {
+    return when.event() == Schedule.Event.IN_FORCE
+        || (when.event() == Schedule.Event.HEALED
+            && when.acknowledgements() == 0
+            && when.delayMillis() < LEAST_GAP_MILLIS);
   }
 
   /** Returns whether faults may leave damage that no read shows, and a later fault brings out. */
@@ -84,7 +92,7 @@ public record Series(Schedule schedule, List<Integer> starts) {
 
   private static boolean beginsUnder(Schedule.Entry entry, int start) {
     Schedule.Trigger when = entry.when();
-    return when != null && when.event() == Schedule.Event.IN_FORCE && when.number() < start;
+    return when != null && joins(when) && when.number() < start;
   }
 
   /** Returns the number of rounds. */

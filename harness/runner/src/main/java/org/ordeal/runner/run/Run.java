@@ -70,6 +70,9 @@ public final class Run {
 
   private static final String ENDED = "The run was interrupted before it was complete.";
 
+  private static final String NO_DISKS =
+      "No disk is made to fail, since that needs FUSE ('ordeal doctor'): a pass says nothing about the flush mode.";
+
   private final RunPlan plan;
   private final RunContext context;
   private final Progress progress;
@@ -175,6 +178,10 @@ public final class Run {
 
     try {
       Documents.write(run.schedule(), plan.schedule());
+      if (plan.request().faults().mixed() && plan.needs().disks() == null) {
+        findings.note(new Note(Note.Kind.NO_DISK_FAULTS, NO_DISKS));
+        progress.say(NO_DISKS);
+      }
       progress.phase("start");
       try {
         onCluster(run, context.runtime().launch(launch(run)));

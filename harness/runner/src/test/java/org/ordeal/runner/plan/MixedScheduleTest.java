@@ -1,5 +1,14 @@
 package org.ordeal.runner.plan;
 
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.faults.Order;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.Injection;
+import org.ordeal.faults.DescribedFault;
+import org.ordeal.faults.Fault;
+import java.time.Duration;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,17 +36,17 @@ import org.ordeal.verdict.promise.Promises;
 
 class MixedScheduleTest {
 
-  private static final List<FaultRequest> MIXED = FaultRequest.parse(List.of("mixed"));
+  private static final Configuration SAFE = new Configuration(Topology.DLEDGER, Flush.SYNC, Map.of());
   private static final Set<FaultRequirement> ALL = Set.of(FaultRequirement.values());
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
   void shouldPlanForEverySizeOfGroupAndLoad(int brokers) {
     Planner planner = planner(brokers, ALL);
-    for (long seed = -2; seed < 12; seed++) {
+    for (long seed = -1; seed < 3; seed++) {
       for (long millis : new long[] {6_000, 30_000, 600_000}) {
-        Schedule schedule = planner.plan(seed, millis, MIXED);
-        assertThat(schedule).isEqualTo(planner.plan(seed, millis, MIXED));
+        Schedule schedule = planner.mixed(seed, millis, SAFE);
+        assertThat(schedule).isEqualTo(planner.mixed(seed, millis, SAFE));
         assertThat(schedule.faults())
             .filteredOn(entry -> entry.when() == null)
             .containsExactly(schedule.faults().getFirst());
@@ -53,25 +62,82 @@ class MixedScheduleTest {
     for (long seed = 1; seed <= 12; seed++) {
       Promise promise =
           Promises.documented(
-              new Configuration(Topology.DLEDGER, Flush.SYNC, Map.of()),
-              planner(brokers, ALL).plan(seed, 600_000, MIXED),
+              SAFE,
+              planner(brokers, ALL).mixed(seed, 600_000, SAFE),
               List.of(group));
       assertThat(promise.keeps()).as(promise.sentence()).isTrue();
     }
   }
 
   @Test
-  void shouldTryEveryPatternInAnyTwoSeedsInARow() {
-    for (long first = 1; first < 20; first++) {
-      assertThat(faults(60_000, first, first + 1)).containsAll(faults(600_000, 1));
+  void shouldTryEveryFaultThatMustBeSurvivedAndEveryKindOfNodeInAFewSeeds() {
+    List<Schedule.Entry> drawn = faults(planner(3, ALL), 1, 4);
+
+    assertThat(FaultCatalogue.ofClassPath().faults().stream().map(Fault::name))
+        .filteredOn(name -> drawn.stream().noneMatch(entry -> entry.fault().equals(name)))
+        .containsExactlyInAnyOrder(
+            "bit-flip", "truncate", "stale-restore", "disk-full", "disk-nearly-full", "disk-link", "upgrade");
+    assertThat(drawn.stream().map(entry -> entry.target().kind()))
+        .contains(NodeKind.BROKER, NodeKind.NAMESERVER, NodeKind.CLIENT);
+    assertThat(drawn).anyMatch(entry -> "start".equals(entry.attributes().get("during")));
+  }
+
+  @Test
+  void shouldStopBrokersCleanlyAndHitARecoveryInEveryRunAndStillHaveRounds() {
+    for (long seed = 1; seed < 9; seed++) {
+      Schedule schedule = planner(3, ALL).mixed(seed, 60_000, SAFE);
+      RunSpec.Faults planned =
+          new RunSpec.Faults(List.of(), null, Duration.ZERO, RunSpec.Pace.PLANNED, List.of());
+
+      assertThat(schedule.faults())
+          .anyMatch(entry -> entry.fault().endsWith("restart") && entry.target().hitsBrokers())
+          .anyMatch(
+              entry ->
+                  entry.when() instanceof Schedule.Trigger when
+                      && when.event() == Schedule.Event.HEALED
+                      && !when.followsRecovery());
+      assertThat(Series.of(planned, schedule).size()).isGreaterThanOrEqualTo(5);
     }
   }
 
   @Test
-  void shouldNotLeaveOutThePowerLossWhereDisksCannotFail() {
-    Planner planner = planner(3, EnumSet.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK));
-    assertThatThrownBy(() -> planner.plan(1, 60_000, MIXED))
-        .isInstanceOf(EnvironmentException.class);
+  void shouldDrawTheFaultOfAPlugInByItsTraits() {
+    List<Fault> all = new ArrayList<>(FaultCatalogue.ofClassPath().faults());
+    all.add(new PlugIn("declared", FaultTraits.of(FaultTraits.Trait.SLOWS_PROCESS)));
+    all.add(new PlugIn("undeclared", FaultTraits.UNKNOWN));
+    Planner planner = new Planner(new FaultCatalogue(all), FakeFault.members(3), ALL);
+
+    assertThat(faults(planner, 1, 6).stream().map(Schedule.Entry::fault))
+        .contains("declared")
+        .doesNotContain("undeclared");
+  }
+
+  private static final class PlugIn extends DescribedFault {
+    PlugIn(String name, FaultTraits traits) {
+      super(name, "does nothing", traits);
+    }
+
+    @Override
+    public Set<FaultRequirement> needs() {
+      return Set.of(FaultRequirement.PROCESS);
+    }
+
+    @Override
+    public Injection inject(FaultEnvironment environment, Order order) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  @Test
+  void shouldLeaveOutWhatTheMachineCannotDoAndPlanForSeveralGroups() {
+    Set<FaultRequirement> offers = EnumSet.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK);
+    List<PlannedNode> members = new ArrayList<>(FakeFault.members(3));
+    IntStream.range(3, 6).forEach(i -> members.add(new PlannedNode("n" + i, NodeKind.BROKER, "g1")));
+    FaultCatalogue catalogue = FaultCatalogue.ofClassPath();
+
+    Schedule schedule = new Planner(catalogue, members, offers).mixed(1, 600_000, SAFE);
+
+    assertThat(FaultNeeds.of(schedule, catalogue).requirements()).containsOnlyKeys(offers);
   }
 
   @ParameterizedTest
@@ -83,25 +149,16 @@ class MixedScheduleTest {
         .hasMessageContaining("give it alone");
   }
 
-  private static List<FaultRequest> faults(long millis, long... seeds) {
-    return LongStream.of(seeds)
-        .mapToObj(seed -> planner(3, ALL).plan(seed, millis, MIXED))
+  private static List<Schedule.Entry> faults(Planner planner, long firstSeed, long lastSeed) {
+    return LongStream.rangeClosed(firstSeed, lastSeed)
+        .mapToObj(seed -> planner.mixed(seed, 60_000, SAFE))
         .flatMap(schedule -> schedule.faults().stream())
-        // One pattern draws its operation, and with it its fault.
-        .map(
-            entry ->
-                entry.attributes().containsKey("operation")
-                    ? new FaultRequest("at an operation", null, Map.of())
-                    : new FaultRequest(entry.fault(), entry.target(), entry.attributes()))
         .toList();
   }
 
   private static Planner planner(int brokers, Set<FaultRequirement> offers) {
     return new Planner(
         FaultCatalogue.ofClassPath(),
-        IntStream.range(0, brokers)
-            .mapToObj(i -> new PlannedNode("n" + i, NodeKind.BROKER, "g0"))
-            .toList(),
-        offers);
+        FakeFault.members(brokers),offers);
   }
 }

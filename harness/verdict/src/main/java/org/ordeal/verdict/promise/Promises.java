@@ -36,7 +36,7 @@ public final class Promises {
    * Faults that take data from several replicas count as one if less time lies between them: a
    * restart and the background flush may not have restored the first loss. Milliseconds.
    */
-  static final long TOGETHER_MILLIS = 15_000;
+  public static final long TOGETHER_MILLIS = 15_000;
 
   private final Configuration configuration;
   private final List<Schedule.Entry> faults;
