@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import org.ordeal.model.run.FaultRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,8 +33,14 @@ record DemandedFault(String name, @Nullable FaultTarget target) {
           FaultTarget.LEADERS,
           FaultTarget.LEADER_SITE);
 
-  /** Reads {@code name} or {@code name:target}. */
+  /** Stands for every fault of a run whose faults Ordeal has chosen. */
+  private static final DemandedFault MIXED = new DemandedFault(FaultRequest.MIXED.fault(), null);
+
+  /** Reads {@code name}, {@code name:target} or {@code mixed}. */
   static DemandedFault parse(String word) {
+    if (word.equals(MIXED.name)) {
+      return MIXED;
+    }
     String[] parts = word.split(":", 2);
     Fault fault = FaultCatalogue.ofClassPath().named(parts[0]);
     String name = fault.name();
@@ -49,9 +56,16 @@ record DemandedFault(String name, @Nullable FaultTarget target) {
     return name.equals(fault.fault()) && (target == null || target == fault.target());
   }
 
+  /** Returns whether a run had this fault, whatever came of it. */
+  boolean isOf(JudgedRun run) {
+    return equals(MIXED)
+        ? run.info().spec().faults().mixed()
+        : run.results().faults().stream().anyMatch(this::names);
+  }
+
   /** Returns the injections of this fault in a run, whatever they proved. */
   List<FaultProof> in(JudgedRun run) {
-    return run.results().proven().stream().filter(proof -> names(run.record(proof))).toList();
+    return run.results().proven().stream().filter(proof -> equals(MIXED) || names(run.record(proof))).toList();
   }
 
   /**

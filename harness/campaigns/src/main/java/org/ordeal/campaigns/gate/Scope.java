@@ -67,7 +67,7 @@ record Scope(
 
   boolean contains(JudgedRun run) {
     return fits(run.stored())
-        && faults.stream().allMatch(f -> run.results().faults().stream().anyMatch(f::names));
+        && faults.stream().allMatch(fault -> fault.isOf(run));
   }
 
   /** Returns a finding about a key of the demand. */
