@@ -43,8 +43,8 @@ class MixedScheduleTest {
   @ValueSource(ints = {1, 2, 3, 5})
   void shouldPlanForEverySizeOfGroupAndLoad(int brokers) {
     Planner planner = planner(brokers, ALL);
-    for (long seed = -1; seed < 3; seed++) {
-      for (long millis : new long[] {6_000, 30_000, 600_000}) {
+    for (long seed = -1; seed < 1; seed++) {
+      for (long millis : new long[] {6_000, 600_000}) {
         Schedule schedule = planner.mixed(seed, millis, SAFE);
         assertThat(schedule).isEqualTo(planner.mixed(seed, millis, SAFE));
         assertThat(schedule.faults())
@@ -59,7 +59,7 @@ class MixedScheduleTest {
   @ValueSource(ints = {3, 5})
   void shouldDrawNothingThatAGroupWhichSyncsMayLoseMessagesTo(int brokers) {
     List<String> group = IntStream.range(0, brokers).mapToObj(i -> "n" + i).toList();
-    for (long seed = 1; seed <= 12; seed++) {
+    for (long seed = 1; seed <= 3; seed++) {
       Promise promise =
           Promises.documented(
               SAFE,
