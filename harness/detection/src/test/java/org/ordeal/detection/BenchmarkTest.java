@@ -178,10 +178,10 @@ class BenchmarkTest {
   }
 
   @Test
-  void shouldGiveBlindCommandsNoOptionButASeed() {
+  void shouldGiveBlindCommandsNothingOfAMutant() {
     assertThat(LongStream.rangeClosed(1, 9).mapToObj(BlindRuns::command).toList())
         .doesNotHaveDuplicates()
-        .allMatch(words -> words.stream().filter(w -> w.startsWith("-")).allMatch("--seed"::equals));
+        .allMatch(words -> words.stream().filter(w -> w.startsWith("-")).allMatch(Set.of("--seed", "--faults=mixed")::contains));
   }
 
   @Test

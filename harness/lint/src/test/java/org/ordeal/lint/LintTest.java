@@ -37,6 +37,15 @@ class LintTest {
   private int files;
 
   @Test
+  void shouldRecommendThatTimersAreRetriedUntilTheyAreStored() throws IOException {
+    String timers = SOUND + "timerWheelEnable=true\n";
+
+    assertThat(lint(timers)).extracting(Finding::key).containsExactly("timerEnableRetryUntilSuccess");
+    assertThat(lint(timers + "timerEnableRetryUntilSuccess=true\n")).isEmpty();
+    assertThat(lint(SOUND + "timerWheelEnable=false\n")).isEmpty();
+  }
+
+  @Test
   void shouldStayQuietOnSoundFilesOfOneCluster() throws IOException {
     String second =
         SOUND

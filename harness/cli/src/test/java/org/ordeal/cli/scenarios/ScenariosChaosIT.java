@@ -49,7 +49,7 @@ class ScenariosChaosIT {
             "durability dledger sync upgrade@to=reference",
             "durability dledger sync transfer,kill:new-leader",
             "replica-reads dledger sync kill:majority",
-            // The blind runs of the detection benchmark, on a broker without a bug.
+            // Mixed faults, on a broker without a bug.
             "durability dledger sync mixed",
             "log dledger async mixed",
             "churn dledger sync mixed",

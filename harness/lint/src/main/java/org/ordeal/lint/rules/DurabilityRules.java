@@ -31,8 +31,9 @@ record DurabilityRules(Release release) implements Rule {
         brokerId(file, report);
         controller(file, report);
         memoryPool(file, configuration, report);
-        commitLog(file, report);
-      }
+        timers(file, configuration, report);
+commitLog(file, report);
+}
     }
   }
 
@@ -128,6 +129,23 @@ record DurabilityRules(Release release) implements Rule {
           pool,
           "keeps the newest messages in the memory of the process: a killed broker forgets them.",
           "Set it to false, unless another broker has each acknowledged message.");
+    }
+  }
+
+  /** Finds a broker that drops timers; without a version, only if its file speaks of timers. */
+  private void timers(PropertyLines file, Configuration configuration, Reporter report) {
+    String key = "timerEnableRetryUntilSuccess";
+    String version = release.version();
+    if (configuration.mayLead()
+        && file.get(key) == null
+        && !file.text("timerWheelEnable").equals("false")
+        && (version.isEmpty()
+            ? file.entries().stream().anyMatch(entry -> entry.key().startsWith("timer"))
+            : !release.keys().isBefore(version, "5.3.3"))) {
+report.note(
+          file.at(key),
+          "is not set, so a timer is dropped if it comes due while the broker refuses writes, as on a nearly full disk.",
+          "If you send timers, set it to true (from RocketMQ 5.3.3 on).");
     }
   }
 
