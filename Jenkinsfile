@@ -61,6 +61,7 @@ pipeline {
                   error("the matrix could not run: exit code ${code}")
                 }
               }
+              sh './ordeal run application --system "$SYSTEM" --faults mixed --time 120s --seed "$SHARD" --store "store/shard-$SHARD/mixed" || [ "$?" -le 2 ]'
             }
             post {
               always {
@@ -99,7 +100,7 @@ pipeline {
             error("the shards could not be merged: exit code ${code}")
           }
         }
-        sh './ordeal gate store/merged --policy "$POLICY"'
+        sh './ordeal gate store/merged store/shard-*/mixed --policy "$POLICY"'
       }
       post {
         always {

@@ -59,6 +59,7 @@ jobs:
           code=0
           ./ordeal matrix --system "$SYSTEM" --seeds "$SEEDS" --faults "$FAULTS" --full-load --shard "$SHARD/4" --dir "store/shard-$SHARD" || code=$?
           [ "$code" -le 2 ]
+          ./ordeal run application --system "$SYSTEM" --faults mixed --time 120s --seed "$SHARD" --store "store/shard-$SHARD/mixed" || [ "$?" -le 2 ]
       - uses: actions/upload-artifact@v4
         if: always()
         with:
@@ -202,7 +203,7 @@ jobs:
           code=0
           ./ordeal matrix --merge store/shard-1,store/shard-2,store/shard-3,store/shard-4 --dir store/merged || code=$?
           [ "$code" -le 2 ]
-      - run: ./ordeal gate store/merged --policy harness/policies/release.yaml
+      - run: ./ordeal gate store/merged store/shard-*/mixed --policy harness/policies/release.yaml
       - uses: actions/upload-artifact@v4
         if: always()
         with: { name: merged, path: store/merged }

@@ -7,6 +7,7 @@ promises:
   - {workload: durability, topology: dledger, flush: sync, faults: [partition], trials: 8, unavailability: 15s}
   - {workload: durability, topology: dledger, flush: sync, faults: [power-loss], trials: 8}
   - {workload: durability, topology: single, flush: sync, faults: [power-loss], trials: 8}
+  - {workload: application, topology: dledger, flush: sync, faults: [mixed], seeds: 3, trials: 8}
 
 # Losses that must have been seen, or the harness was too weak for its passes to mean anything.
 controls:

@@ -95,7 +95,9 @@ final class FakeRun {
   private final List<Doubt> doubts = new ArrayList<>();
   private List<String> unrecovered = List.of();
 
-  FakeRun system(String name, String ofDigest, String startedAt) {
+  private boolean mixed;
+
+FakeRun system(String name, String ofDigest, String startedAt) {
     system = name;
     digest = ofDigest;
     started = startedAt;
@@ -105,6 +107,12 @@ final class FakeRun {
   FakeRun cluster(String ofTopology, String ofFlush) {
     topology = ofTopology;
     flush = ofFlush;
+    return this;
+  }
+
+  /** Makes it a run of the workload application, with faults that Ordeal has chosen. */
+  FakeRun mixed() {
+    mixed = true;
     return this;
   }
 
@@ -289,14 +297,14 @@ final class FakeRun {
     Requirement requirement = UsageException.parse("requirement", Requirement.class, require);
     return new RunInfo(
         new RunInfo.Origin(List.of("ordeal", "run"), "1", "25", started, Map.of("processors", "2")),
-        RunSpec.of("durability")
+        RunSpec.of(mixed ? "application" : "durability")
             .withSystem(system)
             .withCluster(
                 RunSpec.Cluster.of(
                         UsageException.parse("topology", Topology.class, topology),
                         UsageException.parse("flush mode", Flush.class, flush))
                     .withNodes(nodes))
-            .withFaults(FaultRequest.parse(faults), Duration.ofSeconds(60))
+            .withFaults(mixed ? List.of(FaultRequest.MIXED) : FaultRequest.parse(faults), Duration.ofSeconds(60))
             .withRate((int) rate)
             .withRequirement(requirement)
             .withSeed(seed),

@@ -59,6 +59,13 @@ class PipelinesTest {
         .anyMatch(sentence -> sentence.contains("the fault hit no leader"));
   }
 
+  @Test
+  void shouldStayClosedWithoutTheApplicationUnderMixedFaults() throws IOException {
+    assertThat(unmet(read("Jenkinsfile").replace("--faults mixed", ""), read("harness/policies/release.yaml")))
+        .isNotEmpty()
+        .allMatch(sentence -> sentence.contains("under mixed"));
+  }
+
   private static String read(String file) throws IOException {
     return Files.readString(HOME.resolve(file));
   }
@@ -94,6 +101,13 @@ class PipelinesTest {
                   .withFaults(List.of(fault), Duration.ofSeconds(15));
           soundRun(spec, fault, seeds).writeTo(store);
         }
+      }
+    }
+    if (pipeline.contains("run application") && pipeline.contains("--faults mixed")) {
+      FaultRequest kill = new FaultRequest("kill", FaultTarget.LEADER);
+      RunSpec spec = RunSpec.of("durability").withFaults(List.of(kill), Duration.ofSeconds(15));
+      for (int shard = 1; shard <= 4; shard++) {
+        soundRun(spec, kill, 3).mixed().seed(shard).writeTo(store);
       }
     }
     Path file = Files.writeString(store.resolve("policy.yaml"), policy);
