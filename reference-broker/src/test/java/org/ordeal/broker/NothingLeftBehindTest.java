@@ -7,14 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.nameserver.NameServer;
 import org.ordeal.nameserver.NameServerSettings;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.timing.ServerClock;
-import org.ordeal.broker.message.StoredMessage;
 
 /** Bodies, dead letters and routes arrive whole and at once. */
 class NothingLeftBehindTest {
@@ -43,11 +44,19 @@ class NothingLeftBehindTest {
       requests.createTopic(broker, "t", 1);
       requests.send(broker, "t", "bad", Map.of("DELAY", "1"));
       await().atMost(PATIENCE).until(() -> replica.maxOffset("t", 0) == 1);
-      var message = StoredMessage.decode(requests.pull(broker, "g", "t", 0).body());
+      var message =
+          StoredMessage.decode(Objects.requireNonNull(requests.pull(broker, "g", "t", 0).body()));
 
       var offset = Long.toString(message.commitLogOffset());
       requests.ask(
-          broker, RequestCode.CONSUMER_SEND_MSG_BACK, "group", "g", "offset", offset, "delayLevel", "-1");
+          broker,
+          RequestCode.CONSUMER_SEND_MSG_BACK,
+          "group",
+          "g",
+          "offset",
+          offset,
+          "delayLevel",
+          "-1");
 
       assertThat(replica.maxOffset("%DLQ%g", 0)).isEqualTo(1);
     }
@@ -68,7 +77,10 @@ class NothingLeftBehindTest {
       try (var _ =
           NameServer.start(NameServerSettings.from(PropertyFile.read(file)), ServerClock.SYSTEM)) {
         var route = Requests.request(RequestCode.GET_ROUTEINFO_BY_TOPIC, "topic", "t");
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> requests.ask(port, route).code() == 0);
+        await()
+            .atMost(PATIENCE)
+            .ignoreExceptions()
+            .until(() -> requests.ask(port, route).code() == 0);
       }
     }
   }

@@ -1,7 +1,7 @@
 package org.ordeal.faults.storage;
 
-import java.io.File;
 import eu.rekawek.toxiproxy.Proxy;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -27,7 +27,7 @@ import org.ordeal.faults.disk.DiskVariant;
 final class DiskWorld implements FaultEnvironment, AutoCloseable {
   boolean guardsDisks = true;
 
-private final DiskControl control;
+  private final DiskControl control;
   private final Path directory;
   private final @Nullable DiskLinks links;
   private final List<Broker> brokers = List.of(new Broker("n0"), new Broker("n1"));

@@ -102,7 +102,8 @@ class StorageFaultsOnDisksIT {
     nearlyFull.heal();
 
     assertThat(nearlyFull.took()).isTrue();
-    assertThat(words(nearlyFull)).containsExactly("refuses writes: disk full", "refuses writes no more");
+    assertThat(words(nearlyFull))
+        .containsExactly("refuses writes: disk full", "refuses writes no more");
   }
 
   @Test

@@ -1,14 +1,14 @@
 package org.ordeal.detection;
 
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.time.Duration;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
@@ -99,10 +99,12 @@ public final class Benchmark {
               subject,
               Mode.BLIND,
               trials.size() + 1,
-              kept -> kept.outcome() == DetectionOutcome.VOID || kept.seconds() <= most.toSeconds() + 1,
+              kept ->
+                  kept.outcome() == DetectionOutcome.VOID || kept.seconds() <= most.toSeconds() + 1,
               (_, step, build) -> tell(steps.run(subject, step, build, most)));
       if (firstTry(subject).equals(trials)) {
-        Documents.save(firstTryFile(subject), Stream.concat(trials.stream(), Stream.of(trial)).toList());
+        Documents.save(
+            firstTryFile(subject), Stream.concat(trials.stream(), Stream.of(trial)).toList());
       }
       trials.add(trial);
       left = left.minusMillis(Math.round(trial.seconds() * 1_000));
@@ -128,7 +130,8 @@ public final class Benchmark {
   private Trial trial(Subject subject, Mode mode, long seed, Predicate<Trial> counts, Runs anew)
       throws InterruptedException {
     String build = MutantProvider.digest(harness + MutantBuild.digest(subject));
-    Path file = directory.resolve("trials/%s-%s-%d.json".formatted(subject.id(), mode.label(), seed));
+    Path file =
+        directory.resolve("trials/%s-%s-%d.json".formatted(subject.id(), mode.label(), seed));
     Trial trial = Files.exists(file) ? Documents.read(file, Trial.class) : null;
     if (trial == null || !trial.build().equals(build) || !counts.test(trial)) {
       trial = anew.run(subject, seed, build);

@@ -31,7 +31,12 @@ record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
         ? List.of("conformance")
         : step == 3
             ? List.of("explore", "--seed", "1")
-            : List.of("run", "durability", "--faults=mixed", "--seed", String.valueOf(Math.max(1, step - 2)));
+            : List.of(
+                "run",
+                "durability",
+                "--faults=mixed",
+                "--seed",
+                String.valueOf(Math.max(1, step - 2)));
   }
 
   @Override
@@ -41,8 +46,10 @@ record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
     List<String> command = new ArrayList<>(command(step));
     command.addFirst(ReferenceProvider.home().resolve("ordeal").toString());
     try {
-      Path directory = Files.createTempDirectory(Files.createDirectories(store), subject.id() + "-");
-      command.addAll(List.of("--system", "mutant:" + subject.id(), "--store", directory.toString()));
+      Path directory =
+          Files.createTempDirectory(Files.createDirectories(store), subject.id() + "-");
+      command.addAll(
+          List.of("--system", "mutant:" + subject.id(), "--store", directory.toString()));
       ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
       builder.redirectOutput(directory.resolve("output.txt").toFile());
       builder.environment().put("ORDEAL_BUILD", "never");
@@ -95,6 +102,7 @@ record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
         .orElseThrow(
             () ->
                 new EnvironmentException(
-                    "A command gave no verdict: see %s.".formatted(directory.resolve("output.txt"))));
+                    "A command gave no verdict: see %s."
+                        .formatted(directory.resolve("output.txt"))));
   }
 }

@@ -1,7 +1,7 @@
 package org.ordeal.detection;
 
-import java.time.Duration;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -82,7 +82,8 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
       throw new UsageException("--seeds must be at least 1, and --time more than 0.");
     }
     if (spec.commandLine().getParseResult().hasMatchedOption(blind ? "--seeds" : "--time")) {
-      throw new UsageException("--blind is limited by --time, and a directed benchmark by --seeds.");
+      throw new UsageException(
+          "--blind is limited by --time, and a directed benchmark by --seeds.");
     }
     List<Subject> subjects =
         names.isEmpty()
@@ -104,11 +105,14 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
             new MutantRuns(directory.resolve("runs"), console.trials()),
             console::say);
     BlindRuns steps = new BlindRuns(directory.resolve("runs"), console.trials());
-List<Score> scores = new ArrayList<>();
+    List<Score> scores = new ArrayList<>();
     Mode mode = blind ? Mode.BLIND : Mode.DIRECTED;
     try {
       for (Subject subject : subjects) {
-        scores.add(new Score(subject, blind ? benchmark.blind(subject, time, steps) : benchmark.of(subject, seeds)));
+        scores.add(
+            new Score(
+                subject,
+                blind ? benchmark.blind(subject, time, steps) : benchmark.of(subject, seeds)));
       }
     } catch (InterruptedException asked) {
       console.say(INTERRUPTED);
@@ -121,9 +125,13 @@ List<Score> scores = new ArrayList<>();
         scores.stream().flatMap(score -> score.trials().stream()).toList());
     if (blind) {
       List<Score> first =
-          scores.stream().map(one -> new Score(one.subject(), benchmark.firstTry(one.subject()))).toList();
+          scores.stream()
+              .map(one -> new Score(one.subject(), benchmark.firstTry(one.subject())))
+              .toList();
       Documents.saveText(directory.resolve("first-try.md"), Score.table(first));
-      console.say("At their first try: %d of %d caught.".formatted(first.stream().filter(Score::good).count(), first.size()));
+      console.say(
+          "At their first try: %d of %d caught."
+              .formatted(first.stream().filter(Score::good).count(), first.size()));
     }
     Predicate<Score> control = score -> score.subject().control();
     console.result(

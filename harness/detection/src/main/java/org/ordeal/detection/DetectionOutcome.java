@@ -1,8 +1,6 @@
 package org.ordeal.detection;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.Set;
-import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 
 /** Outcome of one run or of several, the best first. */
@@ -41,7 +39,7 @@ public enum DetectionOutcome {
    * @param reached how often wrong code ran
    */
   static DetectionOutcome of(Subject subject, Verdict verdict, boolean named, long reached) {
- if (verdict == Verdict.UNKNOWN) {
+    if (verdict == Verdict.UNKNOWN) {
       return VOID;
     }
     boolean failed = verdict == Verdict.FAIL;

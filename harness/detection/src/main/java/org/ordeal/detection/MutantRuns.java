@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.ordeal.campaigns.Trials;
-import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.run.Invocation;
@@ -19,17 +18,18 @@ import org.ordeal.runner.run.RunOutcome;
 public record MutantRuns(Path store, Trials trials) implements Benchmark.Runs {
 
   @Override
-  public Trial run(Subject subject, long seed, String build)
-      throws InterruptedException {
+  public Trial run(Subject subject, long seed, String build) throws InterruptedException {
     RunSpec spec = request(subject, seed);
     long begun = System.nanoTime();
     Invocation invocation = new Invocation(List.of("ordeal", "detect", subject.id()), store);
     RunOutcome outcome = trials.run(Trials.plan(spec), invocation);
     Set<String> found = outcome.results().broken();
     long reached = MutantSystem.reached(outcome.directory().path());
-boolean named = subject.anomalies().stream().anyMatch(found::contains);
+    boolean named = subject.anomalies().stream().anyMatch(found::contains);
     return new Trial(
-        subject.id(), Mode.DIRECTED, seed,
+        subject.id(),
+        Mode.DIRECTED,
+        seed,
         build,
         DetectionOutcome.of(subject, outcome.results().verdict(), named, reached),
         List.copyOf(found),
@@ -42,18 +42,21 @@ boolean named = subject.anomalies().stream().anyMatch(found::contains);
     Subject.Scenario scenario = subject.scenario();
     LoadShape shape = new LoadShape(null, null, scenario.messageBytes());
     return RunSpec.of(scenario.workload())
-            .withSystem("mutant:" + subject.id())
-            .withCluster(
-                RunSpec.Cluster.of(scenario.topology(), scenario.flush())
-                    .withNameServers(scenario.nameServers())
-                    .withProperties(scenario.properties()))
-            .withLoad(
-                new RunSpec.Load(
-                    scenario.workload(),
-                    Duration.ofSeconds(scenario.seconds()), scenario.rate(),
-                    scenario.clients(),
-                    shape,
-                    true))
-            .withSeed(seed).withSchedule(scenario.schedule(seed)).withRequirement(scenario.require());
-}
+        .withSystem("mutant:" + subject.id())
+        .withCluster(
+            RunSpec.Cluster.of(scenario.topology(), scenario.flush())
+                .withNameServers(scenario.nameServers())
+                .withProperties(scenario.properties()))
+        .withLoad(
+            new RunSpec.Load(
+                scenario.workload(),
+                Duration.ofSeconds(scenario.seconds()),
+                scenario.rate(),
+                scenario.clients(),
+                shape,
+                true))
+        .withSeed(seed)
+        .withSchedule(scenario.schedule(seed))
+        .withRequirement(scenario.require());
+  }
 }

@@ -21,7 +21,6 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.StoreLayout;
-import org.ordeal.model.store.RunDirectory;
 
 /**
  * The reference broker with some classes replaced.
@@ -42,7 +41,8 @@ record MutantSystem(
     long sum = 0;
     try (Stream<Path> counters = Files.find(directory, 6, (file, _) -> file.endsWith(COUNTER))) {
       for (Path counter : counters.toList()) {
-        sum += ByteBuffer.wrap(Files.readAllBytes(counter)).order(ByteOrder.nativeOrder()).getLong();
+        sum +=
+            ByteBuffer.wrap(Files.readAllBytes(counter)).order(ByteOrder.nativeOrder()).getLong();
       }
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

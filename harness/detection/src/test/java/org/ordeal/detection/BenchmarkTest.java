@@ -1,24 +1,21 @@
 package org.ordeal.detection;
 
-import java.util.stream.LongStream;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Obligations;
-import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
@@ -64,7 +61,8 @@ class BenchmarkTest {
         (subject, seed, digest) -> {
           ran.add(subject.id() + seed);
           DetectionOutcome outcome = outcomes[(int) seed - 1];
-          return new Trial(subject.id(), Mode.DIRECTED, seed, digest, outcome, List.of(), 1, 2, "run");
+          return new Trial(
+              subject.id(), Mode.DIRECTED, seed, digest, outcome, List.of(), 1, 2, "run");
         },
         _ -> {});
   }
@@ -99,8 +97,7 @@ class BenchmarkTest {
 
   @Test
   void shouldRepeatWhatProvedNothing() throws Exception {
-    assertThat(benchmark("a", DetectionOutcome.VOID).of(subject("m", "lost"), 1))
-        .hasSize(1);
+    assertThat(benchmark("a", DetectionOutcome.VOID).of(subject("m", "lost"), 1)).hasSize(1);
     assertThat(ran).containsExactly("m1", "m1", "m1");
     benchmark("a", DetectionOutcome.CAUGHT).of(subject("m", "lost"), 1);
     assertThat(ran).hasSize(4);
@@ -123,8 +120,7 @@ class BenchmarkTest {
   void shouldCallAControlQuietOnlyIfAllItsRunsAre(DetectionOutcome last, boolean good)
       throws Exception {
     Subject control = subject("c");
-    List<Trial> trials =
-        benchmark("a", DetectionOutcome.QUIET, last, last, last).of(control, 2);
+    List<Trial> trials = benchmark("a", DetectionOutcome.QUIET, last, last, last).of(control, 2);
     assertThat(new Score(control, trials).good()).isEqualTo(good);
   }
 
@@ -139,7 +135,9 @@ class BenchmarkTest {
   })
   void shouldTellABlindCheckFromAWeakWorkload(
       Verdict verdict, String found, long reached, String outcome) {
-    assertThat(DetectionOutcome.of(subject("m", "lost"), verdict, found.equals("lost"), reached).words())
+    assertThat(
+            DetectionOutcome.of(subject("m", "lost"), verdict, found.equals("lost"), reached)
+                .words())
         .isEqualTo(outcome);
   }
 
@@ -153,7 +151,8 @@ class BenchmarkTest {
             (subject, step, digest, _) -> {
               ran.add(build + step);
               DetectionOutcome outcome = outcomes[(int) step - 1];
-              return new Trial(subject.id(), Mode.BLIND, step, digest, outcome, List.of(), 1, 60, "run");
+              return new Trial(
+                  subject.id(), Mode.BLIND, step, digest, outcome, List.of(), 1, 60, "run");
             });
   }
 
@@ -181,7 +180,11 @@ class BenchmarkTest {
   void shouldGiveBlindCommandsNothingOfAMutant() {
     assertThat(LongStream.rangeClosed(1, 9).mapToObj(BlindRuns::command).toList())
         .doesNotHaveDuplicates()
-        .allMatch(words -> words.stream().filter(w -> w.startsWith("-")).allMatch(Set.of("--seed", "--faults=mixed")::contains));
+        .allMatch(
+            words ->
+                words.stream()
+                    .filter(w -> w.startsWith("-"))
+                    .allMatch(Set.of("--seed", "--faults=mixed")::contains));
   }
 
   @Test

@@ -207,7 +207,7 @@ public enum AnomalyKind {
       case UNSERVED_READS -> check.equals("read-availability");
       case SKIPPED_BY_TAG -> check.equals("tags");
       case NOT_FOUND, NOT_FOUND_BY_KEY, GONE_AFTER_RESTART -> check.equals("inspection");
-case NOT_SERVING, OTHER -> false;
+      case NOT_SERVING, OTHER -> false;
     };
   }
 

@@ -1,8 +1,8 @@
 package org.ordeal.history;
 
-import java.util.Locale;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Optional;
 
 /**

@@ -40,7 +40,9 @@ class LintTest {
   void shouldRecommendThatTimersAreRetriedUntilTheyAreStored() throws IOException {
     String timers = SOUND + "timerWheelEnable=true\n";
 
-    assertThat(lint(timers)).extracting(Finding::key).containsExactly("timerEnableRetryUntilSuccess");
+    assertThat(lint(timers))
+        .extracting(Finding::key)
+        .containsExactly("timerEnableRetryUntilSuccess");
     assertThat(lint(timers + "timerEnableRetryUntilSuccess=true\n")).isEmpty();
     assertThat(lint(SOUND + "timerWheelEnable=false\n")).isEmpty();
   }

@@ -1,6 +1,5 @@
 package org.ordeal.verdict;
 
-import org.ordeal.verdict.evidence.Inspection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +34,7 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.evidence.Causes;
+import org.ordeal.verdict.evidence.Inspection;
 import org.ordeal.verdict.evidence.Proofs;
 import org.ordeal.verdict.evidence.Service;
 import org.ordeal.verdict.promise.Excuses;
@@ -58,7 +58,10 @@ public final class Judge {
   Judge(RunInfo info, RunEvidence evidence, HistorySource history, WorkloadChecks checks) {
     this.info = info;
     this.evidence = evidence;
-    this.history = evidence.rounds().isEmpty() ? history : RoundHistories.withoutReviews(history, evidence.rounds());
+    this.history =
+        evidence.rounds().isEmpty()
+            ? history
+            : RoundHistories.withoutReviews(history, evidence.rounds());
     this.rounds = new Rounds(info, evidence, history, checks.known());
     this.checks = checks;
   }
@@ -212,7 +215,9 @@ public final class Judge {
     MessageCounts messages = accounts.messages(found.values());
     return results(
         judgement,
-        judgement.verdict() == Verdict.PASS ? proofs.summary(proven, accounts.obligations()) : String.join(" ", unrouted.values()),
+        judgement.verdict() == Verdict.PASS
+            ? proofs.summary(proven, accounts.obligations())
+            : String.join(" ", unrouted.values()),
         messages,
         accounts.obligations(),
         proven,

@@ -1,6 +1,5 @@
 package org.ordeal.verdict;
 
-import java.util.Objects;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,10 @@ final class RoundHistories implements AutoCloseable {
   /** Returns a history without the reviews that its rounds are judged by. */
   static HistorySource withoutReviews(HistorySource history, List<RunEvidence.Round> rounds) {
     long last =
-        rounds.stream().map(RunEvidence.Round::reviewedNanos).filter(Objects::nonNull).reduce(-1L, Math::max);
+        rounds.stream()
+            .map(RunEvidence.Round::reviewedNanos)
+            .filter(Objects::nonNull)
+            .reduce(-1L, Math::max);
     return history.only(event -> event.time() > last || !LogOperations.reviews(event.f()));
   }
 

@@ -143,9 +143,9 @@ public final class ClientNode implements AutoCloseable {
         case Request.Inspect inspect -> inspect(inspect);
         case Request.End() -> {
           endLoad();
-running.values().forEach(ClientProgram::close);
-running.clear();
-yield new Reply.Done();
+          running.values().forEach(ClientProgram::close);
+          running.clear();
+          yield new Reply.Done();
         }
         case Request.Shutdown() -> {
           shutdown.countDown();

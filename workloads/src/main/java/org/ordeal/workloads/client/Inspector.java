@@ -190,7 +190,8 @@ final class Inspector {
       found = ask(node, queue, message, path);
     }
     // A message may expire at any time.
-    if (found != null && (found.contains(value) || at(node, queue, message.getQueueOffset()).isPresent())) {
+    if (found != null
+        && (found.contains(value) || at(node, queue, message.getQueueOffset()).isPresent())) {
       process.invoke(LogOperations.LOOKUP, queue.key(), node.node(), message.getQueueOffset());
       process.ok(node.node(), List.of(path.name(), wanted, found));
     }

@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.model.run.FaultRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +12,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.runner.plan.FaultCatalogue;
 
 /**
@@ -65,7 +65,9 @@ record DemandedFault(String name, @Nullable FaultTarget target) {
 
   /** Returns the injections of this fault in a run, whatever they proved. */
   List<FaultProof> in(JudgedRun run) {
-    return run.results().proven().stream().filter(proof -> equals(MIXED) || names(run.record(proof))).toList();
+    return run.results().proven().stream()
+        .filter(proof -> equals(MIXED) || names(run.record(proof)))
+        .toList();
   }
 
   /**

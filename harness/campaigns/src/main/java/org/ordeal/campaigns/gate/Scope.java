@@ -66,8 +66,7 @@ record Scope(
   }
 
   boolean contains(JudgedRun run) {
-    return fits(run.stored())
-        && faults.stream().allMatch(fault -> fault.isOf(run));
+    return fits(run.stored()) && faults.stream().allMatch(fault -> fault.isOf(run));
   }
 
   /** Returns a finding about a key of the demand. */

@@ -28,7 +28,8 @@ public record MatrixCell(Topology topology, Flush flush, String fault) {
           "power-loss:all+slow-fsync",
           "disk-stall",
           "disk-error",
-          "disk-full", "disk-nearly-full");
+          "disk-full",
+          "disk-nearly-full");
 
   /** Returns the faults that are injected together, as {@code --faults} takes them. */
   public List<String> words() {

@@ -97,7 +97,7 @@ final class FakeRun {
 
   private boolean mixed;
 
-FakeRun system(String name, String ofDigest, String startedAt) {
+  FakeRun system(String name, String ofDigest, String startedAt) {
     system = name;
     digest = ofDigest;
     started = startedAt;
@@ -304,7 +304,9 @@ FakeRun system(String name, String ofDigest, String startedAt) {
                         UsageException.parse("topology", Topology.class, topology),
                         UsageException.parse("flush mode", Flush.class, flush))
                     .withNodes(nodes))
-            .withFaults(mixed ? List.of(FaultRequest.MIXED) : FaultRequest.parse(faults), Duration.ofSeconds(60))
+            .withFaults(
+                mixed ? List.of(FaultRequest.MIXED) : FaultRequest.parse(faults),
+                Duration.ofSeconds(60))
             .withRate((int) rate)
             .withRequirement(requirement)
             .withSeed(seed),

@@ -61,7 +61,10 @@ class PipelinesTest {
 
   @Test
   void shouldStayClosedWithoutTheApplicationUnderMixedFaults() throws IOException {
-    assertThat(unmet(read("Jenkinsfile").replace("--faults mixed", ""), read("harness/policies/release.yaml")))
+    assertThat(
+            unmet(
+                read("Jenkinsfile").replace("--faults mixed", ""),
+                read("harness/policies/release.yaml")))
         .isNotEmpty()
         .allMatch(sentence -> sentence.contains("under mixed"));
   }

@@ -1,6 +1,5 @@
 package org.ordeal.cluster.runtime;
 
-import org.ordeal.cluster.wire.Probes;
 import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,6 +34,7 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.wire.BrokerTopics;
 import org.ordeal.cluster.wire.OldMessages;
+import org.ordeal.cluster.wire.Probes;
 import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultRequirement;

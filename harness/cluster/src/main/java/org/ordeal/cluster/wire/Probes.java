@@ -1,12 +1,6 @@
 package org.ordeal.cluster.wire;
 
 import java.io.ByteArrayOutputStream;
-import java.util.HashMap;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.ordeal.workloads.client.ClusterAccess;
-import org.ordeal.workloads.client.MessageBody;
-import org.ordeal.workloads.control.Request;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -18,10 +12,16 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.ordeal.cluster.Port;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.Link.Probe.Outcome;
+import org.ordeal.workloads.client.ClusterAccess;
+import org.ordeal.workloads.client.MessageBody;
+import org.ordeal.workloads.control.Request;
 
 /** Harmless requests that show whether a node can be reached at some address, and how fast. */
 public final class Probes {
@@ -30,8 +30,8 @@ public final class Probes {
   private static final int UNSERVED = 9_999_999;
 
   private static final int SEND_MESSAGE = 10;
-private static final int SERVICE_NOT_AVAILABLE = 14;
-private static final int BOLT_REQUEST_HEADER_BYTES = 22;
+  private static final int SERVICE_NOT_AVAILABLE = 14;
+  private static final int BOLT_REQUEST_HEADER_BYTES = 22;
   private static final int BOLT_ANSWER_HEADER_BYTES = 20;
 
   private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";

@@ -32,8 +32,8 @@ record DurabilityRules(Release release) implements Rule {
         controller(file, report);
         memoryPool(file, configuration, report);
         timers(file, configuration, report);
-commitLog(file, report);
-}
+        commitLog(file, report);
+      }
     }
   }
 
@@ -142,7 +142,7 @@ commitLog(file, report);
         && (version.isEmpty()
             ? file.entries().stream().anyMatch(entry -> entry.key().startsWith("timer"))
             : !release.keys().isBefore(version, "5.3.3"))) {
-report.note(
+      report.note(
           file.at(key),
           "is not set, so a timer is dropped if it comes due while the broker refuses writes, as on a nearly full disk.",
           "If you send timers, set it to true (from RocketMQ 5.3.3 on).");

@@ -245,9 +245,11 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public Reply.Drained inspect(Request.Inspect inspection) throws IOException, InterruptedException {
+  public Reply.Drained inspect(Request.Inspect inspection)
+      throws IOException, InterruptedException {
     Request.Drain cluster = inspection.cluster();
-    Duration bound = ANSWER.multipliedBy(cluster.nodes().size() + 1L).plusMillis(cluster.timeoutMillis());
+    Duration bound =
+        ANSWER.multipliedBy(cluster.nodes().size() + 1L).plusMillis(cluster.timeoutMillis());
     return any().ask(inspection, Reply.Drained.class, bound);
   }
 

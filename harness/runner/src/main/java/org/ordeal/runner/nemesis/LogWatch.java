@@ -144,7 +144,8 @@ public final class LogWatch implements AutoCloseable {
           && !fault.finished
           && !fault.id().equals(except)
           && (fault.nodes().isEmpty() || fault.nodes().contains(node))
-          && !traits.has(Trait.SLOWS_SYNCS, Trait.FILLS_DISK, Trait.STOPS_WRITES, Trait.DROPS_UNSYNCED)
+          && !traits.has(
+              Trait.SLOWS_SYNCS, Trait.FILLS_DISK, Trait.STOPS_WRITES, Trait.DROPS_UNSYNCED)
           && !traits.has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES)
           && catalogue.named(fault.entry.fault()).needs().contains(FaultRequirement.DISK)) {
         throw new IOException("Its disk is under the fault %s.".formatted(fault.entry.fault()));

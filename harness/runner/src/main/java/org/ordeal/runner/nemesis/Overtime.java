@@ -1,8 +1,8 @@
 package org.ordeal.runner.nemesis;
 
-import org.ordeal.history.FaultTraits.Trait;
 import java.time.Duration;
 import java.util.List;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 
 /**
@@ -19,7 +19,10 @@ public final class Overtime {
   /** Returns the longest overtime; 0 if no fault waits for a recovery or for a refusal. */
   public static long mostMillis(Schedule schedule) {
     return schedule.faults().stream()
-            .anyMatch(entry -> entry.traits().has(Trait.STOPS_WRITES) || (entry.when() != null && entry.when().followsRecovery()))
+            .anyMatch(
+                entry ->
+                    entry.traits().has(Trait.STOPS_WRITES)
+                        || (entry.when() != null && entry.when().followsRecovery()))
         ? Math.max(LEAST_MILLIS, TIMES_THE_LOAD * schedule.durationMillis())
         : 0;
   }

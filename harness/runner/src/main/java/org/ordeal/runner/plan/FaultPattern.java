@@ -48,6 +48,7 @@ enum FaultPattern {
     Step(String fault, long delayMillis, long millis) {
       this(fault, delayMillis, millis, false);
     }
+
     FaultRequest request() {
       return FaultRequest.parse(List.of(fault)).getFirst();
     }

@@ -48,7 +48,7 @@ final class MixedSchedule {
   private final Predicate<FaultRequest> possible;
   private final List<Schedule.Entry> entries = new ArrayList<>();
   private long nextMillis;
-private long diskLostMillis = Long.MIN_VALUE / 2;
+  private long diskLostMillis = Long.MIN_VALUE / 2;
   private @Nullable Trigger next;
 
   /**
@@ -117,14 +117,16 @@ private long diskLostMillis = Long.MIN_VALUE / 2;
       long millis = catalogue.named(fault.fault()).momentary() ? 0 : random.between(1_500, 3_500);
       boolean follows = !steps.isEmpty() && !mayOverlap(steps.getLast(), fault);
       steps.add(
-          new Step(fault.toString(), steps.isEmpty() ? 0 : random.between(0, 500), millis, follows));
+          new Step(
+              fault.toString(), steps.isEmpty() ? 0 : random.between(0, 500), millis, follows));
     }
     return steps;
   }
 
   /**
    * Returns whether neither fault takes the evidence of the other, or keeps it from ending. A link
-   * is probed at both of its ends, a group may need its controllers to get a leader, and other nodes may need brokers to start.
+   * is probed at both of its ends, a group may need its controllers to get a leader, and other
+   * nodes may need brokers to start.
    */
   private boolean mayOverlap(Step first, FaultRequest second) {
     return first.millis() > 0
@@ -163,7 +165,7 @@ private long diskLostMillis = Long.MIN_VALUE / 2;
                       ? next
                       : new Trigger(event, number - 1, null, 0, step.delayMillis())));
       diskLostMillis = traits(fault).has(Trait.LOSES_DISK) ? at + millis : diskLostMillis;
-if (at + millis >= end) {
+      if (at + millis >= end) {
         end = at + millis;
         lastHealed = number;
       }

@@ -1,7 +1,5 @@
 package org.ordeal.runner.plan;
 
-import org.ordeal.model.failure.OrdealException;
-import org.ordeal.model.configuration.Configuration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,8 +18,10 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
+import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 
@@ -89,7 +89,7 @@ public final class Planner {
       return new Schedule(seed, durationMillis, List.of());
     }
     requireRoom(durationMillis);
-SeededRandom random = new SeededRandom(seed);
+    SeededRandom random = new SeededRandom(seed);
     List<SlotContent> acts = acts(random.split("order"), chosen, durationMillis);
     List<Schedule.Entry> entries = lay(random, acts, durationMillis);
     entries.sort(

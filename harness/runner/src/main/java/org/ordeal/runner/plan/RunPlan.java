@@ -1,16 +1,14 @@
 package org.ordeal.runner.plan;
 
-import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.model.configuration.Topology;
-import java.util.HashSet;
-import java.util.Set;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterSpec;
@@ -19,15 +17,16 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunInfo;
@@ -128,7 +127,8 @@ public record RunPlan(
             && Systems.traits(request.system()).lineage() == SystemTraits.Lineage.REFERENCE)) {
       offers.remove(FaultRequirement.COMMANDS); // other systems take only some of them
     }
-    Planner planner = new Planner(catalogue, spec.members(), offers, workload.beforeFaults().toMillis());
+    Planner planner =
+        new Planner(catalogue, spec.members(), offers, workload.beforeFaults().toMillis());
     Configuration configuration =
         new Configuration(request.cluster().topology(), request.cluster().flush(), settings(spec));
     Schedule schedule;
@@ -168,7 +168,8 @@ public record RunPlan(
     if (request.faults().mixed()) {
       return planner.mixed(request.seed(), request.load().time().toMillis(), configuration);
     }
-    Schedule drawn = planner.plan(request.seed(), request.load().time().toMillis(), request.faults().requests());
+    Schedule drawn =
+        planner.plan(request.seed(), request.load().time().toMillis(), request.faults().requests());
     return Systems.traits(request.system())
         .reactionToSilence(configuration)
         .map(reaction -> SilentFaults.outlasting(drawn, reaction))

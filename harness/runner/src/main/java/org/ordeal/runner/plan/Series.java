@@ -53,8 +53,7 @@ public record Series(Schedule schedule, List<Integer> starts) {
 
   private static boolean needsItsTime(Schedule.Entry entry) {
     Schedule.Trigger when = entry.when();
-    return !entry.roles().isEmpty()
-        || (when != null && !joins(when) && !when.followsRecovery());
+    return !entry.roles().isEmpty() || (when != null && !joins(when) && !when.followsRecovery());
   }
 
   /** Returns whether a fault begins under another, or in the recovery from it. */

@@ -1,6 +1,5 @@
 package org.ordeal.runner.run;
 
-import org.ordeal.runner.plan.Series;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -24,6 +23,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.Series;
 import org.ordeal.verdict.Rounds;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;

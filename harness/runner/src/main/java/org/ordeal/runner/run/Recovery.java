@@ -156,7 +156,11 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
   private Callable<Void> stopping(ClusterNode broker, boolean kill) {
     return () -> {
       try {
-        if (kill) { broker.kill(); } else { broker.stop(); }
+        if (kill) {
+          broker.kill();
+        } else {
+          broker.stop();
+        }
       } catch (FaultException | RuntimeException stuck) {
         progress.say(String.valueOf(stuck.getMessage()));
       }

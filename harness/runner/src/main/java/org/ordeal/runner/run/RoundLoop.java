@@ -1,6 +1,5 @@
 package org.ordeal.runner.run;
 
-import org.ordeal.history.NodeKind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.SystemTraits;
@@ -127,7 +127,8 @@ record RoundLoop(
       return "its replicas did not come to agree";
     }
     // A later election would mend the routes, and hide that they were missing.
-    if (faults.stream().anyMatch(fault -> fault.target().kind() == NodeKind.NAMESERVER) && !reader.routes()) {
+    if (faults.stream().anyMatch(fault -> fault.target().kind() == NodeKind.NAMESERVER)
+        && !reader.routes()) {
       return "a NameServer lacks routes";
     }
     return findings.roundEnds(clock.nanos()) ? null : "the harness has a doubt";

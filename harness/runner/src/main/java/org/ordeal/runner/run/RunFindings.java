@@ -1,11 +1,11 @@
 package org.ordeal.runner.run;
 
-import java.util.SequencedSet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;

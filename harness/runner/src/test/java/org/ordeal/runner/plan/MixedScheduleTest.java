@@ -1,17 +1,10 @@
 package org.ordeal.runner.plan;
 
-import org.ordeal.model.run.RunSpec;
-import org.ordeal.history.FaultTraits;
-import org.ordeal.faults.Order;
-import org.ordeal.faults.FaultEnvironment;
-import org.ordeal.faults.Injection;
-import org.ordeal.faults.DescribedFault;
-import org.ordeal.faults.Fault;
-import java.time.Duration;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -21,22 +14,29 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.faults.DescribedFault;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.Injection;
+import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.FaultTraits;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.promise.Promises;
 
 class MixedScheduleTest {
 
-  private static final Configuration SAFE = new Configuration(Topology.DLEDGER, Flush.SYNC, Map.of());
+  private static final Configuration SAFE =
+      new Configuration(Topology.DLEDGER, Flush.SYNC, Map.of());
   private static final Set<FaultRequirement> ALL = Set.of(FaultRequirement.values());
 
   @ParameterizedTest
@@ -62,9 +62,7 @@ class MixedScheduleTest {
     for (long seed = 1; seed <= 3; seed++) {
       Promise promise =
           Promises.documented(
-              SAFE,
-              planner(brokers, ALL).mixed(seed, 600_000, SAFE),
-              List.of(group));
+              SAFE, planner(brokers, ALL).mixed(seed, 600_000, SAFE), List.of(group));
       assertThat(promise.keeps()).as(promise.sentence()).isTrue();
     }
   }
@@ -76,7 +74,13 @@ class MixedScheduleTest {
     assertThat(FaultCatalogue.ofClassPath().faults().stream().map(Fault::name))
         .filteredOn(name -> drawn.stream().noneMatch(entry -> entry.fault().equals(name)))
         .containsExactlyInAnyOrder(
-            "bit-flip", "truncate", "stale-restore", "disk-full", "disk-nearly-full", "disk-link", "upgrade");
+            "bit-flip",
+            "truncate",
+            "stale-restore",
+            "disk-full",
+            "disk-nearly-full",
+            "disk-link",
+            "upgrade");
     assertThat(drawn.stream().map(entry -> entry.target().kind()))
         .contains(NodeKind.BROKER, NodeKind.NAMESERVER, NodeKind.CLIENT);
     assertThat(drawn).anyMatch(entry -> "start".equals(entry.attributes().get("during")));
@@ -93,9 +97,9 @@ class MixedScheduleTest {
           .anyMatch(entry -> entry.fault().endsWith("restart") && entry.target().hitsBrokers())
           .anyMatch(
               entry ->
-                  entry.when() instanceof Schedule.Trigger when
-                      && when.event() == Schedule.Event.HEALED
-                      && !when.followsRecovery());
+                  entry.when() != null
+                      && entry.when().event() == Schedule.Event.HEALED
+                      && !entry.when().followsRecovery());
       assertThat(Series.of(planned, schedule).size()).isGreaterThanOrEqualTo(5);
     }
   }
@@ -132,7 +136,8 @@ class MixedScheduleTest {
   void shouldLeaveOutWhatTheMachineCannotDoAndPlanForSeveralGroups() {
     Set<FaultRequirement> offers = EnumSet.of(FaultRequirement.PROCESS, FaultRequirement.NETWORK);
     List<PlannedNode> members = new ArrayList<>(FakeFault.members(3));
-    IntStream.range(3, 6).forEach(i -> members.add(new PlannedNode("n" + i, NodeKind.BROKER, "g1")));
+    IntStream.range(3, 6)
+        .forEach(i -> members.add(new PlannedNode("n" + i, NodeKind.BROKER, "g1")));
     FaultCatalogue catalogue = FaultCatalogue.ofClassPath();
 
     Schedule schedule = new Planner(catalogue, members, offers).mixed(1, 600_000, SAFE);
@@ -157,8 +162,6 @@ class MixedScheduleTest {
   }
 
   private static Planner planner(int brokers, Set<FaultRequirement> offers) {
-    return new Planner(
-        FaultCatalogue.ofClassPath(),
-        FakeFault.members(brokers),offers);
+    return new Planner(FaultCatalogue.ofClassPath(), FakeFault.members(brokers), offers);
   }
 }

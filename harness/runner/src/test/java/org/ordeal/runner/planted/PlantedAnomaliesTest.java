@@ -47,7 +47,13 @@ class PlantedAnomaliesTest {
 
   /** Kinds of plug-ins, and those that the judge finds in any workload: they have own tests. */
   private static final Set<AnomalyKind> OF_NO_WORKLOAD =
-      EnumSet.of(AnomalyKind.OTHER, AnomalyKind.NOT_SERVING, AnomalyKind.SKIPPED_BY_TAG, AnomalyKind.NOT_FOUND, AnomalyKind.NOT_FOUND_BY_KEY, AnomalyKind.GONE_AFTER_RESTART);
+      EnumSet.of(
+          AnomalyKind.OTHER,
+          AnomalyKind.NOT_SERVING,
+          AnomalyKind.SKIPPED_BY_TAG,
+          AnomalyKind.NOT_FOUND,
+          AnomalyKind.NOT_FOUND_BY_KEY,
+          AnomalyKind.GONE_AFTER_RESTART);
 
   /** Reported, and no failure. */
   private static final Set<AnomalyKind> HARMLESS = EnumSet.of(AnomalyKind.DUPLICATE_BY_CLIENT);

@@ -40,8 +40,8 @@ final class OneLogFleet implements Fleet {
   boolean comesBack = true;
   Reply.Outcome drainEnds = Reply.Outcome.COMPLETE;
   Runnable beforeDrain = () -> {};
-Runnable atEnd = () -> {};
-boolean routed = true;
+  Runnable atEnd = () -> {};
+  boolean routed = true;
 
   private final RunningCluster cluster;
   private final Recorder recorder;
@@ -116,7 +116,10 @@ boolean routed = true;
   public Reply.Drained review(Request.Review review) throws InterruptedException {
     cluster.sleep(Duration.ofSeconds(1));
     boolean marked =
-        !review.old() && reviewed > 0 && reviewed <= log.size() && Objects.equals(mark, log.get(reviewed - 1));
+        !review.old()
+            && reviewed > 0
+            && reviewed <= log.size()
+            && Objects.equals(mark, log.get(reviewed - 1));
     reviewedFrom.add(marked ? reviewed : 0);
     reviewed = log.size();
     mark = log.getLast();

@@ -54,7 +54,7 @@ class RoundLoopTest {
 
   private final AtomicReference<OneLogFleet> fleet = new AtomicReference<>();
   private FaultTarget target = FaultTarget.ALL;
-private int stopAfterVerdicts = -1;
+  private int stopAfterVerdicts = -1;
   private Duration cold = Duration.ZERO;
 
   @Test
@@ -245,7 +245,8 @@ private int stopAfterVerdicts = -1;
             List.of(
                 new FakeFault(
                     "kill",
-                    Set.of(FaultRequirement.PROCESS), List.of("all", "nameservers"),
+                    Set.of(FaultRequirement.PROCESS),
+                    List.of("all", "nameservers"),
                     false,
                     FakeFault.Conduct.TAKES,
                     inForce),
@@ -260,7 +261,8 @@ private int stopAfterVerdicts = -1;
         Stream.of(faults)
             .map(
                 fault ->
-                    new Schedule.Entry(1_000, 900, fault, target, List.of(target.kind().node(0)), Map.of()))
+                    new Schedule.Entry(
+                        1_000, 900, fault, target, List.of(target.kind().node(0)), Map.of()))
             .map(entry -> new Schedule(1, 3_000, List.of(entry)))
             .toList();
     RunSpec single =

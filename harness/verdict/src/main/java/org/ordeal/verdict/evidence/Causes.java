@@ -222,7 +222,8 @@ public final class Causes {
     Operation operation = shown.get();
     if (SHOWN_BY_DRAIN.contains(example.kind())
         || operation.f().equals(LogOperations.DRAIN)
-        || operation.f().equals(LogOperations.DRAIN_END) || LogOperations.inspects(operation.f())) {
+        || operation.f().equals(LogOperations.DRAIN_END)
+        || LogOperations.inspects(operation.f())) {
       return "When the queues were read in the end: ";
     }
     String when = "At " + FaultWords.seconds(operation.time());

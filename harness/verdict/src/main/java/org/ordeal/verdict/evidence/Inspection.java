@@ -153,7 +153,9 @@ public final class Inspection {
     long time = ((Number) wanted).longValue();
     long before = ((Number) found.getFirst()).longValue();
     long at = ((Number) found.getLast()).longValue();
-    return at < 0 ? before >= 0 && before < time : before < time ? at >= time : before == time && at == time;
+    return at < 0
+        ? before >= 0 && before < time
+        : before < time ? at >= time : before == time && at == time;
   }
 
   private static Replica replica(Operation read) {
@@ -217,7 +219,8 @@ public final class Inspection {
     long operations = counts.values().stream().mapToLong(Long::longValue).sum();
     String passed =
         "%d answers of NameServers had every route, %d lookups found their message, and %d copies of messages were read again after a restart of all brokers."
-            .formatted(count(LogOperations.ROUTES), count(LogOperations.LOOKUP), count("read-again"));
+            .formatted(
+                count(LogOperations.ROUTES), count(LogOperations.LOOKUP), count("read-again"));
     return Optional.of(anomalies.result("inspection", open, passed, operations, startNanos, counts))
         .filter(_ -> operations > 0 || open != null || !anomalies.none());
   }

@@ -65,7 +65,10 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
   static Optional<FaultRecord> cause(Lapse lapse) {
     return Optional.ofNullable(lapse.fault())
         .filter(
-            fault -> lapse.explained() || (fault.traits().has(Trait.STOPS_WRITES) && lapse.nanos() <= end(fault)) || lapse.count().reason().equals(AnomalyKind.UNREADABLE.id()));
+            fault ->
+                lapse.explained()
+                    || (fault.traits().has(Trait.STOPS_WRITES) && lapse.nanos() <= end(fault))
+                    || lapse.count().reason().equals(AnomalyKind.UNREADABLE.id()));
   }
 
   private static boolean destroys(FaultRecord fault) {

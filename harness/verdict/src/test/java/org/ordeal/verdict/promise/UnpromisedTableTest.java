@@ -33,7 +33,10 @@ class UnpromisedTableTest {
             code(entry.anomalies().stream().map(AnomalyKind::id).toList()),
             (switch (entry.when()) {
                   case ALWAYS -> "always";
-                  case AFTER_FAULTS -> entry.window().toDays() > 0 ? "after a fault" : "during a fault and for %d s after it";
+                  case AFTER_FAULTS ->
+                      entry.window().toDays() > 0
+                          ? "after a fault"
+                          : "during a fault and for %d s after it";
                   case AFTER_ACKNOWLEDGEMENT ->
                       "for %d s after the acknowledgement of what the read misses";
                 })
