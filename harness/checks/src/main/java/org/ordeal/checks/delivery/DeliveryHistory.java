@@ -1,5 +1,6 @@
 package org.ordeal.checks.delivery;
 
+import org.ordeal.history.messaging.Subscription;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -150,7 +151,8 @@ final class DeliveryHistory {
 
   private void received(Operation read, Object message) {
     String value = valueOf(message);
-    if (value != null) {
+    // Groups go on consuming during the drain.
+    if (value != null && (Subscription.groupOf(read.key()).isEmpty() || !stored.containsKey(value))) {
       received.put(value, DeliveryAnomalies.only(read, List.of(message)));
     }
   }

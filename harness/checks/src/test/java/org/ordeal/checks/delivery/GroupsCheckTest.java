@@ -309,6 +309,16 @@ class GroupsCheckTest {
   }
 
   @Test
+  void shouldIgnoreWhatAGroupGetsAfterItHasSettled() {
+    join();
+    send(1, "a");
+    consume(2, "a");
+    settled();
+    consume(301, "a");
+    assertThat(script.check(new GroupsCheck()).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
   void shouldNotJudgeAGroupThatNeverJoined() {
     send(1, "a");
     consume(2, "a");
