@@ -111,6 +111,12 @@ final class Oracle {
     }
     keeps(
         original, line -> line.type().equals("ok") && ESSENTIAL.contains(line.f()), Line::f, "no");
+    // Each named group has finished each of its messages.
+    keeps(
+        original,
+        line -> (line.ok("consume") || line.ok("acknowledge")) && line.key().contains("@"),
+        line -> List.of(line.key().split("@", -1)[0], line.ok("consume") ? line.part(1) : line.value()),
+        "never finished");
     long healed = original.stream().filter(Line::ofFault).mapToLong(Line::time).max().orElse(0);
     keeps(
         original,
@@ -246,7 +252,7 @@ final class Oracle {
         .filter(call -> call.is("end") || call.is("answer"))
         .filter(call -> !call.invocation().part(1).equals("unknown"))
         .forEach(call -> decisions.putIfAbsent(call.invocation().part(0), call));
-    for (Call send : ok("send")) {
+    for (Call send : ok("send").stream().filter(s -> s.argument().matches(".*(commit|rollback)-.*")).toList()) {
       Call decision = decisions.get(send.argument());
       boolean committed = decision != null && decision.invocation().part(1).equals("commit");
       object(decision == null, "never decided", send.argument());
@@ -314,11 +320,12 @@ final class Oracle {
     calls.stream()
         .filter(c -> c.is("acknowledge") && !c.failed())
         .forEach(c -> acknowledged.putIfAbsent(c.argument(), c));
+    boolean named = !ok("join").isEmpty();
     List<Call> unanswered =
         calls.stream().filter(call -> call.completion().is("pop", "info")).toList();
     for (Call send : ok("send")) {
       Call ack = acknowledged.get(send.argument());
-      object(ack == null && served.contains(send.argument()), "never consumed", send.argument());
+      object(ack == null && !named && served.contains(send.argument()), "never consumed", send.argument());
       List<Call> all = pops.getOrDefault(send.argument(), List.of());
       if (all.size() < 2) {
         continue;
@@ -356,10 +363,15 @@ final class Oracle {
   /** An orderly group consumes every message, and those of one sender in their order. */
   private void order() {
     Map<String, Long> consumed = new HashMap<>();
-    ok("consume")
+    boolean named = !ok("join").isEmpty();
+    ok("consume").stream()
+        .filter(call -> !named || call.key().startsWith("ordeal-fifo@"))
         .forEach(call -> consumed.putIfAbsent((String) call.invocation().part(1), call.start()));
     Map<Object, Long> last = new HashMap<>();
     for (Call send : consumed.isEmpty() ? List.<Call>of() : ok("send")) {
+      if (named && !send.key().contains("__fifo")) {
+        continue;
+      }
       Long at = consumed.get(send.argument());
       object(at == null, "never consumed", send.argument());
       Long before = at == null ? null : last.put(send.invocation().process(), at);

@@ -2,6 +2,7 @@ package org.ordeal.verdict.sabotage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -67,6 +68,10 @@ class SabotageTest {
    * @param taken the oracle's objections to it: what its fault really took
    */
   private record Run(Path path, List<Line> history, Set<String> taken) {
+    boolean hasEverything() {
+      return toString().equals("application");
+    }
+
     @Override
     public String toString() {
       return path.getFileName().toString();
@@ -122,6 +127,7 @@ class SabotageTest {
   void shouldNotPassADamagedRun(Sabotage sabotage, @TempDir Path directory) throws IOException {
     Random random = new Random(Long.getLong("ordeal.seed", 1) * 31 + sabotage.name().hashCode());
     List<Run> order = new ArrayList<>(runs);
+    order.removeIf(Run::hasEverything);
     Collections.shuffle(order, random);
     Set<String> passed = new TreeSet<>();
     Set<List<Object>> seen = new HashSet<>();
@@ -154,6 +160,29 @@ class SabotageTest {
     assertThat(passed)
         .as("damaged runs that passed")
         .allMatch(run -> run.equals(KNOWN_GAPS.get(sabotage)));
+  }
+
+  /** Each check must still find its own part in a history of all features. */
+  @ParameterizedTest
+  @EnumSource(names = {"DROP_EVERYWHERE", "DELIVER_EARLY", "DELIVER_ROLLED_BACK", "NEVER_POP", "NEVER_CONSUME"})
+  void shouldNotPassADamagedRunOfEverything(Sabotage sabotage, @TempDir Path directory) throws IOException {
+    Run run = runs.stream().filter(Run::hasEverything).findAny().orElseThrow();
+    Victim harmed =
+        IntStream.range(0, 200)
+            .mapToObj(seed -> new Victim(run.history, new Random(seed * 7919L)))
+            .filter(
+                victim -> {
+                  try {
+                    sabotage.damage(victim);
+                  } catch (NoSuchElementException doesNotApply) {
+                    return false;
+                  }
+                  return !Oracle.objections(victim.lines, run.history).isEmpty();
+                })
+            .findFirst()
+            .orElseThrow();
+    Results results = judge(run, harmed.lines, directory);
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.FAIL);
   }
 
   private static long refusals(List<Line> history) {
