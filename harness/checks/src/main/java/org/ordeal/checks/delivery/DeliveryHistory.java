@@ -1,6 +1,5 @@
 package org.ordeal.checks.delivery;
 
-import org.ordeal.history.messaging.Subscription;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,6 +25,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.Subscription;
 
 /**
  * One reading of a history by a check of deliveries, within its budget of time.
@@ -152,7 +152,8 @@ final class DeliveryHistory {
   private void received(Operation read, Object message) {
     String value = valueOf(message);
     // Groups go on consuming during the drain.
-    if (value != null && (Subscription.groupOf(read.key()).isEmpty() || !stored.containsKey(value))) {
+    if (value != null
+        && (Subscription.groupOf(read.key()).isEmpty() || !stored.containsKey(value))) {
       received.put(value, DeliveryAnomalies.only(read, List.of(message)));
     }
   }

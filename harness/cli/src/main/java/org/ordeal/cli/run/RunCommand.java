@@ -9,6 +9,7 @@ import org.ordeal.live.manual.LiveServer;
 import org.ordeal.live.manual.RunWatch;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Invocation;
+import org.ordeal.workloads.ApplicationWorkload;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +28,11 @@ import picocli.CommandLine.Parameters;
     })
 public final class RunCommand extends Subcommand {
 
-  @Parameters(paramLabel = "WORKLOAD", description = "See 'ordeal list workloads'.")
+  @Parameters(
+      paramLabel = "WORKLOAD",
+      arity = "0..1",
+      defaultValue = ApplicationWorkload.NAME,
+      description = "See 'ordeal list workloads'. Default: ${DEFAULT-VALUE}.")
   private String workload;
 
   @Mixin private RunOptions options;

@@ -115,7 +115,8 @@ final class Oracle {
     keeps(
         original,
         line -> (line.ok("consume") || line.ok("acknowledge")) && line.key().contains("@"),
-        line -> List.of(line.key().split("@", -1)[0], line.ok("consume") ? line.part(1) : line.value()),
+        line ->
+            List.of(line.key().split("@", -1)[0], line.ok("consume") ? line.part(1) : line.value()),
         "never finished");
     long healed = original.stream().filter(Line::ofFault).mapToLong(Line::time).max().orElse(0);
     keeps(
@@ -252,7 +253,8 @@ final class Oracle {
         .filter(call -> call.is("end") || call.is("answer"))
         .filter(call -> !call.invocation().part(1).equals("unknown"))
         .forEach(call -> decisions.putIfAbsent(call.invocation().part(0), call));
-    for (Call send : ok("send").stream().filter(s -> s.argument().matches(".*(commit|rollback)-.*")).toList()) {
+    for (Call send :
+        ok("send").stream().filter(s -> s.argument().matches(".*(commit|rollback)-.*")).toList()) {
       Call decision = decisions.get(send.argument());
       boolean committed = decision != null && decision.invocation().part(1).equals("commit");
       object(decision == null, "never decided", send.argument());
@@ -325,7 +327,10 @@ final class Oracle {
         calls.stream().filter(call -> call.completion().is("pop", "info")).toList();
     for (Call send : ok("send")) {
       Call ack = acknowledged.get(send.argument());
-      object(ack == null && !named && served.contains(send.argument()), "never consumed", send.argument());
+      object(
+          ack == null && !named && served.contains(send.argument()),
+          "never consumed",
+          send.argument());
       List<Call> all = pops.getOrDefault(send.argument(), List.of());
       if (all.size() < 2) {
         continue;

@@ -2,7 +2,6 @@ package org.ordeal.verdict.sabotage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.NoSuchElementException;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -164,8 +164,16 @@ class SabotageTest {
 
   /** Each check must still find its own part in a history of all features. */
   @ParameterizedTest
-  @EnumSource(names = {"DROP_EVERYWHERE", "DELIVER_EARLY", "DELIVER_ROLLED_BACK", "NEVER_POP", "NEVER_CONSUME"})
-  void shouldNotPassADamagedRunOfEverything(Sabotage sabotage, @TempDir Path directory) throws IOException {
+  @EnumSource(
+      names = {
+        "DROP_EVERYWHERE",
+        "DELIVER_EARLY",
+        "DELIVER_ROLLED_BACK",
+        "NEVER_POP",
+        "NEVER_CONSUME"
+      })
+  void shouldNotPassADamagedRunOfEverything(Sabotage sabotage, @TempDir Path directory)
+      throws IOException {
     Run run = runs.stream().filter(Run::hasEverything).findAny().orElseThrow();
     Victim harmed =
         IntStream.range(0, 200)
