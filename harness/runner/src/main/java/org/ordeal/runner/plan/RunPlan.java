@@ -138,12 +138,6 @@ public record RunPlan(
       schedule = planner.declare(request.faults().schedule());
     }
     checkControllers(spec, schedule);
-    if (Systems.traits(request.system()).lineage() == SystemTraits.Lineage.REFERENCE
-        && schedule.faults().stream().anyMatch(entry -> entry.traits().has(Trait.STOPS_WRITES))) {
-      throw new ImpossibleException(
-          "The reference broker takes writes until its disk is full, so a nearly full disk would prove nothing.");
-    }
-
     Promise documented = Promises.documented(configuration, schedule, groups(spec));
     return new RunPlan(
         request,

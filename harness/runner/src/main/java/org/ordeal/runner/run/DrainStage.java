@@ -154,7 +154,7 @@ record DrainStage(
    */
   private void killAndReadAgain(Recovery recovery, Duration bound)
       throws IOException, InterruptedException {
-    progress.phase("restart");
+    progress.phase("read again");
     fleet.end();
     recovery.restartBrokers(!plan.configuration().forgetsWhenKilled());
     findings.recovered(recovery.await(bound));
