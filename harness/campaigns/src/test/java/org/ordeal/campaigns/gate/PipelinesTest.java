@@ -83,8 +83,10 @@ class PipelinesTest {
     String policy = find(page, "(?s)```yaml\n(.*?)```", page);
     String system = find(pipeline, "(dist:distribution[\\w/]*)", "reference");
     int seeds = Integer.parseInt(find(pipeline, "(?:--seeds |SEEDS.*?')(\\d+)", "3"));
-    for (String topology : find(pipeline, "ordeal matrix.*--topology (\\S+)", "single,dledger").split(",", -1)) {
-      for (String flush : find(pipeline, "ordeal matrix.*--flush (\\S+)", "sync,async").split(",", -1)) {
+    for (String topology :
+        find(pipeline, "ordeal matrix.*--topology (\\S+)", "single,dledger").split(",", -1)) {
+      for (String flush :
+          find(pipeline, "ordeal matrix.*--flush (\\S+)", "sync,async").split(",", -1)) {
         for (String column : find(pipeline, "(kill:[\\w:,+@=-]+)", "").split(",", -1)) {
           FaultRequest fault = FaultRequest.parse(List.of(column.split("\\+", -1))).getFirst();
           Topology kind = UsageException.parse("topology", Topology.class, topology);

@@ -138,11 +138,16 @@ public record RunPlan(
       schedule = planner.declare(request.faults().schedule());
     }
     checkControllers(spec, schedule);
+    Map<String, String> store = new LinkedHashMap<>(OldStore.of(request, schedule).properties());
+    if (schedule.faults().stream().anyMatch(entry -> entry.traits().has(Trait.STOPS_WRITES))) {
+      store.put(
+          "cleanFileForciblyEnable", "false"); // deletions to make room would look like losses
+    }
     Promise documented = Promises.documented(configuration, schedule, groups(spec));
     return new RunPlan(
         request,
         workload,
-        spec(request, workload, OldStore.of(request, schedule).properties()),
+        spec(request, workload, store),
         schedule,
         Promises.required(request.requirement(), documented),
         rate(request.load(), workload),
