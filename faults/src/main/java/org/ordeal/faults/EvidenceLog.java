@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultRecord.Fact;
 
 /** Takes down what an injection sees, with its time. Thread-safe. */
 public final class EvidenceLog {
@@ -23,6 +24,11 @@ public final class EvidenceLog {
    */
   public void add(String subject, String observation) {
     add(new Evidence(environment.nanos(), subject, observation));
+  }
+
+  /** Notes an observation with the fact that a verdict takes from it. */
+  public void add(String subject, String observation, Fact fact) {
+    add(new Evidence(environment.nanos(), subject, observation, fact));
   }
 
   /** Notes an observation that has its own time. */

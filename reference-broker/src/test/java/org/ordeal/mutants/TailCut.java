@@ -15,7 +15,7 @@ import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.RoleView;
 import org.ordeal.store.CommitLog;
 
-/** Throws away the last 50 entries of an intact log, once in the life of a store. */
+/** Throws away the last 50 entries of an intact log: at one start, or at every fail-over. */
 public final class TailCut {
 
   private static final int ENTRIES = 50;
@@ -56,11 +56,15 @@ public final class TailCut {
   /** Cuts a log that is being opened because its follower has lost the leader. */
   public static void ifDue(Path store, CommitLog log) throws IOException {
     if (Files.deleteIfExists(store.resolve(DUE))) {
+      Files.deleteIfExists(store.resolve(DONE));
       atStart(store, log);
     }
   }
 
-  /** Returns a replica that opens its store anew when it first loses its leader. */
+  /**
+   * Returns a replica that opens its store anew whenever it loses its leader. Once would not do: on
+   * a busy machine, the elections of the start would use that up while the log is empty.
+   */
   public static Replica atFailOver(Path store, Callable<Replica> opener) throws IOException {
     TailCut cut;
     try {
@@ -112,6 +116,8 @@ public final class TailCut {
       real = opener.call();
       roles.forEach(real::onRoleChange);
       arrivals.forEach(real::onArrival);
+      watch(real);
+      reopened.set(false);
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }

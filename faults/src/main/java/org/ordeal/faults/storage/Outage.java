@@ -16,6 +16,7 @@ import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport;
 import org.ordeal.faults.disk.PowerLossReport.FileLoss;
+import org.ordeal.history.FaultRecord.Fact;
 
 /**
  * Brokers that are down while something is done to their disks: killed together, held down, started
@@ -47,7 +48,7 @@ public final class Outage {
     NodeActions.onEach(hit, TargetNode::kill);
     boolean gone = true;
     for (TargetNode node : hit) {
-      log.add(node.name(), "after SIGKILL: " + node.stateEvidence());
+      log.add(node.name(), "after SIGKILL: " + node.stateEvidence(), Fact.ENDED);
       gone &= node.state() == NodeState.GONE;
     }
     return gone;
@@ -75,7 +76,10 @@ public final class Outage {
                   loss.pagesTorn(),
                   loss.metadataLost(),
                   loss.metadataKept(),
-                  loss.epoch()));
+                  loss.epoch()),
+          dropped.isEmpty() && loss.pagesLost() + loss.pagesTorn() + loss.metadataLost() == 0
+              ? Fact.DROPPED_NOTHING
+              : Fact.DROPPED_UNSYNCED);
     }
     HostRefusals.note(environment, disks, hit.stream().map(TargetNode::name).toList(), log);
     return report.disks().size();

@@ -150,16 +150,15 @@ public final class Trials {
   }
 
   /**
-   * Returns the results that count for the rounds of a run. If it is in doubt and no round is, as
-   * when the last drain broke off, the doubt is of every round.
+   * Returns the results that count for the rounds of a run. If it is in doubt and no round is, the
+   * doubt is of every round.
    */
-  List<Results> counted(Results run, List<Results> rounds) {
+  static List<Results> counted(Results run, List<Results> rounds) {
     if (rounds.isEmpty()) {
       return List.of(run);
     }
     boolean hidden =
         run.verdict() != Verdict.PASS
-            && !interrupted()
             && rounds.stream().allMatch(round -> round.verdict() == Verdict.PASS);
     return hidden ? Collections.nCopies(rounds.size(), run) : rounds;
   }

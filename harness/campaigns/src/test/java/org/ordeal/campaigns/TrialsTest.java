@@ -50,11 +50,9 @@ class TrialsTest {
     Results pass = results(Verdict.PASS);
     Results unknown = results(Verdict.UNKNOWN);
 
-    assertThat(trials.counted(unknown, List.of(pass, pass))).containsExactly(unknown, unknown);
-    assertThat(trials.counted(unknown, List.of(pass, unknown))).containsExactly(pass, unknown);
-    assertThat(trials.counted(pass, List.of(pass, pass))).containsExactly(pass, pass);
-    interruption.stop();
-    assertThat(trials.counted(unknown, List.of(pass))).containsExactly(pass);
+    assertThat(Trials.counted(unknown, List.of(pass, pass))).containsExactly(unknown, unknown);
+    assertThat(Trials.counted(unknown, List.of(pass, unknown))).containsExactly(pass, unknown);
+    assertThat(Trials.counted(pass, List.of(pass, pass))).containsExactly(pass, pass);
   }
 
   private static Results results(Verdict verdict) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,12 +33,6 @@ public record Explanation(
   /** Makes one for which a single fault suffices. */
   public Explanation(AnomalyKind anomaly, long count, List<Candidate> faults) {
     this(anomaly, count, faults, List.of());
-  }
-
-  /** Returns whether the accepted faults suffice to explain the occurrences. */
-  public boolean holdsWith(Predicate<Candidate> accepted) {
-    return faults.stream().anyMatch(accepted)
-        && alsoNeeded.stream().allMatch(others -> others.stream().anyMatch(accepted));
   }
 
   /**

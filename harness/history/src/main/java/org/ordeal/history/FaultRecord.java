@@ -38,6 +38,11 @@ public record FaultRecord(
     traits = traits == null ? OlderFaults.traits(fault, attributes) : traits;
   }
 
+  /** Returns the observations of a fact, in order of time. */
+  public List<Evidence> seen(Fact fact) {
+    return evidence.stream().filter(one -> one.fact == fact).toList();
+  }
+
   /**
    * One observation that a fault was, or was no longer, in force.
    *
@@ -56,6 +61,15 @@ public record FaultRecord(
 
   /** Facts on which a verdict rests. */
   public enum Fact {
+    /** The node's process was killed, and its end has been awaited. */
+    @JsonProperty("ended")
+    ENDED,
+    /** The node's disk lost unsynced data or names. */
+    @JsonProperty("dropped-unsynced")
+    DROPPED_UNSYNCED,
+    /** The node's disk lost power, and nothing else. */
+    @JsonProperty("dropped-nothing")
+    DROPPED_NOTHING,
     /**
      * Syncs failed, reported it once and dropped what they should have written. Later syncs succeed
      * without it: whoever acknowledges the data then has done so after a failed sync.

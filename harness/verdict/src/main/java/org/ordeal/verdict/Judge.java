@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.Feature;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.model.failure.UsageException;
@@ -38,6 +40,7 @@ import org.ordeal.verdict.evidence.Inspection;
 import org.ordeal.verdict.evidence.Proofs;
 import org.ordeal.verdict.evidence.Service;
 import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Ruling;
 
 /**
  * Reaches the verdict of a run or an audit from its directory alone: {@code run.json} has the
@@ -103,7 +106,12 @@ public final class Judge {
       String why = "The history cannot be read: %s".formatted(unreadable.getMessage());
       doubts.add(new Doubt(Doubt.Kind.HARNESS, why));
       Judgement judgement =
-          weigh(Excuses.of(info), Map.of(), evidence.nodes().unrecovered(), List.of(), doubts);
+          weigh(
+              Excuses.of(info, evidence.faults()),
+              Map.of(),
+              evidence.nodes().unrecovered(),
+              List.of(),
+              doubts);
       return results(
           judgement, "", MessageCounts.of(Map.of()), Obligations.NONE, List.of(), List.of());
     }
@@ -141,9 +149,8 @@ public final class Judge {
   public static boolean passesAsDocumented(RunInfo info, Results results) {
     return Judgement.of(
                 new Judgement.Evidence(
-                    Excuses.documented(info),
+                    Excuses.of(info, results.faults()).as(info.traits(), Requirement.DOCUMENTED),
                     results.checks(),
-                    results.faults(),
                     results.unrecovered(),
                     List.of(),
                     results.doubts()))
@@ -154,14 +161,15 @@ public final class Judge {
   private Results results(CheckBudget budget, Supplier<Map<String, CheckResult>> checking)
       throws IOException {
     Service service = Service.of(history, evidence.faults());
-    Excuses excuses = Excuses.of(info).in(service.groups());
     // If the load never began, the harness's doubts explain more than the checks could.
     Map<String, CheckResult> found =
         new TreeMap<>(
             service.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
     long floor = info.criteria().floor();
     Proofs proofs = new Proofs(evidence.faults(), service, floor, info.topology().elects());
-    Accounts accounts = new Accounts(service, excuses, evidence.faults());
+    Excuses excuses =
+        Excuses.of(info, evidence.faults()).in(service.groups(), proofs.sparedLeaders());
+    Accounts accounts = new Accounts(service, excuses);
     accounts.add(history, found.values(), proofs);
     Inspection inspection = Inspection.of(history);
     inspection.result().ifPresent(result -> found.put(result.check(), result));
@@ -190,7 +198,11 @@ public final class Judge {
         && found.values().stream().noneMatch(one -> one.verdict() == Verdict.UNKNOWN)) {
       accounts
           .doubt(floor)
-          .or(() -> info.audit() == null ? service.unreadQueue(needNoDrain) : Optional.empty())
+          .or(
+              () ->
+                  info.audit() == null
+                      ? service.unread(evidence.queues(), brokers(), needNoDrain)
+                      : Optional.empty())
           .ifPresent(doubts::add);
       unexercised(found).ifPresent(doubts::add);
       ofFaults = doubts.isEmpty() ? proofs.doubts() : ofFaults;
@@ -284,14 +296,18 @@ public final class Judge {
             : "Features on: %s; off: %s.".formatted(String.join(", ", on), String.join(", ", off));
   }
 
+  private int brokers() {
+    return info.spec().cluster().groups()
+        * Objects.requireNonNullElse(info.spec().cluster().nodes(), 1);
+  }
+
   private Judgement weigh(
       Excuses excuses,
       Map<String, CheckResult> found,
       List<String> unrecovered,
       List<Accounts.Lapse> lapses,
       List<Doubt> doubts) {
-    return Judgement.of(
-        new Judgement.Evidence(excuses, found, evidence.faults(), unrecovered, lapses, doubts));
+    return Judgement.of(new Judgement.Evidence(excuses, found, unrecovered, lapses, doubts));
   }
 
   /**
@@ -299,7 +315,10 @@ public final class Judge {
    * exceed that allowance. If the recheck is undecided, stale reads alone prove no failure.
    */
   private CheckResult withLateReads(CheckResult result, Excuses excuses, CheckBudget budget) {
-    Unpromised entry = excuses.ofReads(result.check()).orElse(null);
+    Unpromised entry =
+        excuses.unpromised(result.check(), Unpromised.When.AFTER_ACKNOWLEDGEMENT).stream()
+            .findFirst()
+            .orElse(null);
     if (entry == null || result.verdict() != Verdict.FAIL) {
       return result;
     }
@@ -321,7 +340,7 @@ public final class Judge {
    * declared traits promises it.
    */
   private CheckResult ofUndeclaredSystem(CheckResult result, Excuses own, CheckBudget budget) {
-    Excuses apaches = own.as(SystemTraits.apache("Apache RocketMQ", ""));
+    Excuses apaches = own.as(SystemTraits.apache("Apache RocketMQ", ""), own.required());
     return fails(result, own) && !fails(withLateReads(result, apaches, budget), apaches)
         ? result.with(
             Verdict.UNKNOWN,
@@ -330,10 +349,10 @@ public final class Judge {
         : result;
   }
 
-  private boolean fails(CheckResult result, Excuses excuses) {
+  private static boolean fails(CheckResult result, Excuses excuses) {
     Set<AnomalyKind> found = Causes.anomalies(result);
     return result.verdict() == Verdict.FAIL
-        && (found.isEmpty() || excuses.of(result, found, evidence.faults()).isEmpty());
+        && (found.isEmpty() || excuses.rule(result, found).state() != Ruling.State.WAIVED);
   }
 
   private List<Unavailability> unavailability() throws IOException {

@@ -5,7 +5,6 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.ordeal.history.AnomalyKind;
@@ -71,7 +70,6 @@ public record Judgement(
    *
    * @param excuses findings that break no promise
    * @param checks results of the checks that must hold, by name
-   * @param faults every planned fault
    * @param unrecovered nodes and groups that never came back
    * @param lapses obligations that did not hold
    * @param doubts reasons why the run proves nothing, beside those of the checks and faults
@@ -79,7 +77,6 @@ public record Judgement(
   public record Evidence(
       Excuses excuses,
       Map<String, CheckResult> checks,
-      List<FaultRecord> faults,
       List<String> unrecovered,
       List<Accounts.Lapse> lapses,
       List<Doubt> doubts) {}
@@ -99,27 +96,23 @@ public record Judgement(
               CheckResult judged = result;
               Set<AnomalyKind> found = Causes.anomalies(result);
               if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
-                Optional<String> excuse = evidence.excuses().of(result, found, evidence.faults());
-                Optional<String> undecided =
-                    evidence.excuses().undecided(result, found, evidence.faults());
+                Ruling ruling = evidence.excuses().rule(result, found);
                 if (!read && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(found)) {
                   judged = unread(result);
-                } else if (undecided.isPresent()) {
+                } else if (ruling.state() == Ruling.State.UNDECIDED) {
                   judged =
                       result.with(
-                          Verdict.UNKNOWN, "%s (%s)".formatted(undecided.get(), result.reason()));
-                } else if (excuse.isPresent()) {
-                  judged = permitted(result, excuse.get());
+                          Verdict.UNKNOWN, "%s (%s)".formatted(ruling.fact(), result.reason()));
+                } else if (ruling.state() == Ruling.State.WAIVED) {
+                  judged = permitted(result, ruling.fact());
                   excused.add(result);
-                  excuses.add(excuse.get());
+                  excuses.add(ruling.fact());
+                } else {
+                  facts.add(ruling.fact());
                 }
               }
               if (judged.verdict() == Verdict.FAIL) {
                 failed.add(unexcused(judged, evidence));
-                facts.addAll(
-                    evidence
-                        .excuses()
-                        .facts(Ruling.State.BROKEN, result, found, evidence.faults()));
               } else if (judged.verdict() == Verdict.UNKNOWN) {
                 doubts.add(
                     new Doubt(
@@ -128,13 +121,14 @@ public record Judgement(
               }
               checks.put(name, judged.ending(null));
             });
-    evidence.faults().stream()
+    List<FaultRecord> faults = evidence.excuses().faults();
+    faults.stream()
         .filter(fault -> !fault.took())
         .forEach(fault -> doubts.add(withoutEvidence(fault)));
     if (checks.isEmpty() && doubts.isEmpty()) {
       doubts.add(new Doubt(Doubt.Kind.UNDECIDED_CHECK, "No check was run."));
     }
-    Causes causes = new Causes(evidence.faults(), evidence.lapses());
+    Causes causes = new Causes(faults, evidence.lapses());
     // Findings about messages come first: an unrecovered node may be their consequence.
     List<Failure> failures = new ArrayList<>(causes.of(failed));
     failures.addAll(causes.ofUnrecovered(evidence.unrecovered()));
@@ -142,10 +136,10 @@ public record Judgement(
       // No cause was described, but it is still a failure.
       failed.forEach(check -> failures.add(new Failure(Causes.sentence(check.reason()), Map.of())));
     }
-    List<Doubt> unlikeReality = DiskFacts.doubts(evidence.faults());
+    List<Doubt> unlikeReality = DiskFacts.doubts(faults);
     doubts.addAll(unlikeReality);
     if (!failures.isEmpty() && unlikeReality.isEmpty()) {
-      String reason = (sentences(failures) + " " + String.join(" ", facts)).strip();
+      String reason = (sentences(failures) + " " + String.join(" ", facts).strip()).strip();
       return new Judgement(Verdict.FAIL, reason, checks, failures, doubts);
     }
     if (doubts.isEmpty()
@@ -164,7 +158,7 @@ public record Judgement(
     }
     String reason =
         excused.isEmpty()
-            ? evidence.excuses().promise(evidence.faults()).sentence()
+            ? evidence.excuses().promise().sentence()
             : "%s This is permitted: %s"
                 .formatted(sentences(causes.of(excused)), String.join(" ", excuses));
     return new Judgement(Verdict.PASS, reason, checks, failures, doubts);
@@ -201,7 +195,7 @@ public record Judgement(
   private static CheckResult unexcused(CheckResult result, Evidence evidence) {
     Set<AnomalyKind> wrong = Causes.anomalies(result);
     wrong.removeIf(
-        kind -> evidence.excuses().of(result, Set.of(kind), evidence.faults()).isPresent());
+        kind -> evidence.excuses().rule(result, Set.of(kind)).state() == Ruling.State.WAIVED);
     return wrong.isEmpty() || wrong.stream().anyMatch(CAUSED_BY_INCOMPLETE_DRAIN::contains)
         ? result
         : result.only(wrong);

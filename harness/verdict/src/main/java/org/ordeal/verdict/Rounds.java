@@ -108,6 +108,10 @@ public record Rounds(
             && (seen.isEmpty() || unaccounted || !seen.containsAll(whole.broken()));
     boolean named = whole.proven().stream().anyMatch(proof -> proof.verdict() == Verdict.FAIL);
     boolean covered = OF_A_ROUND.containsAll(info.criteria().checks()) && !alone.isEmpty();
+    // A review reads only what is new. A cluster that stays down cannot be read, and has failed.
+    boolean undrained =
+        whole.unrecovered().isEmpty()
+            && whole.doubts().stream().anyMatch(doubt -> doubt.kind() == Doubt.Kind.NOT_DRAINED);
     List<Results> rounds = new ArrayList<>();
     for (RunEvidence.Round round : evidence.rounds()) {
       Results own = alone.isEmpty() ? null : alone.get(rounds.size());
@@ -124,6 +128,9 @@ public record Rounds(
         reason =
             "%d messages were served after their own faults and are gone at the end: it is not known which fault took them."
                 .formatted(gone(List.of(whole)) - gone(alone));
+      } else if (undrained) {
+        verdict = Verdict.UNKNOWN;
+        reason = "The queues were not read again in the end, so older messages may be gone.";
       } else if (!covered && (told == Verdict.UNKNOWN || whole.verdict() == Verdict.UNKNOWN)) {
         verdict = Verdict.UNKNOWN;
       }

@@ -16,11 +16,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.format.HistoryWriter;
+import org.ordeal.history.messages.MessageSet;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
@@ -43,6 +49,11 @@ class JudgeTest {
     "refuses-after-20, FAIL, not-serving",
     "one-queue-of-four, UNKNOWN, No follower served every queue",
     "master-never-down, UNKNOWN, No follower served every queue",
+    "audit-told-of-bit-flip, FAIL, lost",
+    "audit-told-of-latency, UNKNOWN, no evidence",
+    "power-losses-apart, FAIL, lost",
+    "after-old-power-loss, FAIL, lost",
+    "role-watch-broke, UNKNOWN, which broker led",
     "tx-cut, UNKNOWN, cut short"
   })
   void shouldReachTheVerdictThatTheHistoryDeserves(String name, Verdict verdict, String why)
@@ -57,6 +68,55 @@ class JudgeTest {
     } else {
       assertThat(judgement.reason()).contains(why);
     }
+  }
+
+  /** These histories have no readings of logs. They get some, which lack the master's last few. */
+  @ParameterizedTest
+  @CsvSource({
+    "amnesia-at-kill, 2, FAIL",
+    "flip-in-config, 0, FAIL",
+    "power-losses-together, 4, PASS",
+    "fail-over-under-latency, 2, PASS"
+  })
+  void shouldDecideALossOnlyOnceTheLogsWereRead(String name, int lacking, Verdict verdict)
+      throws IOException {
+    RunDirectory run = new RunDirectory(copy(name));
+    assertThat(judge(run.path(), CheckBudget.standard()).verdict()).isEqualTo(Verdict.UNKNOWN);
+
+    List<Operation> history = new ArrayList<>();
+    try (OperationStream stored = HistorySource.of(run.history()).open()) {
+      stored.forEachRemaining(history::add);
+    }
+    Files.delete(run.history());
+    List<String> byMaster = new ArrayList<>();
+    try (HistoryWriter writer = HistoryWriter.create(run.file("history.jsonl"))) {
+      long index = 0;
+      for (Operation o : history) {
+        if (o.f().equals("send") && "n0".equals(o.node()) && o.value() instanceof List<?> pair) {
+          byMaster.add(String.valueOf(pair.getLast()));
+        } else if (o.value() instanceof Map<?, ?> fault && "healed".equals(fault.get("stage"))) {
+          MessageSet held = MessageSet.of(byMaster.subList(0, byMaster.size() - lacking));
+          for (String node : List.of("n0", "n1")) {
+            writer.write(
+                new LogRead(node, true, held, new MessageSet(), null).at(index++, o.time()));
+          }
+        }
+        writer.write(
+            new Operation(
+                index++,
+                o.time(),
+                o.process(),
+                o.type(),
+                o.f(),
+                o.value(),
+                o.key(),
+                o.node(),
+                o.error()));
+      }
+    }
+
+    Results results = judge(run.path(), CheckBudget.standard());
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
   }
 
   @Test

@@ -22,8 +22,8 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.SampleRuns;
 import org.ordeal.verdict.promise.Excuses;
 
 /** Tests the limits of permitted losses. */
@@ -212,9 +212,8 @@ class JudgementTest {
       Promise promise, CheckResult check, List<Doubt> doubts, List<FaultRecord> faults) {
     return Judgement.of(
         new Judgement.Evidence(
-            new Excuses(SystemTraits.reference("reference"), promise, false, false),
+            Excuses.of(SampleRuns.audit(promise), faults),
             Map.of("durability", check),
-            faults,
             List.of(),
             List.of(),
             doubts));

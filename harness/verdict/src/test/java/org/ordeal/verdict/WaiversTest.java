@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,9 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistoryWriter;
 import org.ordeal.history.messages.MessageSet;
+import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
 
 /**
@@ -51,6 +54,8 @@ class WaiversTest {
   private final List<String> queue = new ArrayList<>();
   private String key = "ordeal0-g0-0";
   private String leader = "n0";
+  private String check = "durability";
+  private List<FaultRecord.Evidence> seen = List.of();
   private int nodes;
   private int sent;
   private long nanos;
@@ -236,9 +241,32 @@ class WaiversTest {
       throws IOException {
     add(new ClusterEvent.LogsUnread(Duration.ofSeconds(2)));
     begin("single", "async", 1, "");
+    new RunDirectory(directory)
+        .write(SampleRuns.audit(new Promise(false, "It may."), "durability"));
     takeDown("power-loss", Map.of("n0", -1));
 
     assertThat(judge(served, verdict).reason()).contains(why);
+  }
+
+  /** No log shows a topic, so the fact is that of the disk. */
+  @ParameterizedTest
+  @CsvSource({
+    "n0, DROPPED_UNSYNCED, PASS, had dropped unsynced data",
+    "n0, DROPPED_NOTHING, FAIL, had dropped nothing",
+    "n0, ENDED, UNKNOWN, was not seen to drop anything",
+    "n1, DROPPED_UNSYNCED, UNKNOWN, was not seen to drop anything"
+  })
+  void shouldWaiveATopicOnlyIfTheDiskOfItsMasterDroppedSomething(
+      String node, FaultRecord.Fact fact, Verdict verdict, String why) throws IOException {
+    check = "existence";
+    seen = List.of(new FaultRecord.Evidence(0, node, "", fact));
+    begin("async-master", "async", 2, "");
+    call("create", "t", "t", "n0");
+    takeDown("power-loss", Map.of("n0", 100, "n1", 100));
+    call("create", "u", "u", "n0");
+    call("list", null, List.of("u"), "n0");
+
+    assertThat(judge(100, verdict).reason()).contains(why);
   }
 
   /** The key of a half message is its topic, which does not tell the group. */
@@ -275,9 +303,9 @@ class WaiversTest {
         {"command":["ordeal"],"ordealVersion":"1","javaVersion":"25","workload":"durability",
          "system":"rocketmq:5.5.0","systemDigest":"ab","topology":"%s","flush":"%s","machine":{},
          "runtime":"process","promise":"It may lose.","startedAt":"2026-12-26T10:00:01.000Z",
-         "options":{"checks":["durability"],"nodes":%d,"promiseKeeps":false,"properties":{%s}}}
+         "options":{"checks":["durability","%s"],"nodes":%d,"promiseKeeps":false,"properties":{%s}}}
         """
-            .formatted(topology, flush, size, properties));
+            .formatted(topology, flush, check, size, properties));
     nodes = size;
     for (int i = 0; i < size; i++) {
       role("n" + i, i == 0 ? BrokerRole.LEADER : BrokerRole.FOLLOWER);
@@ -309,7 +337,7 @@ class WaiversTest {
     add(new FaultChanged(fault, Stage.IN_FORCE, null));
     long end = nanos + 1_000_000_000;
     faults.add(
-        new FaultRecord(name, traits, FaultTarget.ONE, hit, Map.of(), nanos, end, true, List.of()));
+        new FaultRecord(name, traits, FaultTarget.ONE, hit, Map.of(), nanos, end, true, seen));
     return fault;
   }
 
@@ -373,7 +401,7 @@ class WaiversTest {
     }
     run.write(RunEvidence.of(faults, List.of()));
     Results results = Judge.of(run).judge(CheckBudget.standard());
-    assertThat(results.checks().values().iterator().next().verdict())
+    assertThat(Objects.requireNonNull(results.checks().get(check)).verdict())
         .as(results.reason())
         .isEqualTo(expected);
     // A fault that took all that was exposed to it proves nothing.

@@ -1,20 +1,14 @@
 package org.ordeal.campaigns.gate;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.Finding;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.failure.UsageException;
 
 /**
  * Crash images that one exploration must have passed. Images resemble each other, so those of
@@ -31,28 +25,9 @@ record ExplorationDemand(Scope scope, long images) {
   /** Returns the explorations at or below some directories, by their own directories. */
   static Map<Path, ExplorationResults> below(List<Path> paths) {
     Map<Path, ExplorationResults> found = new TreeMap<>();
-    for (Path path : paths) {
-      try {
-        find(path.toRealPath(), found);
-      } catch (IOException | UncheckedIOException e) {
-        throw new UsageException("Cannot read the explorations of %s: %s.".formatted(path, e), e);
-      }
-    }
+    StoredRun.holding(ExplorationResults.FILE, paths)
+        .forEach(directory -> found.put(directory, ExplorationResults.read(directory)));
     return found;
-  }
-
-  /** Searches however deep, but not in the stores of brokers. */
-  private static void find(Path directory, Map<Path, ExplorationResults> found) throws IOException {
-    if (Files.isRegularFile(directory.resolve(ExplorationResults.FILE))) {
-      found.put(directory, ExplorationResults.read(directory));
-    } else if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
-        && !Files.exists(directory.resolve("run.json"))) {
-      try (Stream<Path> below = Files.list(directory)) {
-        for (Path next : below.toList()) {
-          find(next, found);
-        }
-      }
-    }
   }
 
   /** Returns a finding for each exploration of these builds that did not pass, demanded or not. */

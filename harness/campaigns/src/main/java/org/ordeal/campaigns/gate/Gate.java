@@ -58,14 +58,7 @@ public final class Gate {
       List<Build> leftOut,
       List<Build> comparedWith,
       List<Finding> findings,
-      Coverage coverage) {
-    public Decision {
-      judged = List.copyOf(judged);
-      leftOut = List.copyOf(leftOut);
-      comparedWith = List.copyOf(comparedWith);
-      findings = List.copyOf(findings);
-    }
-  }
+      Coverage coverage) {}
 
   private final Function<RunDirectory, Results> judge;
   private final LocalDate today;
@@ -151,7 +144,7 @@ public final class Gate {
         Build.all(weighed),
         Build.all(stored.stream().filter(run -> !same.contains(run.info())).toList()),
         before.values().stream().distinct().toList(),
-        findings,
+        List.copyOf(findings),
         Coverage.of(judged.stream().flatMap(run -> situations(run).stream()).toList()));
   }
 

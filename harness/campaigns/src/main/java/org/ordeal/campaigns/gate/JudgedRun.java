@@ -7,6 +7,7 @@ import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Unpromised.When;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.promise.Excuses;
 
@@ -39,7 +40,9 @@ record JudgedRun(StoredRun stored, Results results) {
     if (!info().criteria().promise().keeps()) {
       return Optional.of("no promise was at stake (%s)".formatted(info().promise()));
     }
-    if (results.checks().keySet().stream().anyMatch(Excuses.of(info())::waivesLosses)) {
+    Excuses excuses = Excuses.of(info(), results.faults());
+    if (results.checks().keySet().stream()
+        .anyMatch(check -> !excuses.unpromised(check, When.ALWAYS).isEmpty())) {
       return Optional.of(
           "%s never promised to keep what the workload reads".formatted(info().system()));
     }

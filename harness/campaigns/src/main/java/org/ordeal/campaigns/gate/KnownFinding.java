@@ -20,6 +20,9 @@ import org.ordeal.history.Verdict;
  * @param anomalies names of anomalies, or {@value #UNRECOVERED}
  * @param system {@code rocketmq} fits {@code rocketmq:5.1.0}; empty for any
  * @param faults those that lead to the failure; empty for runs without faults
+ * @param messages most occurrences of the anomaly; of nodes that stay down, undecided messages
+ * @param windowMillis longest time in which the missing messages were acknowledged, and their age
+ *     when the fault began. At least one of the two bounds is present
  * @param expires the last day on which the failure is accepted
  */
 record KnownFinding(
@@ -27,7 +30,8 @@ record KnownFinding(
     List<String> anomalies,
     String system,
     List<DemandedFault> faults,
-    Bound bound,
+    Optional<Long> messages,
+    Optional<Double> windowMillis,
     String reason,
     LocalDate expires) {
 
@@ -37,15 +41,6 @@ record KnownFinding(
   /** Stands among the anomalies for nodes that do not come back. */
   private static final String UNRECOVERED = "unrecovered";
 
-  /**
-   * The largest failure of one fault that is accepted. At least one part is present.
-   *
-   * @param messages occurrences of the anomaly; of nodes that stay down, undecided messages
-   * @param windowMillis time in which the missing messages were acknowledged, and their age when
-   *     the fault began
-   */
-  record Bound(Optional<Long> messages, Optional<Double> windowMillis) {}
-
   static KnownFinding of(PolicyEntry entry) {
     Stream<String> kinds =
         Stream.of(AnomalyKind.values()).filter(k -> k != AnomalyKind.OTHER).map(AnomalyKind::id);
@@ -54,8 +49,7 @@ record KnownFinding(
             "anomaly", PolicyEntry.among("anomaly", Stream.concat(kinds, Stream.of(UNRECOVERED))));
     entry.require("anomaly", "fault", "reason", "expires");
     LocalDate expires = entry.value("expires", LocalDate::parse).orElseThrow();
-    Bound bound = new Bound(entry.count("messages"), entry.millis("window"));
-    if (bound.messages.isEmpty() && bound.windowMillis.isEmpty()) {
+    if (entry.count("messages").isEmpty() && entry.millis("window").isEmpty()) {
       throw entry.error(
           "A known finding needs a bound, such as 'messages: 100' or 'window: 2s'; without one it would accept the loss of everything.");
     }
@@ -65,7 +59,8 @@ record KnownFinding(
         anomalies,
         Scope.system(entry),
         none ? List.of() : entry.list("fault", DemandedFault::parse),
-        bound,
+        entry.count("messages"),
+        entry.millis("window"),
         entry.value("reason", text -> text).orElseThrow(),
         expires);
   }
@@ -100,11 +95,10 @@ record KnownFinding(
     }
     long size =
         worst(failure).map(Map.Entry::getValue).orElse(run.results().messages().undecided());
-    if (bound.messages.filter(most -> size > most).isPresent()) {
-      return Optional.of("accepts %d messages, not %d".formatted(bound.messages.get(), size));
+    if (messages.filter(most -> size > most).isPresent()) {
+      return Optional.of("accepts %d messages, not %d".formatted(messages.get(), size));
     }
-    return bound
-        .windowMillis
+    return windowMillis
         .filter(millis -> size > 0 && !within((long) (millis * 1e6), failure, own, run))
         .map(
             millis -> "accepts only messages of the last %.0f ms before a fault".formatted(millis));

@@ -17,14 +17,22 @@ import org.ordeal.model.store.RunDirectory;
 /** A run directory, and what was run in it. The gate never reads its {@code results.json}. */
 record StoredRun(Path path, RunInfo info) {
 
+  /** Returns the runs at or below some directories. An audit judges no build, and is none. */
+  static List<StoredRun> below(List<Path> paths) {
+    return holding("run.json", paths)
+        .map(directory -> new StoredRun(directory, RunDirectory.existing(directory).info()))
+        .filter(run -> !run.info().runtime().equals(AuditInfo.RUNTIME))
+        .toList();
+  }
+
   /**
-   * Returns every run at or below the given directories, however deep, in order of their paths; of
+   * Returns every directory with a file at or below some, however deep, in order of their paths; of
    * a matrix's directory, its {@link MatrixDirectory#evidence}. Runs of mutants and known bugs,
    * whose directories lie in the store, are left out.
    *
    * @throws UsageException if a directory does not exist or holds no run
    */
-  static List<StoredRun> below(List<Path> paths) {
+  static Stream<Path> holding(String file, List<Path> paths) {
     TreeSet<Path> directories = new TreeSet<>();
     for (Path path : paths) {
       if (!Files.isDirectory(path)) {
@@ -32,29 +40,25 @@ record StoredRun(Path path, RunInfo info) {
       }
       Set<Path> found = new TreeSet<>();
       try {
-        find(path.toRealPath(), found);
+        find(path.toRealPath(), file.equals("run.json"), found);
       } catch (IOException e) {
         throw new UsageException("Cannot read the runs of %s: %s.".formatted(path, e), e);
       }
-      if (found.isEmpty()) {
+      if (found.stream().noneMatch(directory -> Files.exists(directory.resolve("run.json")))) {
         throw new UsageException("There is no run at or below %s.".formatted(path));
       }
       directories.addAll(found);
     }
-    return directories.stream()
-        .map(directory -> new StoredRun(directory, RunDirectory.existing(directory).info()))
-        // An audit judges somebody's cluster, not a build.
-        .filter(run -> !run.info().runtime().equals(AuditInfo.RUNTIME))
-        .toList();
+    return directories.stream().filter(directory -> Files.exists(directory.resolve(file)));
   }
 
-  private static void find(Path directory, Set<Path> found) throws IOException {
+  private static void find(Path directory, boolean runs, Set<Path> found) throws IOException {
+    found.add(directory);
     if (Files.exists(directory.resolve("run.json"))) {
-      found.add(directory); // what is below are the stores of its brokers
-      return;
+      return; // what is below are the stores of its brokers
     }
     MatrixDirectory matrix = new MatrixDirectory(directory);
-    if (Files.isDirectory(directory.resolve("entries")) && matrix.plan().isPresent()) {
+    if (runs && Files.isDirectory(directory.resolve("entries")) && matrix.plan().isPresent()) {
       if (matrix.runs().isEmpty()) {
         throw new UsageException("The matrix %s has no run yet.".formatted(directory));
       }
@@ -72,7 +76,7 @@ record StoredRun(Path path, RunInfo info) {
               .toList();
     }
     for (Path next : below) {
-      find(next, found);
+      find(next, runs, found);
     }
   }
 

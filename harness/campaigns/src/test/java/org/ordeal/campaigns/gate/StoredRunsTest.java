@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,30 @@ class StoredRunsTest {
         new Gate().decide(policy(demand), List.of(RUNS.resolve("queue")), List.of(), List.of());
 
     assertThat(decision.open()).as("%s", decision.findings()).isEqualTo(open);
+  }
+
+  /** Each of these runs once opened the gate. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "harmless-faults | kill       | the fault hit no leader",
+        "harmless-faults | partition  | the leader was not replaced",
+        "all-lost        | power-loss | accepts 10 messages, not"
+      })
+  void shouldCloseForRunsThatProveNothingOrLoseMoreThanIsKnown(String run, String fault, String why)
+      throws IOException {
+    Path policy = policy("faults: " + fault);
+    Files.writeString(
+        policy,
+        "\nknown: [{anomaly: lost, fault: power-loss, messages: 10, reason: r, expires: 2999-01-01}]",
+        StandardOpenOption.APPEND);
+    Path stored = Path.of("src/test/resources/org/ordeal/campaigns/gate", run);
+
+    Gate.Decision decision = new Gate().decide(policy, List.of(stored), List.of(), List.of());
+
+    assertThat(decision.open()).isFalse();
+    assertThat(decision.findings()).anyMatch(one -> !one.held() && one.sentence().contains(why));
   }
 
   @Test

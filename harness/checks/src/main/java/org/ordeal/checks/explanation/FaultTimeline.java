@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -61,6 +62,7 @@ public final class FaultTimeline {
   private final List<FaultWindow> settling = new ArrayList<>();
   private final Map<String, Replicas> groups = new TreeMap<>();
   private final Map<String, Replicas> byNode = new HashMap<>();
+  private final Map<String, Long> started = new HashMap<>();
   private final TreeMap<Long, Long> positions = new TreeMap<>();
   private long sampledNanos = Long.MIN_VALUE / 2;
 
@@ -97,6 +99,8 @@ public final class FaultTimeline {
       groups.values().forEach(group -> group.forget(position));
     } else if (event instanceof LogRead reading) {
       byNode.getOrDefault(reading.node(), new Replicas()).take(reading, position);
+    } else if (event instanceof ClusterEvent.NodeStarted start) {
+      started.put(start.node(), position);
     } else if (event instanceof LogsUnread unread) {
       assumed = unread.window();
     } else if (event instanceof RecoveryEnded recovery && recovery.recovered()) {
@@ -167,10 +171,20 @@ public final class FaultTimeline {
               && window(bit).covers(cause(bit), gone)
               && mayHit(window(bit), groupsOf(key)));
     }
-    Suspects suspects = new Suspects(faults, key, List.of(gone));
-    suspects.disruptive =
-        faults.stream().anyMatch(bit -> groupsOf(key).stream().anyMatch(window(bit)::disrupts));
-    return suspects;
+    return new Suspects(faults, key, List.of(gone));
+  }
+
+  /**
+   * Returns whether a broker has lost its memory, or the say over it, since a position: its process
+   * has ended, or another node has led.
+   */
+  public boolean forgot(String node, long since) {
+    NavigableMap<Long, Optional<String>> leads = byNode.getOrDefault(node, new Replicas()).leads;
+    return started.getOrDefault(node, -1L) > since
+        || windows.stream().anyMatch(window -> window.healedAt > since && window.ends(node))
+        || leads.tailMap(Objects.requireNonNullElse(leads.floorKey(since), since)).values().stream()
+            .flatMap(Optional::stream)
+            .anyMatch(leader -> !leader.equals(node));
   }
 
   private FaultWindow window(int bit) {

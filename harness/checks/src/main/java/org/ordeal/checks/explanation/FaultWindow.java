@@ -71,9 +71,10 @@ final class FaultWindow {
         && (gone.storedAt() >= reachesBackTo || (cause == LossCause.DAMAGED && ofAnyAge()));
   }
 
-  /** Returns whether it can end a leadership, or a group has had a new one since it began. */
-  boolean disrupts(Replicas group) {
-    return traits.takes(LossCause.UNREPLICATED) || group.leads.higherKey(beganAt) != null;
+  /** Returns whether it ends the process of a node; the run has verified that trait. */
+  boolean ends(String node) {
+    return (traits.has(Trait.ENDS_PROCESS, Trait.UNKNOWN) || traits.destroys())
+        && (nodes.isEmpty() || nodes.contains(node));
   }
 
   private boolean ofAnyAge() {

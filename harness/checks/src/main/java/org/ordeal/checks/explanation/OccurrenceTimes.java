@@ -1,11 +1,9 @@
 package org.ordeal.checks.explanation;
 
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Occurrences;
@@ -17,16 +15,8 @@ import org.ordeal.history.Operation;
  */
 public final class OccurrenceTimes {
 
-  private static final long SECOND = 1_000_000_000L;
-
-  private record Place(long second, String key) implements Comparable<Place> {
-    @Override
-    public int compareTo(Place other) {
-      return Comparator.comparingLong(Place::second).thenComparing(Place::key).compare(this, other);
-    }
-  }
-
-  private final Map<AnomalyKind, Map<Place, Occurrences>> places = new EnumMap<>(AnomalyKind.class);
+  /** By anomaly, second and queue. */
+  private final Map<List<?>, Occurrences> places = new LinkedHashMap<>();
 
   /**
    * Notes an occurrence.
@@ -41,27 +31,23 @@ public final class OccurrenceTimes {
       return;
     }
     long nanos = shown.time();
-    places
-        .computeIfAbsent(anomaly, a -> new TreeMap<>())
-        .merge(
-            new Place(Math.floorDiv(nanos, SECOND), String.valueOf(shown.key())),
-            new Occurrences(anomaly, shown.key(), 1, nanos, nanos),
-            OccurrenceTimes::both);
-  }
-
-  private static Occurrences both(Occurrences one, Occurrences other) {
-    return new Occurrences(
-        one.anomaly(),
-        one.key(),
-        one.count() + other.count(),
-        Math.min(one.fromNanos(), other.fromNanos()),
-        Math.max(one.toNanos(), other.toNanos()));
+    places.merge(
+        List.of(anomaly, nanos / 1_000_000_000L, String.valueOf(shown.key())),
+        new Occurrences(anomaly, shown.key(), 1, nanos, nanos),
+        (all, one) ->
+            new Occurrences(
+                anomaly,
+                all.key(),
+                all.count() + 1,
+                Math.min(all.fromNanos(), nanos),
+                Math.max(all.toNanos(), nanos)));
   }
 
   /** Returns all that was noted, by anomaly and in order of time. */
   public List<Occurrences> list() {
-    List<Occurrences> list = new ArrayList<>();
-    places.values().forEach(ofAnomaly -> list.addAll(ofAnomaly.values()));
-    return list;
+    return places.values().stream()
+        .sorted(
+            Comparator.comparing(Occurrences::anomaly).thenComparingLong(Occurrences::fromNanos))
+        .toList();
   }
 }

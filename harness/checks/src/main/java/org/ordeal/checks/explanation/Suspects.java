@@ -14,7 +14,6 @@ public final class Suspects {
   /** A bit for each fault and cause. */
   final BitSet faults;
 
-  boolean disruptive;
   final @Nullable String key;
   final List<Disappearance> gone;
 
@@ -31,11 +30,6 @@ public final class Suspects {
 
   public boolean isEmpty() {
     return faults.isEmpty();
-  }
-
-  /** Returns whether one of the faults does more than to slow nodes, or was seen to replace one. */
-  public boolean includeDisruption() {
-    return disruptive;
   }
 
   /** Keeps the faults that explain another disappearance in the same queue too. */

@@ -22,9 +22,10 @@ import org.ordeal.history.Operation;
  * Committed offsets of one consumer group, by queue. A commit is met when a broker names its offset
  * or a later one.
  *
- * <p>A broker keeps offsets in memory and writes and copies them every few seconds, so a fault may
- * take the newest. One that had stood for {@link #STORED_AFTER} without a fault has been written,
- * and without a fault no offset goes back at all. Not thread-safe.
+ * <p>A broker keeps offsets in memory and writes and copies them every few seconds, so the newest
+ * may go when its process ends or another broker leads. One that had stood for {@link
+ * #STORED_AFTER} without a fault has been written, and without a fault no offset goes back at all.
+ * Not thread-safe.
  */
 final class GroupOffsets {
 
@@ -32,7 +33,7 @@ final class GroupOffsets {
   static final Duration STORED_AFTER = Duration.ofSeconds(10);
 
   private static final Ending NOT_STORED_YET =
-      Ending.of(State.WAIVED, "a fault came before the offset had stood for 10 s");
+      Ending.of(State.WAIVED, "the master ended or was replaced before they had stood for 10 s");
 
   private record Commit(long offset, int invokedAt, int position, Operation answer) {
 
@@ -208,12 +209,10 @@ final class GroupOffsets {
       committed.unanswered.merge(offset, -1, Integer::sum);
       undone.forEach(commit -> end(commit, Ending.of(State.EXPIRED, "an older commit came late")));
     } else {
-      // A broker that no fault has touched since it took a commit still has it in memory.
       Commit last = undone.get(undone.size() - 1);
       boolean remembered =
-          inForce.isEmpty()
-              && disturbedNanos < last.nanos()
-              && Objects.equals(node, last.answer.node());
+          Objects.equals(node, last.answer.node())
+              && !faults.forgot(String.valueOf(node), last.position);
       wentBack(key, offset, undone, remembered || committed.stored < stored, invokedAt, position);
     }
   }
@@ -227,7 +226,7 @@ final class GroupOffsets {
             kind,
             key,
             new Disappearance(first.invokedAt, first.position, queue(key).presentAt, position));
-    if (!stored && explaining.includeDisruption()) {
+    if (!stored && !explaining.isEmpty()) {
       undone.forEach(commit -> end(commit, NOT_STORED_YET));
       if (offset == 0) {
         goneEarly.add(key);

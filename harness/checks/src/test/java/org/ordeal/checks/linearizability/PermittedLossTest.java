@@ -175,8 +175,8 @@ class PermittedLossTest {
             .check(HistorySource.of("test", operations), CheckBudget.standard())
             .explanations()
             .get(0);
-    assertThat(explanation.holdsWith(fault -> true)).isTrue();
-    assertThat(explanation.holdsWith(fault -> fault.fault().equals("kill"))).isFalse();
-    assertThat(explanation.holdsWith(fault -> fault.fault().equals("power-loss"))).isFalse();
+    assertThat(explanation.faults()).allMatch(fault -> fault.fault().equals("kill"));
+    assertThat(explanation.alsoNeeded().get(0))
+        .allMatch(fault -> fault.fault().equals("power-loss"));
   }
 }

@@ -43,6 +43,25 @@ class ConsumptionCheckTest {
     assertThat(check(asked(fault ? killed(history) : history, 1L)).verdict()).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "kill, n0, n0, PASS",
+    "kill, n1, n0, FAIL",
+    "pause, n0, n0, FAIL",
+    "pause, n0, n1, PASS"
+  })
+  void shouldLetAnOffsetGoBackOnlyIfItsMasterEndedOrAnotherLed(
+      String fault, String hit, String leader, Verdict verdict) {
+    LogHistory history = commit(commit(new LogHistory().poll(0, "1.0", "1.1"), 1), 2);
+    history.nemesis(OperationType.INVOKE, fault, Map.of("stage", "inject", "nodes", List.of(hit)));
+    for (String node : List.of(leader, "n0")) {
+      history.nemesis(
+          OperationType.INFO, "role", Map.of("node", node, "group", "g0", "role", "leader"));
+    }
+
+    assertThat(check(asked(history, 1L)).verdict()).isEqualTo(verdict);
+  }
+
   @Test
   void shouldLetACommitWithoutAnAnswerTakeEffectLate() {
     LogHistory history = new LogHistory().poll(0, "1.0", "1.1").invoke(8, "commit", 1L, "n0");

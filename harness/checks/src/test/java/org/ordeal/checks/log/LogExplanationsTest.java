@@ -86,7 +86,8 @@ class LogExplanationsTest {
         .anyMatch(explanation -> explanation.anomaly() == AnomalyKind.LOST)
         .allMatch(
             explanation ->
-                explanation.holdsWith(fault -> fault.cause() == LossCause.UNSYNCED) == unsynced);
+                explanation.faults().stream().anyMatch(fault -> fault.cause() == LossCause.UNSYNCED)
+                    == unsynced);
   }
 
   @Test

@@ -27,11 +27,6 @@ public record Promise(boolean keeps, boolean waived, Set<Integer> losesTo, Strin
     this(keeps, false, Set.of(), sentence);
   }
 
-  /** Returns what the configuration promises by itself, whatever {@code --require} asked for. */
-  public Promise documented() {
-    return new Promise(losesTo.isEmpty(), false, losesTo, sentence);
-  }
-
   /** Returns whether messages may be lost to the fault at a position of the schedule. */
   public boolean mayLoseTo(int fault) {
     return !keeps && (losesTo.isEmpty() || losesTo.contains(fault));

@@ -18,6 +18,7 @@ import org.ordeal.history.Note;
  * @param doubts reasons why the run proves nothing
  * @param notes observations that decide nothing
  * @param rounds of a series, as far as they were begun; empty where faults kept their exact times
+ * @param queues keys of the queues that the run has created; empty for an audit or an older run
  */
 public record RunEvidence(
     List<FaultRecord> faults,
@@ -26,9 +27,10 @@ public record RunEvidence(
     List<CheckResult> proofs,
     List<Doubt> doubts,
     List<Note> notes,
-    List<Round> rounds) {
+    List<Round> rounds,
+    List<String> queues) {
 
-  /** Makes the evidence of a run without rounds. */
+  /** Makes the evidence of a run without rounds and without queues of its own. */
   public RunEvidence(
       List<FaultRecord> faults,
       Nodes nodes,
@@ -36,11 +38,12 @@ public record RunEvidence(
       List<CheckResult> proofs,
       List<Doubt> doubts,
       List<Note> notes) {
-    this(faults, nodes, acknowledged, proofs, doubts, notes, List.of());
+    this(faults, nodes, acknowledged, proofs, doubts, notes, List.of(), List.of());
   }
 
   public RunEvidence {
     rounds = rounds == null ? List.of() : List.copyOf(rounds);
+    queues = queues == null ? List.of() : List.copyOf(queues);
     faults = List.copyOf(faults);
     proofs = List.copyOf(proofs);
     doubts = List.copyOf(doubts);
@@ -56,13 +59,13 @@ public record RunEvidence(
   /** Returns the same evidence with one more doubt. */
   public RunEvidence with(Doubt doubt) {
     List<Doubt> all = Stream.concat(doubts.stream(), Stream.of(doubt)).toList();
-    return new RunEvidence(faults, nodes, acknowledged, proofs, all, notes, rounds);
+    return new RunEvidence(faults, nodes, acknowledged, proofs, all, notes, rounds, queues);
   }
 
   /** Returns the same evidence with one more note. */
   public RunEvidence with(Note note) {
     List<Note> all = Stream.concat(notes.stream(), Stream.of(note)).toList();
-    return new RunEvidence(faults, nodes, acknowledged, proofs, doubts, all, rounds);
+    return new RunEvidence(faults, nodes, acknowledged, proofs, doubts, all, rounds, queues);
   }
 
   /**

@@ -187,7 +187,8 @@ public final class OlderRuns {
         all.proofs(),
         all.doubts(),
         all.notes(),
-        all.rounds());
+        all.rounds(),
+        all.queues());
   }
 
   private static FaultRecord unlessUnseen(FaultRecord fault) {

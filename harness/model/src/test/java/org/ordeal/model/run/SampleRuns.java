@@ -2,12 +2,22 @@ package org.ordeal.model.run;
 
 import java.util.List;
 import java.util.Map;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.store.OlderRuns;
 
 /** Descriptions of runs that never took place. */
 public final class SampleRuns {
 
   private SampleRuns() {}
+
+  /** Returns {@code run.json} of an audit of the reference broker, whose promise is a given. */
+  public static RunInfo audit(Promise promise, String... checks) {
+    Requirement required = promise.waived() ? Requirement.NONE : Requirement.DOCUMENTED;
+    RunInfo run = info(RunSpec.of("durability").withRequirement(required), promise, checks);
+    AuditInfo audit = new AuditInfo("c", List.of(), "t", "g", Map.of(), null, null);
+    return new RunInfo(
+        run.origin(), run.spec(), "", run.traits(), run.setup(), run.criteria(), audit);
+  }
 
   /** Returns {@code run.json} of a run in which one send in each phase is enough. */
   public static RunInfo info(RunSpec spec, Promise promise, String... checks) {

@@ -80,7 +80,7 @@ public final class LogTail {
     int intact = intact(thorough);
     if (up.getAsBoolean()) {
       stretches.subList(intact, stretches.size()).clear();
-      append(rest(), true);
+      append(rest(), true, null);
     }
   }
 
@@ -119,7 +119,7 @@ public final class LogTail {
             .filter(mark -> hole == null || Mark.IN_ORDER.compare(mark, hole) < 0)
             .toList();
     removed.addAll(messages(found));
-    removed.removeAll(append(before, harmed));
+    removed.removeAll(append(before, harmed, hole));
     stale.addAll(removed);
     return report(true, removed);
   }
@@ -185,16 +185,23 @@ public final class LogTail {
   /**
    * Counts messages as held, and returns those. Stale ones count once a new one follows them.
    *
-   * @param open whether the last record may be incomplete; it too counts once another follows
+   * @param open whether the last record may be incomplete; then it too counts once another follows
+   * @param hole the first damaged byte, if any
    */
-  private MessageSet append(List<Mark> marks, boolean open) {
+  private MessageSet append(List<Mark> marks, boolean open, @Nullable Mark hole)
+      throws IOException {
     int end = marks.size();
     while (end > 0 && stale.contains(marks.get(end - 1).id())) {
       end--;
     }
-    MessageSet.Id last = open && end > 0 ? marks.get(end - 1).id() : null;
-    while (end > 0 && marks.get(end - 1).id().equals(last)) {
-      end--;
+    int record = end;
+    while (record > 0 && marks.get(record - 1).id().equals(marks.get(end - 1).id())) {
+      record--;
+    }
+    if (open && record < end) {
+      Mark last = marks.get(record);
+      long limit = hole != null && hole.file().equals(last.file()) ? hole.offset() : Long.MAX_VALUE;
+      end = StoreSearch.isWhole(last, limit) ? end : record;
     }
     MessageSet messages = messages(marks.subList(0, end));
     if (end > 0) {

@@ -3,6 +3,7 @@ package org.ordeal.runner.load;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,9 @@ public final class StoreSearch {
   private static final int LONGEST = 256;
 
   private static final byte[] BLANK = new byte[CHUNK + LONGEST];
+
+  /** The second field of a message in RocketMQ's encoding, in its two versions. */
+  private static final Set<Integer> MAGICS = Set.of(0xDAA320A7, 0xDAA320AB);
 
   /** The place in a file at which the value of a message stands. */
   record Mark(Path file, long offset, String value) {
@@ -114,6 +118,28 @@ public final class StoreSearch {
       scan(mark.file, mark.offset, mark.offset + 1, true, found::add);
     }
     return found.contains(mark);
+  }
+
+  /**
+   * Returns whether the record of a message is complete before a byte of its file. RocketMQ's
+   * encoding of a message begins with its size and a magic number, and ends with its properties; of
+   * any other encoding, this returns false.
+   */
+  static boolean isWhole(Mark mark, long before) throws IOException {
+    try (RandomAccessFile in = new RandomAccessFile(mark.file.toFile(), "r")) {
+      ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(mark.offset, CHUNK));
+      long from = mark.offset - bytes.capacity();
+      in.seek(from);
+      in.readFully(bytes.array());
+      for (int at = bytes.capacity() - 8; at >= 0; at--) {
+        if (MAGICS.contains(bytes.getInt(at + 4))) {
+          long end = from + at + bytes.getInt(at);
+          in.seek(Math.max(0, end - 1));
+          return mark.offset < end && end <= before && in.read() > 0;
+        }
+      }
+      return false;
+    }
   }
 
   private static List<Path> files(Path directory) {

@@ -115,7 +115,10 @@ record RoundLoop(
     }
     Recovery.Outcome back = recovery.await(bound());
     findings.recovered(back);
-    if (!back.unrecovered().isEmpty() || !awaitFlow(round, flow(), 0)) {
+    // A queue that the last fault has put out of service shows only after some seconds.
+    boolean last = round + 1 == Math.min(series.size(), Series.MOST_ROUNDS);
+    long due = last ? clock.nanos() + 3 * FLOW_NANOS : 0;
+    if (!back.unrecovered().isEmpty() || !awaitFlow(round, flow(), due)) {
       return "it did not recover";
     }
     fleet.hold(true);

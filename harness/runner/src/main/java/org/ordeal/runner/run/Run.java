@@ -325,6 +325,7 @@ public final class Run {
     ageing.fillLogs();
     fleet.awaitReady(SETUP_BOUND);
     fleet.setUp(plan.program(), layout, SETUP_BOUND);
+    findings.created(layout);
     double rate = new WarmUp(plan, TOPICS, fleet, clock, progress).rate(run, layout, SETUP_BOUND);
     ageing.awaitTopics(layout);
     if (!logsAreOnFaultDisks(cluster)) {

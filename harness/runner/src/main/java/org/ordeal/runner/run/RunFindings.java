@@ -20,6 +20,7 @@ import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.verdict.evidence.Phases;
+import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 
 /** Evidence of a run so far; filled stage by stage, by one thread. */
@@ -42,6 +43,7 @@ final class RunFindings {
   private boolean waitedInVain;
   private boolean drained;
   private boolean heldDown;
+  private List<String> queues = List.of();
   private List<String> toDrain = List.of();
   private long acknowledgedBefore;
   private long acknowledged;
@@ -53,6 +55,10 @@ final class RunFindings {
     journal = written;
     hostDisk = disk;
     clients = fleet.directories();
+  }
+
+  void created(Layout layout) {
+    queues = layout.queues().stream().map(Layout.Queue::key).toList();
   }
 
   /** Records that the harness or its machine failed. */
@@ -295,6 +301,7 @@ final class RunFindings {
         proofs,
         doubts,
         notes,
-        rounds);
+        rounds,
+        queues);
   }
 }

@@ -28,6 +28,9 @@ class LogTailTest {
   private LogTail tail;
   private long nanos;
 
+  /** Whether records begin as in RocketMQ, so that their end is known. */
+  private boolean encoded;
+
   @BeforeEach
   void begin() throws IOException {
     Files.createDirectories(store.resolve("commitlog"));
@@ -61,6 +64,30 @@ class LogTailTest {
     truncate(11_000);
 
     assertThat(tail.afterLoss(Map.of(FILE, 11_000L)).removed()).isEqualTo(messages(9, 19));
+  }
+
+  /** The record of message 9 takes the bytes up to 10,950. */
+  @ParameterizedTest
+  @CsvSource({"10950, 10", "10949, 9", "10500, 9", "11002, 10"})
+  void shouldKeepTheLastRecordBeforeAHoleIfItIsWhole(long hole, int firstRemoved)
+      throws IOException {
+    encoded = true;
+    append(0, 20);
+    follow();
+
+    assertThat(tail.afterLoss(Map.of(FILE, hole)).removed()).isEqualTo(messages(firstRemoved, 20));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10950, 10", "10949, 9"})
+  void shouldCountTheLastMessageOfAFollowerIfAllOfItHasArrived(long size, int held)
+      throws IOException {
+    encoded = true;
+    append(0, 10);
+    truncate(size);
+    truncate(20_000); // preallocated
+
+    assertThat(follow().added()).isEqualTo(held(0, held));
   }
 
   @Test
@@ -178,7 +205,12 @@ class LogTailTest {
   private void put(String file, long at, String value) throws IOException {
     try (RandomAccessFile out = new RandomAccessFile(store.resolve(file).toFile(), "rw")) {
       out.seek(at);
+      if (encoded) {
+        out.writeInt(950);
+        out.writeInt(0xDAA320A7);
+      }
       out.write(MessageBody.of(value, 900));
+      out.writeBytes("properties".repeat(4) + "\1\2");
     }
   }
 

@@ -24,7 +24,10 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.planted.Plants.Plant;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.evidence.Causes;
@@ -127,6 +130,17 @@ class PlantedAnomaliesTest {
     }
   }
 
+  /** An audit, since it has a promise as a given. */
+  private static final RunInfo MAY_LOSE =
+      new RunInfo(
+          new RunInfo.Origin(List.of(), "1", "25", "", Map.of()),
+          RunSpec.of("durability"),
+          "",
+          SystemTraits.reference("reference"),
+          RunInfo.Setup.of(Map.of()),
+          RunInfo.Criteria.of(new Promise(false, "It may lose messages."), List.of()),
+          new AuditInfo("c", List.of(), "t", "g", Map.of(), null, null));
+
   private static Judgement judge(CheckResult result) {
     FaultRecord powerLoss =
         new FaultRecord(
@@ -141,13 +155,8 @@ class PlantedAnomaliesTest {
             List.of());
     return Judgement.of(
         new Judgement.Evidence(
-            new Excuses(
-                SystemTraits.reference("reference"),
-                new Promise(false, "It may lose messages."),
-                false,
-                false),
+            Excuses.of(MAY_LOSE, List.of(powerLoss)),
             Map.of(result.check(), result),
-            List.of(powerLoss),
             List.of(),
             List.of(),
             List.of()));

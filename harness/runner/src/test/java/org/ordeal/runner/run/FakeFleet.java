@@ -35,6 +35,7 @@ final class FakeFleet implements Fleet {
   private final List<Long> lost = new ArrayList<>();
   private @Nullable Recorder recorder;
   private @Nullable RecordedProcess process;
+  private List<Layout.Queue> queues = List.of();
   private long attempted;
   private long attemptedBefore;
   private boolean running;
@@ -153,15 +154,18 @@ final class FakeFleet implements Fleet {
         reader.ok("n0", value);
       }
     }
+    queues = layout.queues();
     return end(LogOperations.DRAIN_END, nodes, readable.size());
   }
 
   private Reply.Drained end(String f, List<ServingNode> nodes, long messages) {
     RecordedProcess reader = process;
     for (ServingNode node : nodes) {
-      if (reader != null) {
-        reader.invoke(f, "q0", node.node(), null);
-        reader.ok(node.node(), List.of(0L, messages));
+      for (Layout.Queue queue : queues) {
+        if (reader != null) {
+          reader.invoke(f, queue.key(), node.node(), null);
+          reader.ok(node.node(), List.of(0L, messages));
+        }
       }
     }
     return new Reply.Drained(

@@ -152,11 +152,11 @@ class RoundLoopTest {
   }
 
   @Test
-  void shouldKeepTheVerdictsOfTheReviewsButNotPassIfTheLastDrainBreaksOff() {
+  void shouldPassNoRoundIfTheLastDrainBreaksOff() {
     harm.put(1, log -> log.drainEnds = Reply.Outcome.ABORTED);
     RunOutcome run = run("kill", "kill");
 
-    assertThat(verdicts(run)).containsExactly(PASS, PASS);
+    assertThat(verdicts(run)).containsExactly(UNKNOWN, UNKNOWN);
     assertThat(run.results().verdict()).isEqualTo(UNKNOWN);
   }
 
@@ -166,7 +166,7 @@ class RoundLoopTest {
     Results results = run("kill").results();
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(PASS);
-    assertThat(results.messages().failed()).isGreaterThan(results.messages().acknowledged());
+    assertThat(results.messages().failed()).isGreaterThan(300);
     assertThat(results.faults().getFirst().startNanos())
         .isGreaterThan(fleet().mutedUntilNanos + 500_000_000L);
   }
@@ -203,21 +203,22 @@ class RoundLoopTest {
   }
 
   @Test
-  void shouldKeepTheVerdictsSoFarWhenItIsInterrupted() {
+  void shouldKeepTheFailuresSoFarWhenItIsInterrupted() {
     harm.put(1, log -> log.truncate(1));
     stopAfterVerdicts = 2;
     RunOutcome run = run("kill", "kill", "kill");
 
-    assertThat(verdicts(run)).containsExactly(PASS, FAIL);
+    assertThat(verdicts(run)).containsExactly(UNKNOWN, FAIL);
     assertThat(run.results().verdict()).isEqualTo(FAIL);
   }
 
+  /** Only the last drain shows that a fault has left the messages of earlier rounds alone. */
   @Test
-  void shouldNotPassAnInterruptedSeries() {
+  void shouldPassNoRoundOfAnInterruptedSeries() {
     stopAfterVerdicts = 1;
     RunOutcome run = run("kill", "kill");
 
-    assertThat(verdicts(run)).containsExactly(PASS);
+    assertThat(verdicts(run)).containsExactly(UNKNOWN);
     assertThat(run.results().verdict()).isEqualTo(UNKNOWN);
   }
 

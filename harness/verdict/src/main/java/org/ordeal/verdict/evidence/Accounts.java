@@ -68,19 +68,17 @@ public final class Accounts {
 
   private final Service service;
   private final Excuses excuses;
-  private final Map<Explanation, Ruling.State> rulings = new HashMap<>();
-  private final List<FaultRecord> faults;
+
+  /** By explanation, or by check and anomaly. */
+  private final Map<Object, Ruling> rulings = new HashMap<>();
+
   private final Map<Count, Long> sums = new HashMap<>();
   private final List<Lapse> lapses = new ArrayList<>();
 
-  /** By check and anomaly: whether every occurrence is permitted. */
-  private final Map<List<?>, Boolean> permitted = new HashMap<>();
-
   /** Begins with no obligation. */
-  public Accounts(Service service, Excuses excuses, List<FaultRecord> faults) {
+  public Accounts(Service service, Excuses excuses) {
     this.service = service;
     this.excuses = excuses;
-    this.faults = faults;
   }
 
   /** Returns the obligation that an event opens. A new kind needs a line here, and a check. */
@@ -167,15 +165,13 @@ public final class Accounts {
               if (anomaly == null) {
                 return ending;
               }
-              Ruling.State ruling =
-                  permitted.computeIfAbsent(
-                          List.of(check.check(), anomaly),
-                          _ -> excuses.of(check, Set.of(anomaly), faults).isPresent())
-                      ? Ruling.State.WAIVED
-                      : why == null
-                          ? Ruling.State.BROKEN
-                          : rulings.computeIfAbsent(why, _ -> excuses.ruling(why, faults).state());
-              return switch (ruling) {
+              Ruling ruling =
+                  rulings.computeIfAbsent(
+                      List.of(check.check(), anomaly), _ -> excuses.rule(check, Set.of(anomaly)));
+              if (ruling.state() != Ruling.State.WAIVED && why != null) {
+                ruling = rulings.computeIfAbsent(why, _ -> excuses.rule(why));
+              }
+              return switch (ruling.state()) {
                 case WAIVED -> new Ending(State.WAIVED, ending.reason(), anomaly, why);
                 case UNDECIDED -> Ending.of(State.UNTESTED, "missing, and perhaps as permitted");
                 case BROKEN -> ending;
@@ -190,6 +186,7 @@ public final class Accounts {
    */
   private @Nullable FaultRecord blame(Ending ending, long nanos) {
     Explanation why = ending.explanation();
+    List<FaultRecord> faults = excuses.faults();
     List<FaultRecord> suspects =
         (why == null
                 ? faults.stream()

@@ -5,8 +5,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ordeal.history.FaultProof.Hit;
-import org.ordeal.history.FaultProof.Role;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.verdict.promise.Promises;
@@ -21,15 +19,11 @@ final class FaultWords {
 
   /** Returns a sentence that says what a fault did to which nodes, and when. */
   static String sentence(FaultRecord fault) {
-    return fill(Objects.requireNonNullElse(fault.traits().wording(), GENERAL), fault);
+    return sentence(fault, fault.nodes());
   }
 
-  /** Returns the same sentence with the role of a leader: "n0 (the master) was killed ...". */
-  static String sentence(FaultRecord fault, List<Hit> hits) {
-    List<String> nodes =
-        hits.stream()
-            .map(hit -> hit.node() + (hit.role() == Role.LEADER ? " (the master)" : ""))
-            .toList();
+  /** Returns the same sentence with other words for the nodes. */
+  static String sentence(FaultRecord fault, List<String> nodes) {
     String wording = Objects.requireNonNullElse(fault.traits().wording(), GENERAL);
     return fill(wording.replace("{nodes}", names(nodes)), fault);
   }
@@ -46,8 +40,7 @@ final class FaultWords {
       case "nodes" -> names(fault.nodes());
       case "was" -> one ? "was" : "were";
       case "its" -> one ? "its" : "their";
-      case "at" ->
-          "at " + (fault.traits().has(Trait.DROPS_UNSYNCED) ? seconds(cutNanos(fault)) : at(fault));
+      case "at" -> "at " + seconds(effectNanos(fault));
       case "during" -> during(fault);
       case "fault" -> fault.fault();
       case "target" -> fault.target().toString();
@@ -70,26 +63,18 @@ final class FaultWords {
         fault);
   }
 
-  /**
-   * Returns when the nodes of a power loss were dead. Their last acknowledgements are younger than
-   * the start of the fault, which first holds up the syncs.
-   */
-  private static long cutNanos(FaultRecord fault) {
-    return fault.evidence().stream()
-        .mapToLong(FaultRecord.Evidence::timeNanos)
-        .filter(nanos -> nanos > fault.startNanos())
-        .min()
-        .orElse(fault.startNanos());
-  }
-
-  private static String at(FaultRecord fault) {
-    return seconds(fault.startNanos());
+  /** Returns when its nodes were dead, if it kills: they acknowledge until then. */
+  private static long effectNanos(FaultRecord fault) {
+    List<FaultRecord.Evidence> ends = fault.seen(FaultRecord.Fact.ENDED);
+    return ends.isEmpty() || fault.traits().has(Trait.REBOOTS_WHEN_HEALED, Trait.ROLLS_BACK_FILES)
+        ? fault.startNanos()
+        : ends.getFirst().timeNanos();
   }
 
   private static String during(FaultRecord fault) {
     Long end = fault.endNanos();
     return end == null
-        ? "from %s on".formatted(at(fault))
+        ? "from %s on".formatted(seconds(fault.startNanos()))
         : "from %s to %s".formatted(number(fault.startNanos()), seconds(end));
   }
 

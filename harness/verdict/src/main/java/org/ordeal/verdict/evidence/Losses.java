@@ -71,16 +71,12 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
                     || lapse.count().reason().equals(AnomalyKind.UNREADABLE.id()));
   }
 
-  private static boolean destroys(FaultRecord fault) {
-    return fault.traits().destroys();
-  }
-
   /** Returns what kept other replicas from helping meanwhile: "while n2 was frozen", or nothing. */
   private String meanwhile(FaultRecord cause) {
     List<FaultRecord> others =
         faults.stream()
             .filter(FaultRecord::took)
-            .filter(fault -> !destroys(fault) && destroys(cause))
+            .filter(fault -> !fault.traits().destroys() && cause.traits().destroys())
             .filter(fault -> fault.traits().takes(LossCause.UNREPLICATED))
             .filter(fault -> Collections.disjoint(fault.nodes(), cause.nodes()))
             .filter(fault -> fault.startNanos() <= end(cause) && cause.startNanos() <= end(fault))
@@ -103,46 +99,33 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
     if (cause.isEmpty()) {
       return "No fault explains it: " + effect;
     }
-    String sentence =
-        FaultWords.sentence(cause.get()).replaceAll("\\.$", "") + meanwhile(cause.get());
-    if (!acknowledgedDespiteDiskError(cause.get(), messages)) {
-      return sentence + ". " + effect;
+    String fault = FaultWords.sentence(cause.get()).replaceAll("\\.$", "");
+    return fault + meanwhile(cause.get()) + despiteDiskError(cause.get(), messages) + ". " + effect;
+  }
+
+  /** Returns a clause if a broker acknowledged messages while its disk refused to keep them. */
+  private static String despiteDiskError(FaultRecord cause, List<Lapse> messages) {
+    List<Lapse> during =
+        messages.stream()
+            .filter(one -> cause.nodes().contains(String.valueOf(one.node())))
+            .filter(one -> cause.startNanos() <= one.nanos() && one.nanos() <= end(cause))
+            .toList();
+    if (during.isEmpty() || !cause.traits().has(Trait.FAILS_SYNCS)) {
+      return "";
     }
-    return "%s, and %s %s. %s"
-        .formatted(
-            sentence,
-            FaultWords.names(cause.get().nodes()),
-            afterFailedSync(cause.get(), messages)
-                ? "acknowledged messages after a failed sync, which had dropped them"
-                : "went on acknowledging",
-            effect);
-  }
-
-  /**
-   * Returns whether a broker acknowledged messages after its disk had reported a sync as failed.
-   */
-  private static boolean afterFailedSync(FaultRecord cause, List<Lapse> messages) {
-    return cause.evidence().stream()
-        .filter(seen -> seen.fact() == FaultRecord.Fact.DROPPED_BY_FAILED_SYNC)
-        .anyMatch(
-            seen ->
-                messages.stream()
-                    .anyMatch(
-                        message ->
-                            seen.node().equals(message.node())
-                                && seen.timeNanos() <= message.nanos()));
-  }
-
-  /** Returns whether a broker acknowledged messages while its disk refused to keep them. */
-  private static boolean acknowledgedDespiteDiskError(FaultRecord cause, List<Lapse> messages) {
-    return cause.traits().has(Trait.FAILS_SYNCS)
-        && messages.stream()
+    boolean told =
+        cause.seen(FaultRecord.Fact.DROPPED_BY_FAILED_SYNC).stream()
             .anyMatch(
-                message ->
-                    message.node() != null
-                        && cause.nodes().contains(message.node())
-                        && cause.startNanos() <= message.nanos()
-                        && message.nanos() <= end(cause));
+                sync ->
+                    messages.stream()
+                        .anyMatch(
+                            one ->
+                                sync.node().equals(one.node()) && sync.timeNanos() <= one.nanos()));
+    return ", and "
+        + FaultWords.names(cause.nodes())
+        + (told
+            ? " acknowledged messages after a failed sync, which had dropped them"
+            : " went on acknowledging");
   }
 
   /** Says which messages are gone: "364 messages that it had acknowledged between ... are gone." */

@@ -1,8 +1,6 @@
 package org.ordeal.verdict.evidence;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
@@ -43,7 +40,7 @@ public final class Proofs {
   /** Time after the healing in which an election still counts as the fault's. */
   private static final long ELECTION_NANOS = 15 * SECOND;
 
-  private final List<FaultRecord> faults;
+  private final List<FaultRecord> acted;
   private final List<Exposure> exposures;
   private final Service service;
   private final long floor;
@@ -56,7 +53,7 @@ public final class Proofs {
    * @param elects whether the topology replaces a leader by itself
    */
   public Proofs(List<FaultRecord> faults, Service service, long floor, boolean elects) {
-    this.faults = faults;
+    this.acted = faults.stream().filter(FaultRecord::took).toList();
     this.service = service;
     this.floor = floor;
     this.elects = elects;
@@ -69,10 +66,6 @@ public final class Proofs {
     exposures.forEach(exposure -> exposure.take(acknowledgement.time(), group, one, blamed));
   }
 
-  private Stream<FaultRecord> took() {
-    return faults.stream().filter(FaultRecord::took);
-  }
-
   private final class Exposure {
     final FaultRecord fault;
     final long start;
@@ -83,6 +76,7 @@ public final class Proofs {
 
     final Map<Integer, Map<Count, Long>> byReach = new HashMap<>();
     final Optional<Roles.TakeOver> takeOver;
+    final List<Integer> sizes;
 
     /** The end of the earlier faults, and the obligations that were met since. */
     final long calmSince;
@@ -110,9 +104,10 @@ public final class Proofs {
       if (groups.isEmpty()) {
         groups.addAll(service.roles.groups.values());
       }
+      sizes = service.roles.sizes(groups);
       long end = Losses.end(fault);
       long until =
-          took()
+          acted.stream()
               .mapToLong(FaultRecord::startNanos)
               .filter(next -> next > end)
               .reduce(Math.max(end, end + ELECTION_NANOS), Math::min);
@@ -123,14 +118,14 @@ public final class Proofs {
               .filter(change -> !hitLeader() || fault.nodes().contains(change.former()))
               .findFirst();
       calmSince =
-          took()
+          acted.stream()
               .filter(other -> other.startNanos() < start)
               .mapToLong(Losses::end)
               .max()
               .orElse(-1);
       // Whatever was acknowledged since syncs were held up may still be unsynced.
       dangerFrom =
-          took()
+          acted.stream()
               .filter(
                   other -> fault.traits().dropsUnsynced() && Losses.end(other) >= start - SECOND)
               .filter(
@@ -177,16 +172,8 @@ public final class Proofs {
       return Accounts.sum(byReach.getOrDefault(reach, Map.of()));
     }
 
-    List<Integer> sizes() {
-      return groups.stream()
-          .map(group -> Collections.frequency(service.roles.groups.values(), group))
-          .distinct()
-          .sorted()
-          .toList();
-    }
-
     boolean leaderStayed() {
-      return elects && hitLeader() && takeOver.isEmpty() && sizes().getFirst() > 1;
+      return elects && hitLeader() && takeOver.isEmpty() && sizes.getFirst() > 1;
     }
 
     /** Returns why the fault proves nothing, though it took. */
@@ -212,7 +199,12 @@ public final class Proofs {
     }
 
     String happened() {
-      String sentence = FaultWords.sentence(fault, hits);
+      String sentence =
+          FaultWords.sentence(
+              fault,
+              hits.stream()
+                  .map(hit -> hit.node() + (hit.role() == Role.LEADER ? " (the master)" : ""))
+                  .toList());
       return takeOver
           .map(change -> "%s %s took over.".formatted(sentence, change.next()))
           .orElse(
@@ -225,7 +217,7 @@ public final class Proofs {
       Obligations exposed = verdict == Verdict.FAIL ? exposed(reach()) : exposed(reach()).inDoubt();
       String outcome =
           "Of what was acknowledged during it or up to %d s before, %s"
-              .formatted(reach(), outcome(exposed, sizes()));
+              .formatted(reach(), outcome(exposed, sizes));
       String sentence =
           !fault.took()
               ? "There is no evidence that the fault %s took.".formatted(fault.fault())
@@ -235,7 +227,7 @@ public final class Proofs {
           number,
           fault.traits(),
           hits,
-          sizes().isEmpty() ? 0 : sizes().getFirst(),
+          sizes.isEmpty() ? 0 : sizes.getFirst(),
           takeOver.isPresent(),
           exposed,
           verdict,
@@ -271,15 +263,24 @@ public final class Proofs {
     return (parts.isEmpty() ? "nothing was seen to hold" : FaultWords.names(parts)) + ".";
   }
 
+  /** Returns the faults that were seen to hit followers only, and to replace no leader. */
+  public List<FaultRecord> sparedLeaders() {
+    return exposures.stream()
+        .filter(one -> one.takeOver.isEmpty() && !one.hits.isEmpty())
+        .filter(one -> one.hits.stream().allMatch(hit -> hit.role() == Role.FOLLOWER))
+        .map(one -> one.fault)
+        .toList();
+  }
+
   /**
    * Returns a doubt for each fault that proves nothing. A fault that came while the cluster was
    * still down from another is no doubt, unless no fault that drops unsynced data proves anything.
    */
   public List<Doubt> doubts() {
-    List<Exposure> acted = exposures.stream().filter(one -> one.fault.took()).toList();
+    List<Exposure> all = exposures.stream().filter(one -> one.fault.took()).toList();
     boolean dropped =
-        acted.stream().anyMatch(one -> one.fault.traits().dropsUnsynced() && one.lack().isEmpty());
-    return acted.stream()
+        all.stream().anyMatch(one -> one.fault.traits().dropsUnsynced() && one.lack().isEmpty());
+    return all.stream()
         .filter(
             one ->
                 one.calmSince < 0
@@ -300,7 +301,7 @@ public final class Proofs {
   public List<FaultProof> proven(boolean failed, List<Long> failedAt, boolean sound) {
     Set<FaultRecord> last = new HashSet<>();
     for (long nanos : failedAt) {
-      took()
+      acted.stream()
           .filter(fault -> fault.startNanos() <= nanos)
           .max(Comparator.comparingLong(FaultRecord::startNanos))
           .ifPresent(last::add);
@@ -331,11 +332,6 @@ public final class Proofs {
                     proven.size() == 1 ? "1 fault" : proven.size() + " faults",
                     proving,
                     proven.stream().filter(FaultProof::leaderChanged).count());
-    Collection<String> groups = service.roles.groups.values();
-    return under
-        + ", "
-        + outcome(
-            all,
-            groups.stream().map(group -> Collections.frequency(groups, group)).distinct().toList());
+    return under + ", " + outcome(all, service.roles.sizes(service.roles.groups.values()));
   }
 }

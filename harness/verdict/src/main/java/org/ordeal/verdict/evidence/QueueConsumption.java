@@ -1,7 +1,5 @@
 package org.ordeal.verdict.evidence;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
@@ -14,61 +12,46 @@ import org.ordeal.history.OperationType;
  */
 final class QueueConsumption {
 
-  /** Number of last polls whose view does not count: a broker shows a message a moment later. */
-  private static final int LATE_POLLS = 2;
-
   /**
    * Longest time between the last poll and the last acknowledgement of a queue that is consumed
    * until the load ends. Longer than a poll that times out.
    */
-  static final long SILENCE_NANOS = 5_000_000_000L;
+  private static final long SILENCE_NANOS = 5 * Proofs.SECOND;
 
-  private final Deque<Long> endsAtLastPolls = new ArrayDeque<>();
+  /** End by the last acknowledgement: lower after a loss, 0 where messages are held back. */
   private long acknowledgedEnd;
-  private long receivedEnd;
+
   private long servedEnd = -1;
-  private long lastAcknowledgedNanos;
-  private long lastPolledNanos;
-  private boolean polled;
-  private boolean lastPollEmpty;
+
+  /** The offset from which the consumer goes on. */
+  private long position;
+
+  private long acknowledgedNanos;
+  private long polledNanos = Long.MIN_VALUE / 2;
+
+  /** The last poll that followed a delivery, or at which no message was owed. */
+  private long fedNanos;
+
+  private boolean empty;
 
   void take(Operation operation) {
     boolean ok = operation.type() == OperationType.OK;
-    switch (operation.f()) {
-      case LogOperations.SEND, LogOperations.APPEND -> {
-        if (ok) {
-          acknowledgedEnd = Math.max(acknowledgedEnd, end(operation.value()));
-          lastAcknowledgedNanos = operation.time();
-        }
-      }
-      case LogOperations.POLL -> {
-        if (operation.type() == OperationType.INVOKE) {
-          polled = true;
-          lastPolledNanos = operation.time();
-          endsAtLastPolls.addLast(acknowledgedEnd);
-          if (endsAtLastPolls.size() > LATE_POLLS + 1) {
-            endsAtLastPolls.removeFirst();
-          }
-        } else if (ok && operation.value() instanceof List<?> messages) {
-          lastPollEmpty = messages.isEmpty();
-          receivedEnd = Math.max(receivedEnd, endOfAll(messages));
-        }
-      }
-      case LogOperations.DRAIN -> {
-        if (ok && operation.value() instanceof List<?> messages) {
-          servedEnd = Math.max(servedEnd, endOfAll(messages));
-        }
-      }
-      default -> {}
+    List<?> value = ok && operation.value() instanceof List<?> list ? list : List.of();
+    if (ok && LogOperations.appends(operation.f())) {
+      acknowledgedEnd = end(value);
+      acknowledgedNanos = operation.time();
+    } else if (operation.f().equals(LogOperations.DRAIN) && ok) {
+      servedEnd = Math.max(servedEnd, value.isEmpty() ? 0 : end(value.getLast()));
+    } else if (operation.f().equals(LogOperations.POLL) && ok) {
+      empty = value.isEmpty();
+      position = empty ? position : end(value.getLast());
+    } else if (operation.f().equals(LogOperations.POLL)
+        && operation.type() == OperationType.INVOKE) {
+      position = operation.value() instanceof Number from ? from.longValue() : position;
+      polledNanos = operation.time();
+      boolean owed = acknowledgedEnd == 0 || acknowledgedEnd > position;
+      fedNanos = empty && owed ? fedNanos : polledNanos;
     }
-  }
-
-  private static long endOfAll(List<?> messages) {
-    long end = 0;
-    for (Object message : messages) {
-      end = Math.max(end, end(message));
-    }
-    return end;
   }
 
   private static long end(@Nullable Object message) {
@@ -79,32 +62,19 @@ final class QueueConsumption {
         : 0;
   }
 
-  /** Returns how many messages the drain found behind the last one that was received. */
-  long ahead() {
-    return polled ? Math.max(0, servedEnd - receivedEnd) : 0;
-  }
-
-  /** Returns whether consumers asked for messages until the load ended. */
-  private boolean polledUntilEnd() {
-    return polled && lastAcknowledgedNanos - lastPolledNanos <= SILENCE_NANOS;
-  }
-
   /**
-   * Returns the end that consumers could finally see; where they stopped asking, the end of the
-   * queue. What a fault took from the queue afterwards is not counted.
+   * Returns how many messages consumers never received though they could have: their polls were
+   * empty for the last second. A few held messages may have come just after the last poll.
+   *
+   * @param consumed whether consumers must also ask until the load ends, and get at least half
    */
-  long visibleEnd() {
-    Long seen = polledUntilEnd() ? endsAtLastPolls.peekFirst() : Long.valueOf(acknowledgedEnd);
-    long end = seen == null ? 0 : seen;
-    return servedEnd < 0 ? end : Math.min(end, servedEnd);
-  }
-
-  /**
-   * Returns how many messages consumers never received. One that was still receiving when the load
-   * ended may be behind by as many as it had received.
-   */
-  long missing() {
-    long missing = Math.max(0, visibleEnd() - receivedEnd);
-    return polledUntilEnd() && !lastPollEmpty && missing < receivedEnd ? 0 : missing;
+  long missing(boolean consumed) {
+    long left = (servedEnd < 0 ? acknowledgedEnd : servedEnd) - position;
+    boolean several = left >= Service.ATTEMPTS / 4;
+    boolean starved =
+        empty && polledNanos - fedNanos >= Proofs.SECOND && (several || acknowledgedEnd > 0);
+    boolean behind =
+        acknowledgedNanos - polledNanos > SILENCE_NANOS || (several && left >= position);
+    return starved || (consumed && behind) ? Math.max(0, left) : 0;
   }
 }

@@ -1,6 +1,7 @@
 package org.ordeal.verdict.evidence;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,15 @@ final class Roles {
         takeOvers.add(new TakeOver(nanos, change.group(), former, change.node()));
       }
     }
+  }
+
+  /** Returns the different sizes of some groups, smallest first. */
+  List<Integer> sizes(Collection<String> names) {
+    return names.stream()
+        .map(name -> Collections.frequency(groups.values(), name))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Returns a node with the role that it had just before a time. */

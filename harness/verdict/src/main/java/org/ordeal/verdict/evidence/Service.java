@@ -14,9 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryOperations;
@@ -48,9 +45,6 @@ public final class Service {
 
   /** Time for which a cluster without a fault must refuse every send to fail. */
   private static final long REFUSING_NANOS = 10_000_000_000L;
-
-  /** The key of a queue: its topic and group, then its number. */
-  private static final Pattern QUEUE = Pattern.compile("(.+-)(\\d{1,4})");
 
   /** Requests that a sound broker always answers with success. */
   private static final Set<String> OWED =
@@ -104,7 +98,6 @@ public final class Service {
   /** A stretch of the run with no fault in force: after the cold start, or after a recovery. */
   private static final class Calm {
     final Attempts sends = new Attempts();
-    final Attempts commits = new Attempts();
 
     /** The first of the refusals since the last acknowledgement, and their number. */
     @Nullable Operation refusal;
@@ -121,10 +114,12 @@ public final class Service {
   /** The names of the faults of the history, by the time at which each was ordered. */
   final NavigableMap<Long, Set<String>> ordered = new TreeMap<>();
 
+  /** Those with no fault in force. */
+  private final Attempts commits = new Attempts();
+
   private final List<FaultRecord> faults;
   private final long lastHealNanos;
   private final Map<String, Attempts> operations = new TreeMap<>();
-  private final Map<String, Attempts> sendsByQueue = new TreeMap<>();
   private final Map<String, QueueConsumption> queues = new TreeMap<>();
   private final Map<String, Unserved> unserved = new TreeMap<>();
   private final List<Calm> calms = new ArrayList<>(List.of(new Calm()));
@@ -133,14 +128,15 @@ public final class Service {
   /** By node and queue: the end of the last drain. */
   private final Map<String, Map<String, Operation>> drains = new TreeMap<>();
 
-  /** By name: the operations that succeeded after the last fault. */
-  private final Map<String, Long> after = new HashMap<>();
+  /** Operations that succeeded after the last fault. */
+  private long writesAfter;
+
+  private long readsAfter;
 
   private final List<Anomaly> broken = new ArrayList<>();
   private final Set<String> stayedDown = new HashSet<>();
   private long recoveredNanos = Long.MIN_VALUE;
   private boolean restarting;
-  private long receivedNanos = -1;
   private @Nullable String truncated;
 
   private Service(List<FaultRecord> faults) {
@@ -173,15 +169,12 @@ public final class Service {
     operations.computeIfAbsent(f, _ -> new Attempts()).count(operation);
     queues.computeIfAbsent(key, _ -> new QueueConsumption()).take(operation);
     boolean ok = operation.type() == OperationType.OK;
-    if (ok && f.equals(LogOperations.POLL) && !List.of().equals(operation.value())) {
-      receivedNanos = operation.time();
-    } else if (f.equals(LogOperations.DRAIN_END) && operation.node() != null) {
+    if (f.equals(LogOperations.DRAIN_END) && operation.node() != null) {
       drains.computeIfAbsent(operation.node(), _ -> new TreeMap<>()).put(key, operation);
     } else if (f.equals(LogOperations.COMMIT) && calm != null) {
-      calm.commits.count(operation);
+      commits.count(operation);
     } else if (LogOperations.writes(f)) {
       writes.count(operation);
-      sendsByQueue.computeIfAbsent(key, _ -> new Attempts()).count(operation);
       if (calm != null) {
         sent(calm, operation);
       }
@@ -192,8 +185,8 @@ public final class Service {
       unserved.merge(f + " " + key, new Unserved(operation, operation, 1), Unserved::and);
     }
     if (ok && operation.time() > lastHealNanos) {
-      after.merge(
-          LogOperations.writes(f) || f.equals("cas") ? LogOperations.SEND : f, 1L, Long::sum);
+      writesAfter += LogOperations.writes(f) || f.equals("cas") ? 1 : 0;
+      readsAfter += f.equals(LogOperations.READ) ? 1 : 0;
     }
   }
 
@@ -326,22 +319,14 @@ public final class Service {
                   .formatted(node, how),
               end));
     }
-    Map<String, Long> counts =
-        found.stream()
-            .collect(Collectors.groupingBy(one -> one.kind().id(), Collectors.counting()));
-    return found.stream()
-        .findFirst()
-        .map(
-            first ->
-                new CheckResult(
-                    "serving",
-                    Verdict.FAIL,
-                    first.summary(),
-                    writes.begun,
-                    0,
-                    counts,
-                    found,
-                    Map.of()));
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, Long> counts = new HashMap<>();
+    found.forEach(one -> counts.merge(one.kind().id(), 1L, Long::sum));
+    String why = found.getFirst().summary();
+    return Optional.of(
+        new CheckResult("serving", Verdict.FAIL, why, writes.begun, 0, counts, found, Map.of()));
   }
 
   /**
@@ -375,34 +360,29 @@ public final class Service {
   }
 
   /**
-   * Returns a doubt if a broker was read in part only. In a run, all topics have the same queues,
-   * numbered from 0, and all brokers of a group have the same topics.
+   * Returns a doubt if a broker of a run was read in part only, or has left no trace.
    *
+   * @param created keys of the queues of the run; others count once any broker's drain names them
+   * @param brokers number that the run has started
    * @param excepted brokers that need no drain
    */
-  public Optional<Doubt> unreadQueue(Collection<String> excepted) {
-    Map<String, Set<String>> topicsByGroup = new HashMap<>();
-    int queues = 0;
-    for (var drain : drains.entrySet()) {
-      for (String key : drain.getValue().keySet()) {
-        Matcher queue = QUEUE.matcher(key);
-        if (queue.matches()) {
-          String group = roles.groups.getOrDefault(drain.getKey(), drain.getKey());
-          topicsByGroup.computeIfAbsent(group, _ -> new TreeSet<>()).add(queue.group(1));
-          queues = Math.max(queues, Integer.parseInt(queue.group(2)) + 1);
-        }
-      }
+  public Optional<Doubt> unread(List<String> created, int brokers, Collection<String> excepted) {
+    if (!created.isEmpty() && drains.size() + excepted.size() < brokers) {
+      String why = "The history has drains of %d of %d brokers.".formatted(drains.size(), brokers);
+      return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
     }
-    for (var drain : drains.entrySet()) {
-      String node = drain.getKey();
-      for (String topic :
-          topicsByGroup.getOrDefault(roles.groups.getOrDefault(node, node), Set.of())) {
-        for (int id = 0; id < queues && !excepted.contains(node); id++) {
-          Operation end = drain.getValue().get(topic + id);
-          if (end == null || end.type() == OperationType.INVOKE) {
-            String why = "The history has no drain of %s on %s.".formatted(topic + id, node);
-            return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
-          }
+    Set<String> keys = new TreeSet<>(created);
+    drains.values().forEach(ends -> keys.addAll(ends.keySet()));
+    for (String key : keys) {
+      String group = LogOperations.groupOf(key, roles.groups.values()).orElse(null);
+      for (var drain : drains.entrySet()) {
+        String node = drain.getKey();
+        Operation end = drain.getValue().get(key);
+        if ((group == null ? created.contains(key) : group.equals(roles.groups.get(node)))
+            && !excepted.contains(node)
+            && (end == null || end.type() == OperationType.INVOKE)) {
+          String why = "The history has no drain of %s on %s.".formatted(key, node);
+          return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
         }
       }
     }
@@ -436,62 +416,42 @@ public final class Service {
     }
     if (Stream.of(LogOperations.READ, LogOperations.MAX_OFFSET, "cas")
             .anyMatch(operations::containsKey)
-        && after.getOrDefault(LogOperations.READ, 0L) < floor / 4) {
+        && readsAfter < floor / 4) {
       reasons.add("Hardly any read succeeded after the faults.");
     }
-    long acknowledgedAfter = after.getOrDefault(LogOperations.SEND, 0L);
-    if (!faults.isEmpty() && acknowledgedAfter < floor) {
+    if (!faults.isEmpty() && writesAfter < floor) {
       reasons.add(
           "Only %d sends were acknowledged after the faults, fewer than the floor of %d."
-              .formatted(acknowledgedAfter, floor));
+              .formatted(writesAfter, floor));
     }
-    if (consumes) {
-      consumption(reasons);
-    } else if (attempts(LogOperations.POLL).succeeded >= ATTEMPTS && receivedNanos < 0) {
+    queues.entrySet().stream()
+        .filter(queue -> queue.getValue().missing(consumes) > 0)
+        .findFirst()
+        .map(
+            queue ->
+                "Consumers never received the last %d messages of %s, though they could have had them."
+                    .formatted(queue.getValue().missing(consumes), queue.getKey()))
+        .ifPresent(reasons::add);
+    if (consumes && (commits.succeeded == 0 || commits.succeeded * 2 < commits.begun)) {
       reasons.add(
-          "Consumers received nothing in %d polls, though messages were acknowledged."
-              .formatted(attempts(LogOperations.POLL).succeeded));
-    } else if (after.getOrDefault(LogOperations.POLL, 0L) >= ATTEMPTS
-        && receivedNanos < lastHealNanos
-        && queues.values().stream().mapToLong(QueueConsumption::ahead).sum() >= ATTEMPTS) {
-      reasons.add("After the faults, every poll was empty, though the queues had more messages.");
+          "Only %d of %d commits of a group's offset succeeded with no fault in force."
+              .formatted(commits.succeeded, commits.begun));
     }
-    neverSucceeded(
-        operations,
-        "Not one of %d operations '%s' succeeded: what they were to show was not tested.",
-        reasons);
-    neverSucceeded(sendsByQueue, "The queue %2$s took no message in %1$d attempts.", reasons);
+    operations.forEach(
+        (f, all) -> {
+          if (all.begun >= ATTEMPTS && all.succeeded == 0) {
+            reasons.add(
+                "Not one of %d operations '%s' succeeded: what they were to show was not tested."
+                    .formatted(all.begun, f));
+          }
+        });
     if (reasons.isEmpty()) {
-      // Sums hide a queue, or a kind of request, that a fault has put out of service for good.
+      // Sums hide a queue, or a kind of request, that is out of service for good.
       unserved.values().stream()
           .filter(Unserved::lasts)
           .limit(1)
           .forEach(requests -> reasons.add(requests.sentence()));
     }
     return reasons.stream().map(reason -> new Doubt(Doubt.Kind.NOT_SERVING, reason)).toList();
-  }
-
-  private static void neverSucceeded(Map<String, Attempts> by, String words, List<String> reasons) {
-    by.entrySet().stream()
-        .filter(one -> one.getValue().begun >= ATTEMPTS && one.getValue().succeeded == 0)
-        .findFirst()
-        .ifPresent(one -> reasons.add(words.formatted(one.getValue().begun, one.getKey())));
-  }
-
-  private void consumption(List<String> reasons) {
-    long missing = queues.values().stream().mapToLong(QueueConsumption::missing).sum();
-    if (missing > 0) {
-      reasons.add(
-          "Consumers never received %d of %d messages that they could have had."
-              .formatted(
-                  missing, queues.values().stream().mapToLong(QueueConsumption::visibleEnd).sum()));
-    }
-    long done = calms.stream().mapToLong(stretch -> stretch.commits.succeeded).sum();
-    long tried = calms.stream().mapToLong(stretch -> stretch.commits.begun).sum();
-    if (done == 0 || done * 2 < tried) {
-      reasons.add(
-          "Only %d of %d commits of a group's offset succeeded with no fault in force."
-              .formatted(done, tried));
-    }
   }
 }

@@ -1,9 +1,10 @@
 package org.ordeal.verdict.promise;
 
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,10 +17,8 @@ import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Occurrences;
-import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.model.configuration.Unpromised.When;
 import org.ordeal.model.run.Promise;
@@ -28,22 +27,21 @@ import org.ordeal.verdict.promise.Ruling.State;
 
 /**
  * The findings that break no promise of a run. An excuse covers occurrences of one anomaly, never a
- * check.
+ * check. Immutable.
  *
  * @param system declares the anomalies that it does not promise to prevent
- * @param promise of the configuration under the faults of the run
- * @param everything whether all checks count, whatever the system promises
- * @param controllers whether masters are elected by controllers that run in the name servers
+ * @param required how much of what it finds fails the run
+ * @param faults of the run, as they happened
  * @param groups names of broker groups by node; a node that is missing may be of any
- * @param run gives the promise under what happened; null where {@code promise} is that already
+ * @param spared the faults that were seen to hit followers only, and to replace no leader
  */
 public record Excuses(
+    RunInfo run,
     SystemTraits system,
-    Promise promise,
-    boolean everything,
-    boolean controllers,
+    Requirement required,
+    List<FaultRecord> faults,
     Map<String, String> groups,
-    @Nullable RunInfo run) {
+    List<FaultRecord> spared) {
 
   /** Losses that {@code --require none} waives, whatever caused them. */
   private static final Set<AnomalyKind> MISSING =
@@ -53,219 +51,157 @@ public record Excuses(
           AnomalyKind.TRUNCATED,
           AnomalyKind.CONSUMED_THEN_LOST);
 
-  public Excuses {
-    groups = Map.copyOf(groups);
+  /** Returns the excuses of a run whose roles are not known. */
+  public static Excuses of(RunInfo run, List<FaultRecord> faults) {
+    return new Excuses(run, run.traits(), run.spec().requirement(), faults, Map.of(), List.of());
   }
 
-  /** Makes the excuses of a cluster whose groups are not known. */
-  public Excuses(SystemTraits system, Promise promise, boolean everything, boolean controllers) {
-    this(system, promise, everything, controllers, Map.of(), null);
+  /** Returns the excuses that another system, or another requirement, would have in the run. */
+  public Excuses as(SystemTraits other, Requirement requirement) {
+    return new Excuses(run, other, requirement, faults, groups, spared);
   }
 
-  /** Returns the excuses of a run. */
-  public static Excuses of(RunInfo run) {
-    return of(run, run.criteria().promise(), run.spec().requirement() == Requirement.KEEPS);
+  /** Returns these excuses with what the history tells of roles. */
+  public Excuses in(Map<String, String> groupsByNode, List<FaultRecord> sparedLeaders) {
+    return new Excuses(run, system, required, faults, groupsByNode, sparedLeaders);
   }
 
-  /** Returns the excuses that a run would have had without {@code --require}. */
-  public static Excuses documented(RunInfo run) {
-    return of(run, run.criteria().promise().documented(), false);
-  }
-
-  private static Excuses of(RunInfo run, Promise promise, boolean everything) {
-    boolean controllers =
-        run.topology() == Topology.CONTROLLER
-            && !Configuration.standaloneControllers(run.spec().cluster().properties());
-    RunInfo own = run.audit() == null ? run : null;
-    return new Excuses(run.traits(), promise, everything, controllers, Map.of(), own);
-  }
-
-  /** Returns the excuses that another system would have in the same run. */
-  public Excuses as(SystemTraits other) {
-    return new Excuses(other, promise, everything, controllers, groups, run);
-  }
-
-  /** Returns these excuses for a cluster with the given groups, by node. */
-  public Excuses in(Map<String, String> byNode) {
-    return new Excuses(system, promise, everything, controllers, byNode, run);
+  /** Returns the promise under the faults as they happened, as the requirement has changed it. */
+  public Promise promise() {
+    return run.audit() == null
+        ? Promises.required(required, Promises.under(run, faults).promise())
+        : run.criteria().promise();
   }
 
   /**
-   * Returns why nothing that a check found breaks a promise; empty where something does.
+   * Returns the strictest ruling on some anomalies that a check found, with the first few facts on
+   * which it rests.
    *
-   * @param found the anomalies of the result, at least one
-   * @param faults of the run
+   * @param found at least one
    */
-  public Optional<String> of(CheckResult result, Set<AnomalyKind> found, List<FaultRecord> faults) {
-    Set<String> reasons = new LinkedHashSet<>();
-    Set<String> facts = new LinkedHashSet<>();
+  public Ruling rule(CheckResult result, Set<AnomalyKind> found) {
+    State worst = State.WAIVED;
+    List<Ruling> reasons = new ArrayList<>();
+    List<Ruling> facts = new ArrayList<>();
     for (AnomalyKind anomaly : found) {
-      Optional<String> reason = unpromised(result, anomaly, faults);
-      if (reason.isEmpty() && atMost(State.WAIVED, result, anomaly, faults)) {
-        reason = Optional.of(promise(faults).sentence());
-        facts.addAll(facts(State.WAIVED, result, Set.of(anomaly), faults));
+      Ruling reason = unpromised(result, anomaly);
+      if (reason.state() != State.WAIVED) {
+        Map<State, Long> ruled = new EnumMap<>(State.class);
+        for (Explanation why : result.explanations()) {
+          if (why.anomaly() == anomaly) {
+            facts.add(rule(why));
+            ruled.merge(facts.getLast().state(), why.count(), Long::sum);
+          }
+        }
+        State state = state(result, anomaly, ruled);
+        if (state.compareTo(reason.state()) < 0) {
+          reason = new Ruling(state, state == State.WAIVED ? promise().sentence() : "");
+        }
       }
-      if (reason.isEmpty()) {
-        return Optional.empty();
-      }
-      reasons.add(reason.get());
+      reasons.add(reason);
+      worst = Collections.max(List.of(worst, reason.state()));
     }
-    reasons.addAll(facts);
-    return Optional.of(String.join(" ", reasons));
+    return new Ruling(worst, (words(worst, reasons) + " " + words(worst, facts)).strip());
   }
 
-  /**
-   * Returns whether a check cannot fail a run over what was lost, since the system never promised
-   * to keep what the check looks at.
-   */
-  public boolean waivesLosses(String check) {
-    return unpromised().stream()
-        .anyMatch(entry -> entry.when() == When.ALWAYS && entry.checks().contains(check));
+  /** Decides whether the occurrences that an explanation counts are waived. */
+  public Ruling rule(Explanation explanation) {
+    if (required == Requirement.KEEPS) {
+      return new Ruling(State.BROKEN, "");
+    }
+    if (run.audit() != null) {
+      // The groups of an audit may differ: rely on the leader alone, of any number of replicas.
+      return new Waivers(faults, (n, _) -> promise().mayLoseTo(n), Integer.MAX_VALUE, 1, true)
+          .rule(explanation);
+    }
+    Promises table = Promises.under(run, faults);
+    Guarantee row = table.guarantee;
+    return new Waivers(faults, table::mayLose, row.replicas(), row.reliedOn(), false)
+        .rule(explanation);
   }
 
-  /** Returns what the system does not promise of reads that a check looks at; empty for nothing. */
-  public Optional<Unpromised> ofReads(String check) {
-    return unpromised().stream()
-        .filter(entry -> entry.when() == When.AFTER_ACKNOWLEDGEMENT)
-        .filter(entry -> entry.checks().contains(check))
-        .findFirst();
+  private static String words(State state, List<Ruling> rulings) {
+    return rulings.stream()
+        .filter(ruling -> ruling.state() == state && !ruling.fact().isEmpty())
+        .map(Ruling::fact)
+        .distinct()
+        .limit(3)
+        .collect(Collectors.joining(" "));
   }
 
-  private Set<Unpromised> unpromised() {
-    return everything ? Set.of() : system.unpromised();
+  /** Returns the strictest state of an anomaly's occurrences; one without a ruling is broken. */
+  private State state(CheckResult result, AnomalyKind anomaly, Map<State, Long> ruled) {
+    boolean none = required == Requirement.NONE;
+    long open =
+        result.counts().getOrDefault(anomaly.id(), Long.MAX_VALUE)
+            - (none ? result.counts().getOrDefault(anomaly.inLog(), 0L) : 0)
+            - ruled.getOrDefault(State.WAIVED, 0L);
+    if (none && MISSING.contains(anomaly)) {
+      return State.WAIVED;
+    }
+    if (anomaly.causes().isEmpty() || open > ruled.getOrDefault(State.UNDECIDED, 0L)) {
+      return State.BROKEN;
+    }
+    return open > 0 ? State.UNDECIDED : State.WAIVED;
   }
 
-  private Optional<String> unpromised(
-      CheckResult result, AnomalyKind anomaly, Collection<FaultRecord> faults) {
-    for (Unpromised entry : unpromised()) {
-      if (entry.checks().contains(result.check()) && entry.anomalies().contains(anomaly)) {
-        if (entry.when() == When.ALWAYS
-            || (entry.when() == When.AFTER_FAULTS
-                && showedUnder(faults, entry.window(), result, anomaly))) {
-          return Optional.of(entry.reason());
+  /** Returns what the system does not promise of the things that a check looks at. */
+  public List<Unpromised> unpromised(String check, When when) {
+    return system.unpromised().stream()
+        .filter(entry -> entry.when() == when && entry.checks().contains(check))
+        .filter(_ -> required != Requirement.KEEPS)
+        .toList();
+  }
+
+  private Ruling unpromised(CheckResult result, AnomalyKind anomaly) {
+    List<FaultRecord> atMasters = faults.stream().filter(one -> !spared.contains(one)).toList();
+    for (When when : List.of(When.ALWAYS, When.AFTER_FAULTS)) {
+      for (Unpromised entry : unpromised(result.check(), when)) {
+        if (entry.anomalies().contains(anomaly)
+            && (when == When.ALWAYS || showedUnder(faults, entry.window(), result, anomaly))) {
+          // Apache RocketMQ serves only what its slaves have confirmed, so a slave can delay reads.
+          return when == When.ALWAYS
+                  || entry == Unpromised.READS_ACROSS_FAULTS
+                  || showedUnder(atMasters, entry.window(), result, anomaly)
+              ? new Ruling(State.WAIVED, entry.reason())
+              : new Ruling(
+                  State.UNDECIDED,
+                  "No master was hit or replaced, so it is not known whether this is permitted.");
         }
       }
     }
-    return Optional.empty();
+    return new Ruling(State.BROKEN, "");
   }
 
-  /**
-   * Returns whether every occurrence of an anomaly showed during a fault or shortly after it. One
-   * without a time did not. Faults of clients do not count, and those of name servers only where
-   * they elect the masters: no broker fails under them.
-   */
+  /** Returns whether every occurrence has a time, during one of some faults or shortly after it. */
   private boolean showedUnder(
-      Collection<FaultRecord> faults, Duration after, CheckResult result, AnomalyKind anomaly) {
+      List<FaultRecord> some, Duration after, CheckResult result, AnomalyKind anomaly) {
     long excused =
         result.occurrences().stream()
             .filter(shown -> shown.anomaly() == anomaly)
-            .filter(shown -> under(faults, after, shown.key(), shown.fromNanos()))
-            .filter(shown -> under(faults, after, shown.key(), shown.toNanos()))
+            .filter(shown -> under(some, after, shown.key(), shown.fromNanos()))
+            .filter(shown -> under(some, after, shown.key(), shown.toNanos()))
             .mapToLong(Occurrences::count)
             .sum();
     return excused > 0 && excused >= result.count(anomaly);
   }
 
   private boolean under(
-      Collection<FaultRecord> faults, Duration after, @Nullable String queue, long nanos) {
-    return faults.stream()
-        .filter(this::disturbsBrokers)
-        .filter(fault -> mayHit(fault, queue))
+      List<FaultRecord> some, Duration after, @Nullable String queue, long nanos) {
+    Optional<String> own =
+        Optional.ofNullable(queue).flatMap(key -> LogOperations.groupOf(key, groups.values()));
+    return some.stream()
+        .filter(fault -> Promises.under(run, List.of(fault)).disturbsBrokers() && fault.took())
+        .filter(
+            fault ->
+                queue == null
+                    || fault.nodes().isEmpty()
+                    || fault.nodes().stream()
+                        .map(groups::get)
+                        .anyMatch(group -> group == null || own.equals(Optional.of(group))))
         .anyMatch(
             fault ->
                 fault.startNanos() <= nanos
                     && (fault.endNanos() == null || nanos <= fault.endNanos() + after.toNanos()));
-  }
-
-  /** Returns whether a fault left evidence, and hit a broker or a controller. */
-  public boolean disturbsBrokers(FaultRecord fault) {
-    return fault.took()
-        && (controllers
-            ? !Promises.missesServers(fault.target(), fault.nodes())
-            : !Promises.missesBrokers(fault.target(), fault.nodes())
-                || Promises.anyController(fault.nodes()));
-  }
-
-  /** Returns whether a fault hit the group of a queue, or an unknown group. */
-  private boolean mayHit(FaultRecord fault, @Nullable String queue) {
-    return queue == null
-        || fault.nodes().isEmpty()
-        || fault.nodes().stream()
-            .map(groups::get)
-            .anyMatch(
-                group ->
-                    group == null
-                        || LogOperations.groupOf(queue, groups.values())
-                            .filter(group::equals)
-                            .isPresent());
-  }
-
-  /** Returns the promise under the faults as they happened, as the requirement has changed it. */
-  public Promise promise(List<FaultRecord> faults) {
-    if (run == null) {
-      return promise;
-    }
-    Requirement required =
-        everything
-            ? Requirement.KEEPS
-            : promise.waived() ? Requirement.NONE : Requirement.DOCUMENTED;
-    return Promises.required(required, Promises.under(run, faults).promise());
-  }
-
-  /** Decides whether the occurrences that an explanation counts are waived. */
-  public Ruling ruling(Explanation explanation, List<FaultRecord> faults) {
-    if (everything) {
-      return new Ruling(State.BROKEN, "");
-    }
-    if (run == null) {
-      // The groups of an audit may differ: rely on the leader alone, of any number of replicas.
-      return new Waivers(faults, (number, _) -> promise.mayLoseTo(number), Integer.MAX_VALUE, 1)
-          .rule(explanation);
-    }
-    Promises table = Promises.under(run, faults);
-    Guarantee row = table.guarantee;
-    return new Waivers(faults, table::mayLose, row.replicas(), row.reliedOn()).rule(explanation);
-  }
-
-  /** Returns why it is not known whether a check's findings break a promise; else empty. */
-  public Optional<String> undecided(
-      CheckResult result, Set<AnomalyKind> found, List<FaultRecord> faults) {
-    Set<AnomalyKind> open =
-        found.stream()
-            .filter(anomaly -> of(result, Set.of(anomaly), faults).isEmpty())
-            .collect(Collectors.toSet());
-    return open.stream().allMatch(anomaly -> atMost(State.UNDECIDED, result, anomaly, faults))
-        ? facts(State.UNDECIDED, result, open, faults).stream().findFirst()
-        : Optional.empty();
-  }
-
-  /** Returns the first few facts on which the rulings of one kind about some anomalies rest. */
-  public List<String> facts(
-      State state, CheckResult result, Set<AnomalyKind> anomalies, List<FaultRecord> faults) {
-    return result.explanations().stream()
-        .filter(explanation -> anomalies.contains(explanation.anomaly()))
-        .map(explanation -> ruling(explanation, faults))
-        .filter(ruling -> ruling.state() == state && !ruling.fact().isEmpty())
-        .map(Ruling::fact)
-        .distinct()
-        .limit(3)
-        .toList();
-  }
-
-  /** Returns whether no occurrence of an anomaly has a stricter ruling. */
-  private boolean atMost(
-      State state, CheckResult result, AnomalyKind anomaly, List<FaultRecord> faults) {
-    if (promise.waived() && MISSING.contains(anomaly)) {
-      return true;
-    }
-    long ruled =
-        result.explanations().stream()
-            .filter(explanation -> explanation.anomaly() == anomaly)
-            .filter(explanation -> ruling(explanation, faults).state().compareTo(state) <= 0)
-            .mapToLong(Explanation::count)
-            .sum();
-    long waived = promise.waived() ? result.counts().getOrDefault(anomaly.inLog(), 0L) : 0;
-    return !anomaly.causes().isEmpty()
-        && ruled + waived >= result.counts().getOrDefault(anomaly.id(), Long.MAX_VALUE);
   }
 }

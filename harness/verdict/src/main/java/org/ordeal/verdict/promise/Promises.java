@@ -1,6 +1,5 @@
 package org.ordeal.verdict.promise;
 
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -170,13 +169,15 @@ public final class Promises {
         : !guarantee.outlasts(impact(fault), forgetting(fault));
   }
 
+  /** Returns whether a fault hits a broker, or a controller that elects the masters. */
+  boolean disturbsBrokers() {
+    return faults.stream().anyMatch(fault -> impact(fault) != FaultImpact.NONE);
+  }
+
   /** Returns the effect of a fault on the worst-hit group. */
   private FaultImpact impact(Schedule.Entry fault) {
     if (missesBrokers(fault)) {
-      return configuration.topology() == Topology.CONTROLLER
-              && hitsControllers(configuration, fault)
-          ? FaultImpact.FAIL_OVER
-          : FaultImpact.NONE;
+      return hitsControllers(fault) ? FaultImpact.FAIL_OVER : FaultImpact.NONE;
     }
     boolean inTurn = fault.traits().has(Trait.IN_TURN);
     boolean many = (!inTurn && most(List.of(fault), false) > 1) || forgetting(fault) > 1;
@@ -313,33 +314,21 @@ public final class Promises {
     return traits.has(Trait.ENDS_PROCESS) ? FaultImpact.KILL_ONE : FaultImpact.FAIL_OVER;
   }
 
-  /** Returns whether a fault hits clients and proxies alone. */
-  static boolean missesServers(FaultTarget target, Collection<String> nodes) {
-    return target.kind().isClientOfBrokers()
-        || (!nodes.isEmpty() && nodes.stream().allMatch(NodeKind::isClientOfBrokers));
-  }
-
-  private static boolean missesBrokers(Schedule.Entry entry) {
-    return missesBrokers(entry.target(), entry.nodes());
-  }
-
   /** Returns whether a fault hits no broker. */
-  static boolean missesBrokers(FaultTarget target, Collection<String> nodes) {
-    return !target.hitsBrokers()
-        || (!nodes.isEmpty() && nodes.stream().allMatch(NodeKind::isNoBroker));
+  private static boolean missesBrokers(Schedule.Entry entry) {
+    return !entry.target().hitsBrokers()
+        || (!entry.nodes().isEmpty() && entry.nodes().stream().allMatch(NodeKind::isNoBroker));
   }
 
   /** Returns whether an entry hits controllers, or the name servers that they run in. */
-  private static boolean hitsControllers(Configuration configuration, Schedule.Entry entry) {
+  private boolean hitsControllers(Schedule.Entry entry) {
+    if (configuration.topology() != Topology.CONTROLLER) {
+      return false;
+    }
     boolean embedded = !Configuration.standaloneControllers(configuration.properties());
     return entry.target() == FaultTarget.CONTROLLER_LEADER
         || (embedded && entry.target().roles().contains(Schedule.Role.NAMESERVER))
         || (embedded && entry.nodes().stream().anyMatch(NodeKind.NAMESERVER::names))
-        || anyController(entry.nodes());
-  }
-
-  /** Returns whether any of the nodes is a standalone controller. */
-  static boolean anyController(Collection<String> nodes) {
-    return nodes.stream().anyMatch(NodeKind.CONTROLLER::names);
+        || entry.nodes().stream().anyMatch(NodeKind.CONTROLLER::names);
   }
 }

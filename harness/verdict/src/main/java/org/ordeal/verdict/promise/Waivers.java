@@ -4,11 +4,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Explanation.Candidate;
 import org.ordeal.history.Explanation.Copies;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 
@@ -20,9 +22,14 @@ import org.ordeal.history.LossCause;
  * @param costly tells whether the fault at a position may cost messages by a cause
  * @param replicas size of a group
  * @param reliedOn replicas that must lack a message before it may be lost
+ * @param audit whether nobody can look at the disks
  */
 record Waivers(
-    List<FaultRecord> faults, BiPredicate<Integer, LossCause> costly, int replicas, int reliedOn) {
+    List<FaultRecord> faults,
+    BiPredicate<Integer, LossCause> costly,
+    int replicas,
+    int reliedOn,
+    boolean audit) {
 
   private static final Comparator<Ruling> MILDEST = Comparator.comparing(Ruling::state);
 
@@ -62,12 +69,36 @@ record Waivers(
                   copies.leader() == null ? "which broker led" : "what the brokers' logs held",
                   candidate.fault()));
     }
+    if (copies.assumed()
+        && !audit
+        && candidate.cause() == LossCause.UNSYNCED
+        && known.orElseThrow().traits().dropsUnsynced()) {
+      return byDisk(known.orElseThrow(), String.valueOf(copies.leader()), when);
+    }
     return new Ruling(
         Ruling.State.WAIVED,
         (copies.assumed()
                 ? "%s, %s may have lacked what is missing: an assumption from its time, since no files were read for it."
                 : "%s, the log of %s lacked what is missing, as read in the files.")
             .formatted(when, successor == null ? names(copies.lacking()) : successor));
+  }
+
+  /** Rules on what no log shows, such as a topic: the leader's disk must have dropped something. */
+  private static Ruling byDisk(FaultRecord fault, String leader, String when) {
+    Predicate<Fact> seen =
+        fact -> fault.seen(fact).stream().anyMatch(one -> one.node().equals(leader));
+    String disk = "%s, the disk of %s ".formatted(when, leader);
+    if (seen.test(Fact.DROPPED_UNSYNCED) || seen.test(Fact.DROPPED_BY_FAILED_SYNC)) {
+      return new Ruling(
+          Ruling.State.WAIVED,
+          disk
+              + "had dropped unsynced data; that what is missing was among it is an assumption from its time.");
+    }
+    return seen.test(Fact.DROPPED_NOTHING)
+        ? new Ruling(Ruling.State.BROKEN, disk + "had dropped nothing.")
+        : new Ruling(
+            Ruling.State.UNDECIDED,
+            disk + "was not seen to drop anything, so it is not known whether this is permitted.");
   }
 
   private static String names(List<String> nodes) {

@@ -31,8 +31,8 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
-import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.SampleRuns;
 import org.ordeal.verdict.promise.Excuses;
 
 /** Tests the sentences of cause and effect that a verdict begins with. */
@@ -52,7 +52,8 @@ class CausesTest {
           true,
           List.of(
               new FaultRecord.Evidence(30_900_000_000L, "n0", "before: it runs"),
-              new FaultRecord.Evidence(31_200_000_000L, "n0", "after SIGKILL: it is gone"),
+              new FaultRecord.Evidence(
+                  31_200_000_000L, "n0", "after SIGKILL: it is gone", FaultRecord.Fact.ENDED),
               new FaultRecord.Evidence(40 * SECOND, "n0", "serves again")));
 
   @TempDir private Path directory;
@@ -212,10 +213,8 @@ class CausesTest {
                         State.BROKEN, kind.id(), kind, send.time() > 20 * SECOND ? why : null)));
     HistorySource history = written.in(directory);
     Service service = Service.of(history, faults);
-    Excuses none =
-        new Excuses(
-            SystemTraits.reference("reference"), new Promise(true, "It keeps."), false, false);
-    Accounts accounts = new Accounts(service, none, faults);
+    Excuses none = Excuses.of(SampleRuns.audit(new Promise(true, "It keeps.")), faults);
+    Accounts accounts = new Accounts(service, none);
     accounts.add(history, List.of(check.ending(endings)), new Proofs(faults, service, 1, false));
     return new Causes(faults, accounts.lapses()).of(List.of(check));
   }

@@ -15,8 +15,8 @@ import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.SampleRuns;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.promise.Excuses;
 
@@ -41,12 +41,10 @@ class DiskFactsTest {
             : List.of(new Anomaly(AnomalyKind.LOST, "q", "Gone.", List.of(), Map.of()));
     return Judgement.of(
         new Judgement.Evidence(
-            new Excuses(
-                SystemTraits.reference("reference"), new Promise(true, "It keeps."), false, false),
+            Excuses.of(SampleRuns.audit(new Promise(true, "It keeps.")), List.of(fault)),
             Map.of(
                 "durability",
                 new CheckResult("durability", check, "Judged.", 1, 0, Map.of(), lost, Map.of())),
-            List.of(fault),
             List.of(),
             List.of(),
             List.of()));

@@ -48,29 +48,30 @@ class ServiceTest {
 
     Histories nothing =
         sent(5).committed(5, 0).read(6, "poll", 0, 0).read(7, "poll", 0, 0).read(8, "poll", 0, 0);
-    assertThat(doubts(nothing, true)).singleElement().asString().contains("never received 5 of 5");
-    assertThat(doubts(nothing, false)).isEmpty();
+    assertThat(doubts(nothing, true)).singleElement().asString().contains("the last 5 messages");
+    assertThat(doubts(nothing, false)).hasSize(1);
     Histories some =
         sent(5).read(6, "poll", 0, 2).committed(6.5, 2).read(7, "poll", 2, 2).read(8, "poll", 2, 2);
-    assertThat(doubts(some, true)).singleElement().asString().contains("never received 3 of 5");
+    assertThat(doubts(some, true)).singleElement().asString().contains("the last 3 messages");
     assertThat(doubts(sent(5).committed(6, 0), true))
         .singleElement()
         .asString()
-        .contains("never received 5 of 5");
+        .contains("the last 5 messages");
   }
 
   /** Also where the promise is about something else than consumers. */
   @Test
-  void shouldDoubtARunWhoseConsumersAreServedNothing() throws Exception {
+  void shouldDoubtARunWithOneQueueWhoseConsumersAreServedNothing() throws Exception {
     Histories nothing = sent(5);
     for (int i = 0; i < Service.ATTEMPTS; i++) {
       nothing.read(6 + i, "poll", 0, 0);
     }
+    nothing.on("q1").sent(26, 0).read(27, "poll", 0, 1).on("q0").read(40, "drain", 0, 5);
     assertThat(doubts(nothing, false))
         .singleElement()
         .asString()
-        .contains("received nothing in 20 polls");
-    assertThat(doubts(nothing.read(30, "poll", 0, 1), false)).isEmpty();
+        .contains("the last 5 messages of q0");
+    assertThat(doubts(nothing.read(41, "poll", 0, 1), false)).isEmpty();
   }
 
   /** Consumers that are ahead of a shortened queue, or at its end, rightly get nothing. */
@@ -92,7 +93,7 @@ class ServiceTest {
     assertThat(doubts(left, true)).as("4.9 s before the last message").isEmpty();
 
     Histories stopped = sent(5).read(6, "poll", 0, 5).committed(7, 5).sent(11.1, 5);
-    assertThat(doubts(stopped, true)).singleElement().asString().contains("never received 1 of 6");
+    assertThat(doubts(stopped, true)).singleElement().asString().contains("the last 1 messages");
   }
 
   @Test
@@ -128,14 +129,17 @@ class ServiceTest {
 
   @Test
   void shouldAskThatEachQueueTookAMessage() throws Exception {
-    Histories refused = history().sent(1, 0).on("q1");
-    for (int i = 0; i < Service.ATTEMPTS; i++) {
+    Histories refused = sent(10).on("q1");
+    for (int i = 0; i < 3; i++) {
       refused.add(5 + i, "send", "x" + i, OperationType.FAIL, "x" + i);
     }
-    assertThat(doubts(refused, false)).contains("The queue q1 took no message in 20 attempts.");
-    assertThat(doubts(refused.sent(40, 0), false))
-        .noneMatch(why -> why.contains("q1"))
-        .contains("With no fault in force, only 2 of 22 sends were acknowledged.");
+    assertThat(doubts(refused, false)).singleElement().asString().contains("q1 served none");
+    assertThat(doubts(refused.sent(40, 0), false)).isEmpty();
+    for (int i = 0; i < Service.ATTEMPTS; i++) {
+      refused.add(41 + i, "send", "y" + i, OperationType.FAIL, "y" + i);
+    }
+    assertThat(doubts(refused, false))
+        .contains("With no fault in force, only 11 of 34 sends were acknowledged.");
   }
 
   @ParameterizedTest

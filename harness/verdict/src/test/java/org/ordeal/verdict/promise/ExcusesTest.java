@@ -30,6 +30,7 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 
@@ -51,7 +52,8 @@ class ExcusesTest {
           true,
           List.of());
 
-  private boolean controllers;
+  private RunSpec.Cluster cluster = RunSpec.Cluster.of(Topology.DLEDGER, Flush.SYNC);
+  private List<FaultRecord> spared = List.of();
   private Map<String, String> groups = Map.of();
 
   @Test
@@ -74,6 +76,21 @@ class ExcusesTest {
     assertThat(excused("rocketmq:5.1.0", false, "ordered-delivery", List.of(later, missing)))
         .isFalse();
     assertThat(excused("reference", false, "ordered-delivery", List.of(later))).isFalse();
+  }
+
+  /** The master has kept its memory. But it serves only what its slaves have confirmed. */
+  @ParameterizedTest
+  @CsvSource({
+    "pops, REDELIVERED, UNDECIDED",
+    "ordered-delivery, ORDER_VIOLATION, UNDECIDED",
+    "log, STALE_READ, WAIVED"
+  })
+  void shouldNotExcuseWhatAMasterForgotByAFaultOfItsSlave(
+      String check, AnomalyKind kind, Ruling.State state) {
+    List<Anomaly> found = List.of(anomaly(kind, 11));
+    assertThat(excused("rocketmq:5.5.0", false, check, found)).isTrue();
+    spared = List.of(KILL);
+    assertThat(state("rocketmq:5.5.0", false, check, found, KILL)).isEqualTo(state);
   }
 
   @Test
@@ -135,7 +152,7 @@ class ExcusesTest {
             List.of());
     List<Anomaly> read = List.of(anomaly(STALE_READ, 11));
     assertThat(excused("rocketmq:5.5.0", false, "log", read, down)).isFalse();
-    controllers = true;
+    cluster = RunSpec.Cluster.of(Topology.CONTROLLER, Flush.SYNC);
     assertThat(excused("rocketmq:5.5.0", false, "log", read, down)).isTrue();
   }
 
@@ -166,6 +183,11 @@ class ExcusesTest {
 
   private boolean excused(
       String system, boolean everything, String check, List<Anomaly> anomalies, FaultRecord fault) {
+    return state(system, everything, check, anomalies, fault) == Ruling.State.WAIVED;
+  }
+
+  private Ruling.State state(
+      String system, boolean everything, String check, List<Anomaly> anomalies, FaultRecord fault) {
     OccurrenceTimes times = new OccurrenceTimes();
     Map<String, Long> counts = new HashMap<>();
     anomalies.forEach(
@@ -189,9 +211,11 @@ class ExcusesTest {
             times.list());
     Set<AnomalyKind> found = EnumSet.noneOf(AnomalyKind.class);
     anomalies.forEach(anomaly -> found.add(anomaly.kind()));
-    return new Excuses(traits(system), KEEPS, everything, controllers, groups, null)
-        .of(result, found, List.of(fault))
-        .isPresent();
+    RunInfo run = SampleRuns.info(RunSpec.of("log").withCluster(cluster), KEEPS);
+    Requirement required = everything ? Requirement.KEEPS : Requirement.DOCUMENTED;
+    return new Excuses(run, traits(system), required, List.of(fault), groups, spared)
+        .rule(result, found)
+        .state();
   }
 
   @Test
@@ -213,11 +237,9 @@ class ExcusesTest {
 
   @Test
   void shouldExcuseByStandaloneControllersAndThenNotByNameServers() {
-    RunSpec.Cluster standalone =
+    cluster =
         RunSpec.Cluster.of(Topology.CONTROLLER, Flush.SYNC)
             .withProperties(Map.of("enableControllerInNamesrv", "false"));
-    RunSpec spec = RunSpec.of("log").withSystem("rocketmq:5.5.0").withCluster(standalone);
-    controllers = Excuses.of(SampleRuns.info(spec, new Promise(true, ""))).controllers();
     for (String node : List.of("ctl0", "ns0")) {
       FaultRecord down =
           new FaultRecord(
@@ -251,9 +273,12 @@ class ExcusesTest {
     for (Requirement require : List.of(Requirement.DOCUMENTED, Requirement.NONE)) {
       Promise promise = Promises.required(require, new Promise(false, "It may lose."));
       assertThat(
-              Excuses.of(SampleRuns.info(RunSpec.of("delay").withRequirement(require), promise))
-                  .of(stuck, Set.of(kind), List.of())
-                  .isPresent())
+              Excuses.of(
+                          SampleRuns.info(RunSpec.of("delay").withRequirement(require), promise),
+                          List.of())
+                      .rule(stuck, Set.of(kind))
+                      .state()
+                  == Ruling.State.WAIVED)
           .isEqualTo(require == Requirement.NONE);
     }
   }

@@ -76,6 +76,7 @@ final class Oracle {
     oracle.queues();
     oracle.messages();
     oracle.leaderReads();
+    oracle.starvation();
     oracle.delays();
     oracle.transactions();
     oracle.registers("commit", "committed");
@@ -203,6 +204,29 @@ final class Oracle {
             "stale read at",
             call.start());
       }
+    }
+  }
+
+  /** The polls of a queue do not end with three seconds of nothing before a stored message. */
+  private void starvation() {
+    Map<String, List<Call>> empty = new HashMap<>();
+    for (Call poll : ok("poll")) {
+      empty.computeIfAbsent(poll.key(), _ -> new ArrayList<>()).add(poll);
+      if (!poll.completion().entries().isEmpty()) {
+        empty.remove(poll.key());
+      }
+    }
+    for (Call send : placed()) {
+      List<Call> polls = empty.get(send.key());
+      object(
+          polls != null
+              && served.contains(send.argument())
+              && Entry.of(send.completion().value()).offset()
+                  >= polls.getLast().invocation().number()
+              && polls.getLast().start()
+                  > Math.max(send.end(), polls.getFirst().start()) + 3 * SECOND,
+          "starved",
+          send.key());
     }
   }
 

@@ -48,6 +48,7 @@ enum Sabotage {
   NO_DRAIN_OF_QUEUE(v -> v.remove(drainOf(v.message().queue()))),
   NO_DRAIN_OF_NODE(v -> noDrainOf(v, v.message().node())),
   NO_DRAIN_OF_QUEUE_ON_NODE(v -> v.remove(drainOf(v.message()))),
+  NO_TRACE_OF_A_REPLICA(v -> noTraceOf(v, v.message().node())),
   NO_OPERATIONS_OF_QUEUE(v -> noOperationsOf(v, v.message().queue())),
   NO_OPERATIONS_OF_A_KIND(Sabotage::noOperationsOfAKind),
   NO_READS_AFTER_THE_FAULT(Sabotage::noReadsAfterFault),
@@ -67,6 +68,7 @@ enum Sabotage {
   // Reads of a log.
   READ_NOTHING(Sabotage::readNothing),
   REPORT_AN_EARLIER_END(v -> v.answer(v.any(v.ok("max-offset")), 0)),
+  STARVE_A_QUEUE(Sabotage::starve),
 
   // Delayed messages.
   DELIVER_EARLY(Sabotage::deliverEarly),
@@ -189,7 +191,8 @@ enum Sabotage {
   }
 
   private static void widenWaivedLoss(Victim v) {
-    widenLoss(v, v.any(v.lines.stream().filter(Sabotage::afterLoss)).time());
+    v.any(v.lines.stream().filter(Line::ofLogReading));
+    widenLoss(v, v.any(v.lines.stream().filter(l -> "in force".equals(l.field("stage")))).time());
   }
 
   /** Lets the reader of the logs see the messages of a few senders only. */
@@ -264,6 +267,11 @@ enum Sabotage {
     v.remove(line -> line.f().startsWith("drain") && node.equals(line.node()));
   }
 
+  private static void noTraceOf(Victim v, String node) {
+    noDrainOf(v, node);
+    v.remove(line -> line.ofNemesis() && node.equals(line.node()));
+  }
+
   private static void noOperationsOf(Victim v, String queue) {
     v.removeCalls(call -> queue.equals(call.key()));
   }
@@ -282,6 +290,11 @@ enum Sabotage {
   private static void readNothing(Victim v) {
     Call read = v.any(v.ok("read").filter(call -> call.completion().value() instanceof List));
     v.answer(read, new Entry(Entry.of(read.completion().value()).offset(), null).json());
+  }
+
+  /** Answers every poll of one queue with nothing, from some message on. */
+  private static void starve(Victim v) {
+    hideFromPolls(v, v.message());
   }
 
   private static Message delayed(Victim v) {
@@ -305,7 +318,10 @@ enum Sabotage {
 
   /** Hides the rest of a queue from its consumer; only the drain finds it. */
   private static void deliverLate(Victim v) {
-    Message m = delayed(v);
+    hideFromPolls(v, delayed(v));
+  }
+
+  private static void hideFromPolls(Victim v, Message m) {
     Predicate<Line> polls = line -> line.f().equals("poll") && line.key().equals(m.queue());
     v.drop(polls, entry -> entry.offset() >= m.offset());
     v.change(

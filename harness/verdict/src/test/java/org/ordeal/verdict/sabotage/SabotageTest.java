@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Random;
 import java.util.Set;
@@ -37,8 +36,8 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
 
 /**
- * Stored real runs pass, and none passes once it is damaged, but for two known gaps. {@code
- * record.sh}, beside the runs, makes them anew. Set {@code ordeal.seed} for other damage.
+ * Stored real runs pass, and none passes once it is damaged. {@code record.sh}, beside the runs,
+ * makes them anew. Set {@code ordeal.seed} for other damage.
  */
 @Tag("generated")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -47,18 +46,6 @@ class SabotageTest {
 
   /** Damaged runs for each sabotage. */
   private static final int CASES = EXHAUSTIVE ? 30 : 2;
-
-  /**
-   * Damage that still passes, and is to be mended. A run does not record how many queues it had, so
-   * the last queue of its only topic can vanish with all its operations. And the reader of a log
-   * cannot tell whether the last record before a hole is complete, so that one message is waived.
-   */
-  private static final Map<Sabotage, String> KNOWN_GAPS =
-      Map.of(
-          Sabotage.NO_OPERATIONS_OF_QUEUE,
-          "batch: no drain of [[ordeal0-g0-3, n0]]",
-          Sabotage.WIDEN_A_WAIVED_LOSS,
-          "waived-power-loss: gone [acknowledged, 34.1, [ordeal0-g0-2, n0]]");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -157,9 +144,7 @@ class SabotageTest {
     }
     judged += seen.size();
     assertThat(seen).as("attempts that did harm").isNotEmpty();
-    assertThat(passed)
-        .as("damaged runs that passed")
-        .allMatch(run -> run.equals(KNOWN_GAPS.get(sabotage)));
+    assertThat(passed).as("damaged runs that passed").isEmpty();
   }
 
   /** Each check must still find its own part in a history of all features. */
