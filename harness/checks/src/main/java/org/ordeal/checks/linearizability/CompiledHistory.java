@@ -138,7 +138,7 @@ record CompiledHistory(
 
     private void invoke(Operation operation, byte code, long position) {
       operations++;
-      Builder object = byKey.computeIfAbsent(operation.key(), _ -> new Builder());
+      Builder object = byKey.computeIfAbsent(operation.key(), absent -> new Builder());
       Row row =
           new Row(
               object,

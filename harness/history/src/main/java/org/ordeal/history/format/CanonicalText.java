@@ -17,17 +17,19 @@ public final class CanonicalText {
 
   /** Returns the text of plain data. */
   public static String of(@Nullable Object value) {
-    return switch (value) {
-      case String text -> '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-      case List<?> list ->
-          list.stream().map(CanonicalText::of).collect(Collectors.joining(" ", "[", "]"));
-      case Map<?, ?> map ->
-          new TreeMap<>(map)
-              .entrySet().stream()
-                  .map(entry -> of(entry.getKey()) + " " + of(entry.getValue()))
-                  .collect(Collectors.joining(" ", "{", "}"));
-      case null, default -> String.valueOf(value);
-    };
+    if (value instanceof String text) {
+      return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+    if (value instanceof List<?> list) {
+      return list.stream().map(CanonicalText::of).collect(Collectors.joining(" ", "[", "]"));
+    }
+    if (value instanceof Map<?, ?> map) {
+      return new TreeMap<>(map)
+          .entrySet().stream()
+              .map(entry -> of(entry.getKey()) + " " + of(entry.getValue()))
+              .collect(Collectors.joining(" ", "{", "}"));
+    }
+    return String.valueOf(value);
   }
 
   /** A value as the name of something: scalars as they are, anything else canonically. */

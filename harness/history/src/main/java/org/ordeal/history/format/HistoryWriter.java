@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Operation;
@@ -21,6 +22,16 @@ import org.ordeal.history.Operation;
  * Rules are not checked here: a recorder writes what it saw.
  */
 public final class HistoryWriter implements Closeable {
+
+  private static final Set<Class<?>> SCALARS =
+      Set.of(
+          String.class,
+          Boolean.class,
+          Double.class,
+          Long.class,
+          Integer.class,
+          Short.class,
+          Byte.class);
 
   private static final int BUFFER_BYTES = 1 << 16;
   private static final JsonFactory JSON = new JsonFactory().setRootValueSeparator(null);
@@ -77,34 +88,32 @@ public final class HistoryWriter implements Closeable {
   }
 
   private void value(@Nullable Object value) throws IOException {
-    switch (value) {
-      case Double number when !Double.isFinite(number) ->
-          throw new IllegalArgumentException("JSON has no way to write " + number);
-      case Float number -> value(number.doubleValue());
-      case String _, Boolean _, Double _, Long _, Integer _, Short _, Byte _ ->
-          json.writeObject(value);
-      case null -> json.writeNull();
-      case Enum<?> constant -> json.writeString(constant.name().toLowerCase(Locale.ROOT));
-      case List<?> list -> {
-        json.writeStartArray();
-        for (Object element : list) {
-          value(element);
-        }
-        json.writeEndArray();
+    if (value instanceof Double number && !Double.isFinite(number)) {
+      throw new IllegalArgumentException("JSON has no way to write " + number);
+    } else if (value instanceof Float number) {
+      value(number.doubleValue());
+    } else if (value != null && SCALARS.contains(value.getClass())) {
+      json.writeObject(value);
+    } else if (value == null) {
+      json.writeNull();
+    } else if (value instanceof Enum<?> constant) {
+      json.writeString(constant.name().toLowerCase(Locale.ROOT));
+    } else if (value instanceof List<?> list) {
+      json.writeStartArray();
+      for (Object element : list) {
+        value(element);
       }
-      case Map<?, ?> map -> {
-        json.writeStartObject();
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
-          json.writeFieldName(String.valueOf(entry.getKey()));
-          value(entry.getValue());
-        }
-        json.writeEndObject();
+      json.writeEndArray();
+    } else if (value instanceof Map<?, ?> map) {
+      json.writeStartObject();
+      for (Map.Entry<?, ?> entry : map.entrySet()) {
+        json.writeFieldName(String.valueOf(entry.getKey()));
+        value(entry.getValue());
       }
-      default ->
-          throw new IllegalArgumentException(
-              "cannot write a value of "
-                  + value.getClass()
-                  + " into a history: it is no plain data");
+      json.writeEndObject();
+    } else {
+      throw new IllegalArgumentException(
+          "cannot write a value of " + value.getClass() + " into a history: it is no plain data");
     }
   }
 

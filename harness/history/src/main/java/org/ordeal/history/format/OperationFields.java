@@ -1,6 +1,7 @@
 package org.ordeal.history.format;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.HistoryFormatException;
@@ -27,34 +28,44 @@ record OperationFields(
         jepsen ? Math.max(lastTime, time) : time,
         process(),
         type(),
-        switch (fields.get("f")) {
-          case String f -> f;
-          case null, default -> throw wrong("f", jepsen ? "a keyword" : "a string");
-        },
+        f(),
         fields.get("value"),
-        switch (fields.get("key")) {
-          case null -> null;
-          case String _, Long _ -> String.valueOf(fields.get("key"));
-          default -> throw wrong("key", "a string or a number");
-        },
+        key(),
         text("node"),
         text("error"));
   }
 
+  private String f() {
+    if (fields.get("f") instanceof String f) {
+      return f;
+    }
+    throw wrong("f", jepsen ? "a keyword" : "a string");
+  }
+
+  private @Nullable String key() {
+    Object key = fields.get("key");
+    if (key != null && !(key instanceof String || key instanceof Long)) {
+      throw wrong("key", "a string or a number");
+    }
+    return key == null ? null : key.toString();
+  }
+
   private long number(String name, long absent) {
-    return switch (fields.get(name)) {
-      case null -> absent;
-      case Long number -> number;
-      default -> throw wrong(name, "an integer of 64 bits");
-    };
+    if (Objects.requireNonNullElse(fields.get(name), absent) instanceof Long number) {
+      return number;
+    }
+    throw wrong(name, "an integer of 64 bits");
   }
 
   private int process() {
-    return switch (fields.get("process")) {
-      case String name when name.equals("nemesis") -> Operation.NEMESIS;
-      case Long number when number >= 0 && number <= Integer.MAX_VALUE -> number.intValue();
-      case null, default -> throw wrong("process", "a number from 0 or " + spelled("nemesis"));
-    };
+    Object process = fields.get("process");
+    if (process instanceof Long number && number >= 0 && number <= Integer.MAX_VALUE) {
+      return number.intValue();
+    }
+    if ("nemesis".equals(process)) {
+      return Operation.NEMESIS;
+    }
+    throw wrong("process", "a number from 0 or " + spelled("nemesis"));
   }
 
   private OperationType type() {

@@ -135,7 +135,8 @@ public final class WellFormedness {
           what + " with key " + operation.key() + ", but it was invoked with " + current.key());
     }
     open.compute(
-        operation.process(), (_, _) -> operation.type() == OperationType.INFO ? operation : null);
+        operation.process(),
+        (process, before) -> operation.type() == OperationType.INFO ? operation : null);
   }
 
   private HistoryFormatException broken(long line, String problem) {

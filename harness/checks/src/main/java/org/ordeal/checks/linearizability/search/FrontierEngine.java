@@ -167,7 +167,7 @@ public final class FrontierEngine {
   private Kind[] numberKinds() {
     Map<Kind, Integer> numbers = new LinkedHashMap<>();
     for (int row = 0; row < partition.size; row++) {
-      kindOf[row] = numbers.computeIfAbsent(partition.kind(row), _ -> numbers.size());
+      kindOf[row] = numbers.computeIfAbsent(partition.kind(row), absent -> numbers.size());
     }
     return numbers.keySet().toArray(new Kind[0]);
   }

@@ -52,20 +52,26 @@ public final class ValueTable {
 
   /** Returns a value in the form in which equal values are equal objects. */
   private static @Nullable Object plain(@Nullable Object value) {
-    return switch (value) {
-      case null -> null;
-      case String _, Long _, Boolean _ -> value;
-      case Integer number -> Long.valueOf(number);
-      case Double number -> Double.valueOf(number + 0.0); // Minus zero is zero.
-      case List<?> list -> list.stream().map(ValueTable::plain).toList();
-      case Map<?, ?> map -> {
-        Map<String, @Nullable Object> sorted = new TreeMap<>();
-        map.forEach((key, element) -> sorted.put(String.valueOf(key), plain(element)));
-        yield sorted;
-      }
-      default ->
-          throw new IllegalArgumentException(
-              "a value of " + value.getClass() + " is no plain data");
-    };
+    if (value == null
+        || value instanceof String
+        || value instanceof Long
+        || value instanceof Boolean) {
+      return value;
+    }
+    if (value instanceof Integer number) {
+      return Long.valueOf(number);
+    }
+    if (value instanceof Double number) {
+      return number + 0.0; // Minus zero is zero.
+    }
+    if (value instanceof List<?> list) {
+      return list.stream().map(ValueTable::plain).toList();
+    }
+    if (value instanceof Map<?, ?> map) {
+      Map<String, @Nullable Object> sorted = new TreeMap<>();
+      map.forEach((key, element) -> sorted.put(String.valueOf(key), plain(element)));
+      return sorted;
+    }
+    throw new IllegalArgumentException("a value of " + value.getClass() + " is no plain data");
   }
 }
