@@ -40,6 +40,7 @@ class StorageFaultsTest {
             "disk-slow",
             "disk-error",
             "disk-full",
+            "disk-nearly-full",
             "disk-link",
             "slow-fsync",
             "bit-flip",
