@@ -24,7 +24,8 @@ public record Occurrences(
           AnomalyKind.NOT_LINEARIZABLE,
           AnomalyKind.ORDER_VIOLATION,
           AnomalyKind.DOUBLE_OWNERSHIP,
-          AnomalyKind.REDELIVERED);
+          AnomalyKind.REDELIVERED,
+          AnomalyKind.NOT_FOUND_BY_KEY);
 
   public Occurrences {
     if (count < 1 || fromNanos > toNanos) {
