@@ -414,7 +414,7 @@ public final class Service {
         && attempts(DeliveryOperations.LOCK).begun == 0) {
       reasons.add("Nobody asked for the lock of a queue, so locks were not tested.");
     }
-    if (Stream.of(LogOperations.READ, LogOperations.MAX_OFFSET, "cas")
+    if (Stream.of(LogOperations.READ, LogOperations.MAX_OFFSET, "write", "cas")
             .anyMatch(operations::containsKey)
         && readsAfter < floor / 4) {
       reasons.add("Hardly any read succeeded after the faults.");

@@ -5,6 +5,7 @@ import static org.ordeal.verdict.sabotage.Victim.drainOf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +39,7 @@ enum Sabotage {
 
   // Answers to sends.
   ACKNOWLEDGE_ANOTHER_OFFSET(Sabotage::acknowledgeElsewhere),
-  REFUSE_AND_STORE(v -> refuse(v, v.message().send())),
+  REFUSE_AND_STORE(v -> refuse(v, List.of(v.message().send()))),
   REFUSE_ALL_AFTER_THE_FAULT(Sabotage::refuseAfterFault),
 
   // The record of the run.
@@ -239,21 +240,18 @@ enum Sabotage {
     v.answer(m.send(), List.of(m.offset() + v.any(Stream.of(1, 7, 1_000_000)), m.value()));
   }
 
-  private static void refuse(Victim v, Call send) {
+  private static void refuse(Victim v, List<Call> sends) {
+    IdentityHashMap<Line, Call> byAnswer = new IdentityHashMap<>();
+    sends.forEach(send -> byAnswer.put(send.completion(), send));
     v.change(
-        line ->
-            line.f().equals("send")
-                && line.time() == send.end()
-                && line.process().equals(send.completion().process())
-                && !line.type().equals("invoke"),
-        line -> line.failed(send.argument(), "2 SYSTEM_BUSY"));
+        byAnswer::containsKey, line -> line.failed(byAnswer.get(line).argument(), "2 SYSTEM_BUSY"));
   }
 
   private static void refuseAfterFault(Victim v) {
     long fault = v.faultStart();
     List<Call> late = v.ok("send").filter(send -> send.start() > fault).toList();
     Set<String> values = late.stream().map(Call::argument).collect(Collectors.toSet());
-    late.forEach(send -> refuse(v, send));
+    refuse(v, late);
     v.queues().forEach(queue -> v.erase(queue, values::contains));
   }
 
