@@ -7,7 +7,7 @@
 
   <groupId>org.ordeal</groupId>
   <artifactId>ordeal</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Ordeal</name>
   <description>Conformance and chaos harness for RocketMQ-protocol message brokers.</description>

@@ -7,7 +7,7 @@
   <!-- No parent: whoever imports this would get its dependency management too. -->
   <groupId>org.ordeal</groupId>
   <artifactId>ordeal-bom</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Ordeal: versions</name>
   <description>The modules of one release of Ordeal, to import into a dependency management.</description>

@@ -8,7 +8,7 @@
        was released with. Nothing is copied or shipped; target/classpath names the jars where Maven keeps them. -->
   <groupId>org.ordeal</groupId>
   <artifactId>ordeal-peers-rocketmq-4.9.8</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Ordeal: RocketMQ 4.9.8, for tests</name>
   <description>The client of RocketMQ 4.9: a driver of the reference broker's tests.</description>

@@ -8,7 +8,7 @@
        was released with. Nothing is copied or shipped; target/classpath names the jars where Maven keeps them. -->
   <groupId>org.ordeal</groupId>
   <artifactId>ordeal-peers-rocketmq-5.1.0</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Ordeal: RocketMQ 5.1.0, for tests</name>
   <description>The broker and the client of RocketMQ 5.1: a registrant of the NameServer and a driver of the reference broker's tests.</description>

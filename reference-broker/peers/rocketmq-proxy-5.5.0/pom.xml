@@ -8,7 +8,7 @@
        was released with. Nothing is copied or shipped; target/classpath names the jars where Maven keeps them. -->
   <groupId>org.ordeal</groupId>
   <artifactId>ordeal-peers-rocketmq-proxy-5.5.0</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Ordeal: proxy of RocketMQ 5.5.0, for tests</name>
   <description>Apache's proxy, through which gRPC clients reach the reference broker in its tests.</description>
