@@ -3,9 +3,11 @@ package org.ordeal.verdict.evidence;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryAnomalies;
@@ -30,6 +32,11 @@ import org.ordeal.history.format.HistorySource;
  */
 public final class Inspection {
 
+  private static final long NO_EXPIRY = Long.MIN_VALUE;
+
+  /** The precision of an expiry, as in the checks of logs. */
+  private static final long SECOND = 1_000_000_000;
+
   private record Replica(String node, String queue) {}
 
   /** A hash of each message that one reading of a replica has returned; 0 for none. */
@@ -44,7 +51,7 @@ public final class Inspection {
       long at = offset - first;
       if (at >= 0 && at < hashes.length + (1 << 24)) {
         hashes = at < hashes.length ? hashes : Arrays.copyOf(hashes, (int) at * 2 + 16);
-        hashes[(int) at] = String.valueOf(value).hashCode() << 1 | 1;
+        hashes[(int) at] = hash(value);
       }
     }
 
@@ -65,34 +72,58 @@ public final class Inspection {
   private @Nullable String doubt;
   private boolean restarted;
   private boolean wrongClocks;
-  private boolean expires;
 
-  private Inspection() {}
+  /** The time until which sent messages may have expired, by the events so far. */
+  private long expiredUntilNanos;
+
+  /** Hashes of the messages that were sent later, and so must stay. */
+  private final Set<Integer> young = new HashSet<>();
+
+  private Inspection(long expiredUntilNanos) {
+    this.expiredUntilNanos = expiredUntilNanos;
+  }
 
   /**
-   * Reads a history once.
+   * Reads a history once; twice if messages have expired, since that is told after their sends.
    *
    * @throws IOException if the history cannot be read
    */
   public static Inspection of(HistorySource history) throws IOException {
-    Inspection inspection = new Inspection();
+    Inspection first = new Inspection(NO_EXPIRY).read(history);
+    return first.expiredUntilNanos == NO_EXPIRY
+        ? first
+        : new Inspection(first.expiredUntilNanos).read(history);
+  }
+
+  private Inspection read(HistorySource history) throws IOException {
     try (OperationStream operations = history.open()) {
-      operations.forEachRemaining(inspection::take);
+      operations.forEachRemaining(this::take);
     }
-    return inspection;
+    return this;
+  }
+
+  private static int hash(@Nullable Object value) {
+    return String.valueOf(value).hashCode() << 1 | 1;
   }
 
   private void take(Operation operation) {
     if (operation.byNemesis()) {
       ClusterEvent event = ClusterEvent.of(operation);
       restarted |= event instanceof ClusterEvent.BrokersRestarted;
-      expires |= event instanceof ClusterEvent.MessagesExpired;
+      if (event instanceof ClusterEvent.MessagesExpired old) {
+        expiredUntilNanos = Math.max(expiredUntilNanos, old.beforeNanos() + SECOND);
+      }
       wrongClocks |=
           event instanceof ClusterEvent.FaultChanged change
               && change.fault().traits().has(Trait.SHIFTS_CLOCK, Trait.UNKNOWN);
       return;
     }
     if (operation.type() == OperationType.INVOKE) {
+      if (expiredUntilNanos != NO_EXPIRY
+          && operation.time() > expiredUntilNanos
+          && LogOperations.appends(operation.f())) {
+        young.add(hash(operation.value()));
+      }
       return;
     }
     switch (operation.f()) {
@@ -187,13 +218,15 @@ public final class Inspection {
       return;
     }
     long kept =
-        expires && end.value() instanceof List<?> ends && ends.getFirst() instanceof Number first
+        expiredUntilNanos != NO_EXPIRY
+                && end.value() instanceof List<?> ends
+                && ends.getFirst() instanceof Number first
             ? first.longValue()
             : 0;
-    for (long at = Math.max(kept, before.first); at < before.first + before.hashes.length; at++) {
+    for (long at = before.first; at < before.first + before.hashes.length; at++) {
       if (before.at(at) != 0 && before.at(at) == after.at(at)) {
         counts.merge("read-again", 1L, Long::sum);
-      } else if (before.at(at) != 0) {
+      } else if (before.at(at) != 0 && (at >= kept || young.contains(before.at(at)))) {
         anomalies.add(
             AnomalyKind.GONE_AFTER_RESTART,
             end.key(),

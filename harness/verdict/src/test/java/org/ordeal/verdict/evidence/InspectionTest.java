@@ -101,6 +101,17 @@ class InspectionTest {
     assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 0", "-5, 1"})
+  void shouldLetOnlyOldMessagesExpireAtTheRestart(long beforeSeconds, int gone) throws IOException {
+    history.add(new Operation(0, 0, 2, OperationType.INVOKE, "send", "a", "q0", "n0", null));
+    history.add(new Operation(1, 1, 2, OperationType.INFO, "send", "a", "q0", "n0", null));
+    add(new ClusterEvent.MessagesExpired(beforeSeconds * 1_000_000_000, ""));
+    drainAndRestart();
+    read(LogOperations.REVIEW, 1, "bc");
+    assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(gone);
+  }
+
   @Test
   void shouldDoubtARestartAfterWhichNothingWasRead() throws IOException {
     drainAndRestart();
