@@ -84,7 +84,8 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
     }
     // The load has no compacted topic.
     properties.put("enableCompaction", "false");
-    Object store = construct(properties, "defaultRocksDB".equalsIgnoreCase(given.get("storeType")));
+    boolean rocksDb = "defaultRocksDB".equalsIgnoreCase(given.get("storeType"));
+    Object store = construct(properties, rocksDb);
     opened = store;
     if (!(Boolean) call(store, "load")) {
       throw new IOException("DefaultMessageStore.load returns false");
@@ -92,6 +93,8 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
     call(store, "start");
     if (Boolean.parseBoolean(given.get("enableDLegerCommitLog"))) {
       lead(store);
+    } else if (rocksDb) {
+      awaitQueues(store);
     }
     return this;
   }
@@ -142,6 +145,21 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
     call(log, "updateCommittedIndex", call(state, "currTerm"), call(log, "getLedgerEndIndex"));
     awaitDispatch(store);
     call(store, "recoverTopicQueueTable");
+  }
+
+  /**
+   * Waits until RocksDB has the entries that the recovery made. The store does not wait for them,
+   * and would give a new message the offset of an old one; a broker opens its port much later.
+   */
+  private static void awaitQueues(Object store) throws InterruptedException {
+    Object queues = call(store, "getQueueStore");
+    long end = (Long) call(store, "getMaxPhyOffset");
+    // The log can end with a record that has no entry.
+    for (int polls = 0;
+        polls < 100 && (Long) call(queues, "getMaxPhyOffsetInConsumeQueue") < end;
+        polls++) {
+      Thread.sleep(3);
+    }
   }
 
   private static void awaitDispatch(Object store) throws InterruptedException {

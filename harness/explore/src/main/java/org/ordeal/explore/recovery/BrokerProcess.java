@@ -33,7 +33,7 @@ public record BrokerProcess(ClusterNode node, Inspection inspection, Path direct
   private static final Duration BOUND = Duration.ofSeconds(40);
 
   private static final Duration PATIENCE = Duration.ofSeconds(15);
-  private static final Pattern ERROR = Pattern.compile("Exception|Error|ERROR|mqbroker:");
+  private static final Pattern ERROR = Pattern.compile("(Exception|Error)\\b(?!=)|ERROR|mqbroker:");
   private static final int LOG_LINES = 2000;
 
   @Override
