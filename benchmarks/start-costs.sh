@@ -8,7 +8,7 @@ root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)"
 rounds="${1:-5}"
 system="${2:-rocketmq}"
 scratch="$(mktemp -d)"
-trap '"$root/ordeal" cluster down --dir "$scratch/cluster" >/dev/null 2>&1; rm -rf "$scratch"' EXIT
+trap '"$root/ordeal" cluster down --store "$scratch" >/dev/null 2>&1; rm -rf "$scratch"' EXIT
 
 echo "without an AOT cache:"
 mkdir "$scratch/ordeal"
@@ -17,7 +17,7 @@ TOPOLOGY=single XDG_CACHE_HOME="$scratch" "$root/benchmarks/start-and-failover.s
 echo "with the cache:"
 TOPOLOGY=single "$root/benchmarks/start-and-failover.sh" "$rounds" "$system"
 
-"$root/ordeal" cluster up --topology single --dir "$scratch/cluster" >/dev/null
+"$root/ordeal" cluster up --topology single --store "$scratch" >/dev/null
 commands() {
   local TIMEFORMAT='%U %S' i
   for ((i = 0; i < rounds; i++)); do { time "$root/ordeal" "$@" >/dev/null; } 2>&1; done |
@@ -25,4 +25,4 @@ commands() {
     awk -v name="$1 ${2:-}" '{ all[NR] = $1 } END { printf "ordeal %-16s %.2f s of processor time\n", name, all[int((NR + 1) / 2)] }'
 }
 commands --version
-commands cluster status --dir "$scratch/cluster"
+commands cluster status --store "$scratch"

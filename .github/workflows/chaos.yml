@@ -120,7 +120,7 @@ jobs:
       # Some bugs may survive blind runs. None may survive its own schedule, and no alarm may be false.
       - run: |
           code=0
-          ./ordeal detect ${{ matrix.options }} || code=$?
+          ./ordeal dev detect ${{ matrix.options }} || code=$?
           cat store/detection/detection-*.md >> "$GITHUB_STEP_SUMMARY"
           if grep -q '| false alarm |' store/detection/detection-*.md; then exit 1; fi
           [ "$(cat store/detection/detection-*.md | grep -c '| caught |')" -ge 24 ]
@@ -176,7 +176,7 @@ jobs:
       # A bug that no longer shows, or shows in the release without it, fails the job.
       - run: |
           code=0
-          ./ordeal reproduce known-bugs || code=$?
+          ./ordeal run --bug all || code=$?
           [ ! -f store/track-record.md ] || cat store/track-record.md >> "$GITHUB_STEP_SUMMARY"
           exit "$code"
       # Also after a failure: without those nights the probabilities would be too high.

@@ -2,7 +2,7 @@
  * Parts of mutants: replicas that break their promises, and the counter of how often wrong code
  * ran.
  *
- * <p>{@code ordeal detect} compiles them together with the edits of {@code src/test/detection}.
+ * <p>{@code ordeal dev detect} compiles them together with the edits of {@code src/test/detection}.
  * They are in no artifact.
  */
 @NullMarked

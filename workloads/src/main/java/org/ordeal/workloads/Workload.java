@@ -18,7 +18,7 @@ public interface Workload {
   /** The name it is asked for by on the command line, such as {@code durability}. */
   String name();
 
-  /** One sentence for {@code ordeal list}: what clients do and what must hold. */
+  /** One sentence for {@code ordeal help}: what clients do and what must hold. */
   String description();
 
   /** Rate, clients, topics and queues where the command line does not say otherwise. */

@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
 /** {@code ordeal completion}: a script by which bash and zsh complete commands and options. */
 @Command(
     name = "completion",
+    hidden = true,
     description = "Prints a script that completes commands and options in bash and zsh.",
     footer = "  ordeal completion > ~/.local/share/bash-completion/completions/ordeal")
 final class CompletionCommand extends Subcommand {

@@ -15,7 +15,7 @@ import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ordeal images}. */
+/** {@code ordeal dev images}. */
 @Command(
     name = "images",
     description = {
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
       "They are broker, harness, fault disk and Toxiproxy. Needs a container engine, no registry."
     },
     footer = {
-      "  ordeal images",
+      "  ordeal dev images",
       "  docker run --rm ordeal/harness:TAG run durability --faults kill --time 20s"
     })
 final class ImagesCommand extends Subcommand {

@@ -4,23 +4,25 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.ServiceLoader;
+import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
 import org.ordeal.cli.console.Version;
 import org.ordeal.cli.files.CheckCommand;
 import org.ordeal.cli.files.GateCommand;
 import org.ordeal.cli.files.LintCommand;
-import org.ordeal.cli.files.ReportCommand;
-import org.ordeal.cli.files.ServeCommand;
+import org.ordeal.cli.files.ShowCommand;
+import org.ordeal.cli.help.HelpCommand;
+import org.ordeal.cli.help.Usage;
 import org.ordeal.cli.live.AuditCommand;
 import org.ordeal.cli.live.ClusterCommand;
-import org.ordeal.cli.live.ClusterFaultCommand;
 import org.ordeal.cli.options.Durations;
 import org.ordeal.cli.run.CompareCommand;
 import org.ordeal.cli.run.ConformanceCommand;
 import org.ordeal.cli.run.ExploreCommand;
 import org.ordeal.cli.run.MatrixCommand;
-import org.ordeal.cli.run.ReplayCommand;
 import org.ordeal.cli.run.ReproduceCommand;
 import org.ordeal.cli.run.RunCommand;
 import org.ordeal.cli.run.SmokeCommand;
@@ -32,9 +34,8 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -53,35 +54,33 @@ import picocli.CommandLine.Spec;
     footer = {
       "  ordeal run durability --topology dledger --flush sync --faults kill,partition --time 60s",
       "  ordeal run durability --system rocketmq:5.5.0 --topology dledger --faults kill",
-      "  ordeal doctor",
+      "  ordeal help faults",
       "",
       "Exit codes: 0 pass, 1 a promise was broken, 2 inconclusive, 64 wrong usage,",
       "70 internal error, 75 the environment lacks something."
     })
-public final class Main implements Runnable {
+public final class Main implements Callable<Integer> {
 
+  /** In the order in which help lists them. */
   private static final List<Class<?>> COMMANDS =
       List.of(
           RunCommand.class,
           ExploreCommand.class,
+          ConformanceCommand.class,
+          LintCommand.class,
           AuditCommand.class,
           SmokeCommand.class,
           MatrixCommand.class,
-          CompareCommand.class,
-          CheckCommand.class,
-          ReportCommand.class,
           GateCommand.class,
-          ReplayCommand.class,
+          CompareCommand.class,
+          ShowCommand.class,
+          CheckCommand.class,
           ReproduceCommand.class,
-          ServeCommand.class,
           ClusterCommand.class,
-          ConformanceCommand.class,
-          LintCommand.class,
           DoctorCommand.class,
-          ImagesCommand.class,
-          ListCommand.class,
+          HelpCommand.class,
           CompletionCommand.class,
-          HelpCommand.class);
+          DevCommand.class);
 
   private static final String NO_MEMORY =
       "ordeal: The heap of the harness is exhausted. Give it more, as in"
@@ -92,8 +91,9 @@ public final class Main implements Runnable {
   private Main() {}
 
   @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "A command is missing.");
+  public Integer call() {
+    spec.commandLine().usage(spec.commandLine().getErr());
+    return ExitCode.USAGE.number();
   }
 
   public static void main(String[] arguments) {
@@ -146,10 +146,12 @@ public final class Main implements Runnable {
   static CommandLine commandLine(PrintWriter out, PrintWriter err, String... arguments) {
     CommandLine line = new CommandLine(new Main());
     addCommands(line, List.of(arguments));
+    Usage.layOut(line);
     line.registerConverter(
-        Topology.class, name -> UsageException.parse("topology", Topology.class, name));
+        Topology.class, name -> UsageException.parse("topology", Topology.class, word(name)));
     line.registerConverter(
-        Flush.class, name -> UsageException.parse("flush mode", Flush.class, name));
+        Flush.class,
+        name -> UsageException.parse("flush mode", Flush.class, word(name).replace("-flush", "")));
     line.registerConverter(
         Requirement.class, name -> UsageException.parse("requirement", Requirement.class, name));
     line.registerConverter(
@@ -166,6 +168,11 @@ public final class Main implements Runnable {
     return line;
   }
 
+  /** Returns our spelling of a value of RocketMQ's, such as {@code SYNC_MASTER}. */
+  private static String word(String name) {
+    return name.toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
   /**
    * Adds the command that is asked for, or all where they may be listed. Building them all takes
    * several times as long as a short command.
@@ -177,20 +184,23 @@ public final class Main implements Runnable {
     String first = words.isEmpty() ? "" : words.getFirst();
     List<Class<?>> asked =
         COMMANDS.stream()
-            .filter(type -> type != HelpCommand.class && type != CompletionCommand.class)
+            .filter(
+                type ->
+                    !List.of(HelpCommand.class, CompletionCommand.class, DevCommand.class)
+                        .contains(type))
             .filter(type -> type.getAnnotation(Command.class).name().equals(first))
             .toList();
     for (Class<?> type : asked.isEmpty() ? COMMANDS : asked) {
       line.addSubcommand(new CommandLine(type));
     }
     if (asked.isEmpty()) {
-      ServiceLoader.load(PluginCommand.class).forEach(line::addSubcommand);
-    }
-    CommandLine cluster = line.getSubcommands().get("cluster");
-    if (cluster != null
-        && (words.contains("cluster") || words.contains("completion"))
-        && (words.size() < 2 || !cluster.getSubcommands().containsKey(words.get(1)))) {
-      ClusterFaultCommand.addAll(cluster);
+      for (PluginCommand plugin : ServiceLoader.load(PluginCommand.class)) {
+        CommandLine command = new CommandLine(plugin);
+        UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+        (usage.hidden() ? Objects.requireNonNull(line.getSubcommands().get("dev")) : line)
+            .addSubcommand(command);
+        usage.hidden(false);
+      }
     }
   }
 }

@@ -260,7 +260,7 @@ class BadInputTest {
 
   @Test
   void shouldRefuseToServeAtWhatIsNoPort() {
-    assertThat(ordeal("serve", "--store", store.toString(), "--port", "99999")).isEqualTo(64);
+    assertThat(ordeal("show", "--store", store.toString(), "--port", "99999")).isEqualTo(64);
     assertThat(err.toString()).contains("--port 99999");
   }
 
@@ -268,13 +268,13 @@ class BadInputTest {
   void shouldRefuseToReportOnACorruptRun() throws IOException {
     Path run = storedRun(SOUND);
     Files.writeString(run.resolve("run.json"), "{\"x");
-    assertThat(ordeal("report", run.toString())).isEqualTo(64);
+    assertThat(ordeal("show", "--rewrite", run.toString())).isEqualTo(64);
     assertThat(err.toString()).contains("run.json:1 is corrupt");
   }
 
   @Test
   void shouldListNamesForPrograms() throws IOException {
-    assertThat(ordeal("list", "faults", "--json")).isZero();
+    assertThat(ordeal("help", "faults", "--json")).isZero();
     JsonNode faults = new ObjectMapper().readTree(out.toString()).get("faults");
     assertThat(faults).isNotNull().isNotEmpty();
     assertThat(faults.findValuesAsText("name")).contains("kill", "partition");
@@ -301,7 +301,9 @@ class BadInputTest {
           {"atMillis": 2011, "durationMillis": 1499, "fault": "kill", "target": "leader",
            "nodes": ["n2"], "attributes": {}}]}
         """);
-    assertThat(ordeal("replay", run.toString(), "--dry-run")).as(err.toString()).isZero();
+    assertThat(ordeal("reproduce", "--once", run.toString(), "--dry-run"))
+        .as(err.toString())
+        .isZero();
     assertThat(out.toString())
         .contains("\"seed\" : 5")
         .contains("\"atMillis\" : 2011")
@@ -320,10 +322,12 @@ class BadInputTest {
     Files.writeString(
         run.resolve("executed.json"), "{\"seed\": 5, \"durationMillis\": 5000, \"faults\": []}");
 
-    assertThat(ordeal("replay", run.toString(), "--dry-run")).isEqualTo(64);
+    assertThat(ordeal("reproduce", "--once", run.toString(), "--dry-run")).isEqualTo(64);
     assertThat(err.toString()).contains("--property secretKey=VALUE");
-    assertThat(ordeal("replay", run.toString(), "--dry-run", "--property", "secretKey=x")).isZero();
-    assertThat(ordeal("replay", run.toString(), "--dry-run", "--property", "other=x"))
+    assertThat(
+            ordeal("reproduce", "--once", run.toString(), "--dry-run", "--property", "secretKey=x"))
+        .isZero();
+    assertThat(ordeal("reproduce", "--once", run.toString(), "--dry-run", "--property", "other=x"))
         .isEqualTo(64);
     assertThat(err.toString()).contains("other is no secret property");
   }

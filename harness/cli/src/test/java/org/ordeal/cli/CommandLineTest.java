@@ -32,17 +32,15 @@ class CommandLineTest {
         "audit",
         "matrix",
         "check",
-        "report",
         "gate",
-        "replay",
         "reproduce",
         "smoke",
-        "serve",
+        "show",
         "cluster",
         "lint",
         "doctor",
-        "images",
-        "list",
+        "dev",
+        "help",
         "completion"
       })
   void shouldGiveHelpWithAnExampleForEveryCommand(String command) {
@@ -60,17 +58,17 @@ class CommandLineTest {
   @ParameterizedTest
   @ValueSource(strings = {"send", "read", "heal"})
   void shouldSayThatNoClusterTakesACommand(String command) {
-    assertThat(ordeal("cluster", command, "--dir", "no/such/cluster")).isEqualTo(64);
+    assertThat(ordeal("cluster", command, "--store", "no/such")).isEqualTo(64);
     assertThat(err.toString()).contains("No cluster runs in no/such/cluster");
     assertThat(ordeal("cluster", command, "--help")).isZero();
-    assertThat(out.toString()).contains("  ordeal cluster " + command, "--dir");
+    assertThat(out.toString()).contains("  ordeal cluster " + command, "--store");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "detect",
-        "detect --blind",
+        "dev detect",
+        "dev detect --blind",
         "run durability --system mutant:x",
         "smoke --system=mutant:x"
       })
@@ -135,7 +133,7 @@ class CommandLineTest {
     assertThat(ordeal("run", "durability", "--system", "kafka", "--store", "unused")).isEqualTo(64);
     assertThat(err.toString()).contains("There is no system called 'kafka'.");
     assertThat(ordeal("run", "durability", "--schedule", "none.json")).isEqualTo(64);
-    assertThat(ordeal("replay", "no/such/run")).isEqualTo(64);
+    assertThat(ordeal("reproduce", "no/such/run")).isEqualTo(64);
   }
 
   @Test
@@ -190,29 +188,72 @@ class CommandLineTest {
     assertThat(ordeal("audit", "resume", "no/such/run")).isEqualTo(64);
   }
 
-  @Test
-  void shouldListEveryKindOfName() {
-    assertThat(ordeal("list")).isZero();
-    assertThat(out.toString())
-        .contains("durability", "kill", "reference", "dledger", "process", "linearizable-log");
+  @ParameterizedTest
+  @CsvSource({
+    "workloads, durability",
+    "faults, kill",
+    "systems, reference",
+    "topologies, dledger",
+    "runtimes, process",
+    "checks, linearizable-log",
+    "cluster inject, kill:master"
+  })
+  void shouldHelpWithEveryTopic(String topic, String expected) {
+    assertThat(ordeal(("help " + topic).split(" "))).isZero();
+    assertThat(out.toString()).contains(expected);
   }
 
   @Test
-  void shouldCompleteCommandsAndFaults() {
+  void shouldCompleteCommands() {
     assertThat(ordeal("completion")).isZero();
-    assertThat(out.toString())
-        .contains("--topology")
-        .contains("_picocli_ordeal_cluster_powerloss()");
+    assertThat(out.toString()).contains("--topology", "_picocli_ordeal_cluster_inject()");
   }
 
   @Test
-  void shouldOfferEveryFaultAsACommandToACluster() {
-    assertThat(ordeal("cluster", "power-loss", "--help")).isZero();
+  void shouldListTheCommandsInGroupsIfNoneIsGiven() {
+    assertThat(ordeal()).isEqualTo(64);
+    assertThat(err.toString())
+        .containsSubsequence("Test a", "  run ", "a release:", "  gate ", "results:", "  show ")
+        .doesNotContain("  dev ");
+  }
+
+  @Test
+  void shouldShowCommonOptionsFirst() {
+    assertThat(ordeal("run", "--help")).isZero();
     assertThat(out.toString())
-        .contains("Cuts the power of nodes")
-        .contains("ordeal cluster power-loss");
-    assertThat(ordeal("cluster", "kill", "leader", "--dir", "no/such/cluster")).isEqualTo(64);
-    assertThat(err.toString()).contains("No cluster runs in no/such/cluster");
+        .containsSubsequence(
+            "Common options:", "--system=", "--faults=", "More options:", "--clients=");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "serve --port 1, ordeal show",
+    "report store/latest, ordeal show RUN --rewrite",
+    "replay store/latest --dry-run, ordeal reproduce RUN --once",
+    "reproduce store/latest --time=5m, ordeal reproduce --budget",
+    "reproduce known-bugs, ordeal run --bug all",
+    "reproduce rocketmq-2706, ordeal run --bug rocketmq-2706",
+    "list faults, ordeal help TOPIC",
+    "cluster power-loss all, ordeal cluster inject power-loss"
+  })
+  void shouldNameTheSuccessorOfAnOldCommand(String old, String successor) {
+    assertThat(ordeal(old.split(" "))).isEqualTo(64);
+    assertThat(err.toString()).hasLineCount(1).contains("is now '" + successor);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run --bug rocketmq-270, There is no bug called",
+    "run --bug all --faults kill, --bug and --faults cannot be combined",
+    "run log --bug all, --bug and log cannot be combined",
+    "run --runs 2, --runs needs --bug",
+    "help fault, Did you mean faults?",
+    "cluster inject kill@x, does not set an attribute",
+    "cluster inject kill:master --store no/such, No cluster runs in no/such/cluster"
+  })
+  void shouldSayWhatIsWrongWithACommandLine(String words, String sentence) {
+    assertThat(ordeal(words.split(" "))).isEqualTo(64);
+    assertThat(err.toString()).contains(sentence);
   }
 
   @Test

@@ -34,7 +34,7 @@ class LauncherIT {
   }
 
   /**
-   * Runs {@code ordeal list} for a user whose home is that folder, on a machine without a locale.
+   * Runs {@code ordeal help} for a user whose home is that folder, on a machine without a locale.
    */
   private Ended ordeal(String javaOptions, Path user) throws IOException, InterruptedException {
     ProcessBuilder builder =

@@ -18,9 +18,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ordeal detect}: how many seeded bugs are caught, and how many alarms are false. */
+/** {@code ordeal dev detect}: how many seeded bugs are caught, and how many alarms are false. */
 @Command(
     name = "detect",
+    hidden = true,
     description = {
       "Measures whether Ordeal notices what is wrong: runs reference brokers with a known bug each,"
           + " and sound ones under difficult conditions.",
@@ -31,9 +32,9 @@ import picocli.CommandLine.Parameters;
           + " reached, or its runs were inconclusive."
     },
     footer = {
-      "  ordeal detect",
-      "  ordeal detect ack-before-fsync stale-leader",
-      "  ordeal detect --blind --time 10m"
+      "  ordeal dev detect",
+      "  ordeal dev detect ack-before-fsync stale-leader",
+      "  ordeal dev detect --blind --time 10m"
     })
 public final class DetectCommand extends Subcommand implements PluginCommand {
 

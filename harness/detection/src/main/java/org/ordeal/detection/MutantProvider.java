@@ -24,7 +24,7 @@ public final class MutantProvider implements SystemProvider {
 
   @Override
   public String description() {
-    return "the reference broker with a known bug, from a checkout; see 'ordeal detect'";
+    return "the reference broker with a known bug, from a checkout; see 'ordeal dev detect'";
   }
 
   @Override

@@ -21,7 +21,7 @@ public record MutantRuns(Path store, Trials trials) implements Benchmark.Runs {
   public Trial run(Subject subject, long seed, String build) throws InterruptedException {
     RunSpec spec = request(subject, seed);
     long begun = System.nanoTime();
-    Invocation invocation = new Invocation(List.of("ordeal", "detect", subject.id()), store);
+    Invocation invocation = new Invocation(List.of("ordeal", "dev", "detect", subject.id()), store);
     RunOutcome outcome = trials.run(Trials.plan(spec), invocation);
     Set<String> found = outcome.results().broken();
     long reached = MutantSystem.reached(outcome.directory().path());

@@ -9,8 +9,9 @@ class DetectCommandTest {
 
   @Test
   void shouldBeACommandWhereThePluginIsOnTheClassPath() {
-    assertThat(CommandRun.of("--help").output()).contains("detect ");
-    assertThat(CommandRun.of("detect", "--help").output()).contains("Example", "  ordeal detect");
+    assertThat(CommandRun.of("dev", "--help").output()).contains("detect ");
+    assertThat(CommandRun.of("dev", "detect", "--help").output())
+        .contains("Example", "  ordeal dev detect");
   }
 
   @Test

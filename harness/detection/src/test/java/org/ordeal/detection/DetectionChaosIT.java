@@ -13,7 +13,7 @@ import org.ordeal.faults.disk.FuseSupport;
 
 /**
  * Brokers with a known bug are caught on a real cluster, by anomalies that name the bug; the whole
- * set is run by {@code ordeal detect}. Without this a pass would mean nothing.
+ * set is run by {@code ordeal dev detect}. Without this a pass would mean nothing.
  */
 class DetectionChaosIT {
 
@@ -32,6 +32,7 @@ class DetectionChaosIT {
         Main.execute(
             new PrintWriter(said, true),
             new PrintWriter(said, true),
+            "dev",
             "detect",
             "ack-before-fsync",
             "stale-leader",

@@ -10,7 +10,7 @@ import org.ordeal.history.Schedule.Role;
 
 /**
  * The nodes that a fault aims at, or the shape of a partition: the word behind the colon of {@code
- * kill:leader}. Each fault offers some of them, and describes them for {@code ordeal list faults}.
+ * kill:leader}. Each fault offers some of them, and describes them for {@code ordeal help faults}.
  */
 public enum FaultTarget {
   ONE,
@@ -56,9 +56,12 @@ public enum FaultTarget {
     this.roles = Set.of(roles);
   }
 
-  /** Finds the target of a spelling such as {@code new-leader}. */
+  /**
+   * Finds the target of a spelling such as {@code new-leader}, or RocketMQ's {@code new-master}.
+   */
   public static Optional<FaultTarget> named(String label) {
-    return Arrays.stream(values()).filter(target -> target.toString().equals(label)).findAny();
+    String ours = label.replace("master", "leader").replace("slave", "follower");
+    return Arrays.stream(values()).filter(target -> target.toString().equals(ours)).findAny();
   }
 
   /** Returns the roles of the nodes that it can select. */

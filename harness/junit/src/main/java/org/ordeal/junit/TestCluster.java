@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
  * A running cluster that a test uses with its own clients, and breaks. Thread-safe.
  *
  * <p>A method for a fault returns once the fault is in force, and takes a target such as {@code
- * leader} or {@code all}, names of nodes, and settings such as {@code keep=0.5}; {@code ordeal
- * cluster kill --help} lists those of {@code kill}. Every method throws an {@link
- * IllegalStateException} with the reason where the cluster could not do what was asked.
+ * leader} or {@code all}, names of nodes, and settings such as {@code keep=0.5}; {@code ordeal help
+ * faults} lists them. Every method throws an {@link IllegalStateException} with the reason where
+ * the cluster could not do what was asked.
  */
 public final class TestCluster implements AutoCloseable {
 
@@ -116,7 +116,7 @@ public final class TestCluster implements AutoCloseable {
   /**
    * Injects any fault.
    *
-   * @param fault one of those that {@code ordeal list faults} prints
+   * @param fault one of those that {@code ordeal help faults} prints
    */
   public void inject(String fault, String... words) {
     command("inject", Map.of("fault", fault, "words", List.of(words)));

@@ -329,7 +329,7 @@
   stream.onerror = () => {
     document.body.classList.add("gone");
     if (state !== null && state.phase !== "") {
-      headline("plain", "Over", "The run has ended. Its report is in the store: 'ordeal serve' shows it.");
+      headline("plain", "Over", "The run has ended. Its report is in the store: 'ordeal show' shows it.");
     } else {
       headline("plain", "Not connected", "The cluster was stopped, or its keeper does not answer. This page tries again by itself.");
     }

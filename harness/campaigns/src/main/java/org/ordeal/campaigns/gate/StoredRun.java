@@ -81,8 +81,8 @@ record StoredRun(Path path, RunInfo info) {
   }
 
   /**
-   * Returns whether {@code ordeal reproduce} or {@code ordeal detect} keeps its runs here. The name
-   * alone does not tell: a user's directory of failed runs may have the same name.
+   * Returns whether {@code ordeal reproduce} or {@code ordeal dev detect} keeps its runs here. The
+   * name alone does not tell: a user's directory of failed runs may have the same name.
    */
   private static boolean brokenOnPurpose(Path directory) {
     return switch (directory.getFileName().toString()) {

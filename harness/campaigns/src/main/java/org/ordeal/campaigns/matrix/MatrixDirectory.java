@@ -61,7 +61,7 @@ public record MatrixDirectory(Path path) {
       throw unwritable(unwritable);
     }
     throw new UsageException(
-        "Another 'ordeal matrix' is at work in %s: wait for its end, or give another --dir."
+        "Another 'ordeal matrix' is at work in %s: wait for its end, or give another --store."
             .formatted(path));
   }
 

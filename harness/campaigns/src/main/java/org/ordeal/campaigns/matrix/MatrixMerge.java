@@ -55,7 +55,7 @@ public final class MatrixMerge {
       folders.add(absolute(target.path()));
     } else if (!target.allEntries().isEmpty()) {
       throw new UsageException(
-          "%s holds entries and no plan.json, so that nobody can tell what they are of: give another --dir."
+          "%s holds entries and no plan.json, so that nobody can tell what they are of: give another --store."
               .formatted(target.path()));
     }
     List<MatrixPlan> plans = new ArrayList<>();

@@ -184,7 +184,7 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
             .map(ShellWords::quoted)
             .collect(
                 Collectors.joining(
-                    " ", results.reason() + " To repeat it alone: ", " --dir store/alone"));
+                    " ", results.reason() + " To repeat it alone: ", " --store store/alone"));
   }
 
   /**

@@ -26,7 +26,7 @@ import org.ordeal.runner.run.Invocation;
 public record KnownBugRuns(
     List<KnownBug> bugs, @Nullable String system, int times, Path store, Trials trials) {
 
-  /** Returns the exit code of {@code ordeal reproduce}. */
+  /** Returns the exit code of {@code ordeal run --bug}. */
   public ExitCode run() throws InterruptedException {
     Output output = trials.output();
     TrackRecord record = TrackRecord.in(store);

@@ -200,7 +200,7 @@ public final class Reproducer {
     int needed = runsOfRounds() + MOST_MEASURING;
     if (!timeFor(needed)) {
       say.accept(
-          "Variants that may fail more often are left out; they need --time %.0fm."
+          "Variants that may fail more often are left out; they need --budget %.0fm."
               .formatted(
                   Math.ceil(
                       (trials.seconds() + needed * trials.secondsPerRun()) / SEARCH_SHARE / 60)));

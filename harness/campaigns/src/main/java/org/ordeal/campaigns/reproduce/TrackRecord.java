@@ -31,10 +31,10 @@ public final class TrackRecord {
       Published bugs of Apache RocketMQ, each run on a release that has it and on one that has not:
 
       ```
-      ./ordeal reproduce known-bugs                           # all of them
-      ./ordeal reproduce rocketmq-2706                        # one of them
-      ./ordeal reproduce rocketmq-2706 --system dist:DIR      # does your own build have it?
-      ./ordeal list bugs                                      # what is run for each
+      ./ordeal run --bug all                                  # all of them
+      ./ordeal run --bug rocketmq-2706                        # one of them
+      ./ordeal run --bug rocketmq-2706 --system dist:DIR      # does your own build have it?
+      ./ordeal help bugs                                      # what is run for each
       ```
 
       The command adds its runs to `store/known-bugs.json` and writes this page, `store/track-record.md`. A run fails if it finds the anomaly named. A `wrong answer` is one that differs from the answer of 5.5.0 to the same [request](conformance.md). Inconclusive runs are repeated and do not count. In brackets: the 95 % interval of the probability that a run fails.

@@ -1,4 +1,4 @@
-# Published bugs of Apache RocketMQ for 'ordeal reproduce NAME'. KnownBug explains the fields.
+# Published bugs of Apache RocketMQ for 'ordeal run --bug NAME'. KnownBug explains the fields.
 # 'run' is a specification as in run.json; what it leaves out is the default of 'ordeal run', with the seed 1.
 
 - name: rocketmq-2706

@@ -251,7 +251,7 @@ class MatrixTrialsTest {
                 7,
                 keeps,
                 Verdict.FAIL,
-                "because To repeat it alone: ordeal matrix durability --system rocketmq:5.5.0 --topology single --flush %s --faults power-loss:all --seed 7 --seeds 1 --time 30000ms --recovery 60000ms --runtime process --dir store/alone"
+                "because To repeat it alone: ordeal matrix durability --system rocketmq:5.5.0 --topology single --flush %s --faults power-loss:all --seed 7 --seeds 1 --time 30000ms --recovery 60000ms --runtime process --store store/alone"
                     .formatted(flush),
                 20,
                 9,

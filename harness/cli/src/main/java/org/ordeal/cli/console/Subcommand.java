@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -18,6 +19,25 @@ public abstract class Subcommand implements Callable<Integer> {
 
   protected final PrintWriter err() {
     return spec.commandLine().getErr();
+  }
+
+  /** Returns whether the command line has an option. */
+  protected final boolean given(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  /**
+   * Refuses options that would have no effect.
+   *
+   * @param reason completes a sentence that begins with the option
+   * @throws UsageException if the command line has one of them
+   */
+  protected final void refuse(String reason, String... options) {
+    for (String option : options) {
+      if (given(option)) {
+        throw new UsageException("%s %s.".formatted(option, reason));
+      }
+    }
   }
 
   /** Returns the whole command line, word by word. */

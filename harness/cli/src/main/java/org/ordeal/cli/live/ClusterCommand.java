@@ -1,7 +1,11 @@
 package org.ordeal.cli.live;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
@@ -10,10 +14,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ordeal cluster}. */
 @Command(
     name = "cluster",
-    description = {
-      "Starts a cluster for manual tests, with a live page in the browser, and breaks it.",
-      "Every fault is a command: 'ordeal cluster kill leader'."
-    },
+    description = "Starts a cluster for manual tests, with a live page, and breaks it.",
     subcommands = {
       ClusterUpCommand.class,
       ClusterStatusCommand.class,
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  ordeal cluster up --topology dledger",
       "  ordeal cluster send 1000",
-      "  ordeal cluster power-loss all",
+      "  ordeal cluster inject power-loss:all",
       "  ordeal cluster heal",
       "  ordeal cluster read"
     })
@@ -36,7 +37,38 @@ public final class ClusterCommand extends Subcommand {
   public Integer call() {
     throw new ParameterException(
         spec.commandLine(),
-        "A subcommand is missing: up, status, down, send, read, heal, or the name of a fault.");
+        "A subcommand is missing: up, status, send, inject, heal, read or down.");
+  }
+
+  @Command(
+      name = "inject",
+      description = "Injects a fault, which stays until 'ordeal cluster heal'.",
+      footer = {
+        "  ordeal cluster inject kill:master",
+        "  ordeal cluster inject latency:n0,n1@latency_ms=500"
+      })
+  int inject(
+      @Parameters(
+              paramLabel = "FAULT[:TARGET][@NAME=VALUE]",
+              description = "See 'ordeal help faults'. Names of nodes may stand for the target.")
+          String fault,
+      @Mixin ClusterDirectory place)
+      throws InterruptedException {
+    return place.call(spec, "inject", injection(fault));
+  }
+
+  /** Returns a fault as the live page sends it. The cluster checks target, nodes and settings. */
+  static Map<String, ?> injection(String fault) {
+    String[] parts = fault.split("@", 2);
+    String[] head = parts[0].split(":", 2);
+    FaultRequest request =
+        FaultRequest.parse(List.of(head[0] + fault.substring(parts[0].length()))).stream()
+            .findFirst()
+            .orElseThrow(() -> new UsageException("'none' is no fault to inject."));
+    List<String> words =
+        new ArrayList<>(head.length < 2 ? List.of() : List.of(head[1].split(",", -1)));
+    request.attributes().forEach((name, value) -> words.add(name + "=" + value));
+    return Map.of("fault", request.fault(), "words", words);
   }
 
   @Command(

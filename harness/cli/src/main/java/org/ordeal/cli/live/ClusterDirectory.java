@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.Systems;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.configuration.SystemTraits;
@@ -19,10 +20,10 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 
-/** The option {@code --dir}: the directory of a cluster for manual tests. */
+/** The directory of a cluster for manual tests: its configuration, logs and data. */
 final class ClusterDirectory {
 
   /**
@@ -32,16 +33,15 @@ final class ClusterDirectory {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  @Option(
-      names = "--dir",
-      paramLabel = "DIR",
-      defaultValue = "store/cluster",
-      description =
-          "Where the cluster keeps configuration, logs and data. Default: ${DEFAULT-VALUE}.")
-  Path directory;
+  @Mixin private StoreOption store;
+
+  /** Returns the directory as the user would write it. */
+  Path directory() {
+    return store.directory("cluster");
+  }
 
   Path path() {
-    return directory.toAbsolutePath().normalize();
+    return directory().toAbsolutePath().normalize();
   }
 
   /** Returns the cluster that runs there; empty where none does, or its keeper was killed. */
@@ -50,7 +50,7 @@ final class ClusterDirectory {
       return ClusterFile.read(path()).filter(ClusterDirectory::kept);
     } catch (IOException e) {
       throw new UsageException(
-          "The cluster in %s cannot be read: %s.".formatted(directory, e.getMessage()), e);
+          "The cluster in %s cannot be read: %s.".formatted(directory(), e.getMessage()), e);
     }
   }
 
@@ -73,8 +73,8 @@ final class ClusterDirectory {
       String former = Files.readString(file).strip();
       if (!former.equals(kind)) {
         throw new UsageException(
-            "%s has the data of a %s, which a %s cannot use: delete it, or name another place with --dir."
-                .formatted(directory, former, kind));
+            "%s has the data of a %s, which a %s cannot use: delete it, or name another place with --store."
+                .formatted(directory(), former, kind));
       }
     }
     Files.writeString(file, kind + "\n");
@@ -101,8 +101,8 @@ final class ClusterDirectory {
             .orElseThrow(
                 () ->
                     new UsageException(
-                        "No cluster runs in %s: 'ordeal cluster up' starts one, and --dir names another "
-                            .formatted(directory)));
+                        "No cluster runs in %s: 'ordeal cluster up' starts one, and --store names another place."
+                            .formatted(directory())));
     JsonNode answer = ask(cluster, name, command);
     int code = answer.path("exitCode").asInt(ExitCode.INTERNAL.number());
     String sentence = answer.path("sentence").asText();

@@ -38,12 +38,12 @@ final class ClusterDownCommand extends Subcommand {
       } catch (TimeoutException | ExecutionException e) {
         throw new EnvironmentException(
             "The process %d keeps the cluster in %s and did not end within %d s of being asked to."
-                .formatted(keeper.pid(), place.directory, BOUND.toSeconds()),
+                .formatted(keeper.pid(), place.directory(), BOUND.toSeconds()),
             e);
       }
-      out.println("Stopped the cluster in " + place.directory + ".");
+      out.println("Stopped the cluster in " + place.directory() + ".");
     } else {
-      out.println("No cluster runs in " + place.directory + ".");
+      out.println("No cluster runs in " + place.directory() + ".");
     }
     ProcessRuntime.sweep(out::println);
     ContainerRuntime.sweep(out::println);

@@ -28,7 +28,7 @@ final class ClusterStatusCommand extends Subcommand {
     PrintWriter out = out();
     Optional<ClusterFile> running = place.running();
     if (running.isEmpty()) {
-      out.println("No cluster runs in " + place.directory + ".");
+      out.println("No cluster runs in " + place.directory() + ".");
       return ExitCode.PASS.number();
     }
     explain(running.get(), out);

@@ -36,8 +36,8 @@ final class ClusterUpCommand extends Subcommand {
     Path directory = place.path();
     if (place.running().isPresent()) {
       throw new UsageException(
-          "A cluster runs in %s already: 'ordeal cluster down' stops it, --dir names another place."
-              .formatted(place.directory));
+          "A cluster runs in %s already: 'ordeal cluster down' stops it, --store names another place."
+              .formatted(place.directory()));
     }
     PrintWriter out = out();
     Path log = directory.resolve("cluster.log");

@@ -47,7 +47,7 @@ public final class RunOptions {
       defaultValue = "none",
       description =
           "Faults to inject, such as kill:leader,partition:one-way; mixed for patterns that are known to break brokers; or none; @ sets attributes, as"
-              + " in power-loss:all@keep=0.5@metadata=strict. See 'ordeal list faults'. Default:"
+              + " in power-loss:all@keep=0.5@metadata=strict. See 'ordeal help faults'. Default:"
               + " ${DEFAULT-VALUE}.")
   List<String> faults;
 

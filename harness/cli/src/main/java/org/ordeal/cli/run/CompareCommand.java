@@ -42,7 +42,7 @@ public final class CompareCommand extends Subcommand {
       names = "--workload",
       paramLabel = "WORKLOAD",
       defaultValue = "durability",
-      description = "See 'ordeal list workloads'. Default: ${DEFAULT-VALUE}.")
+      description = "See 'ordeal help workloads'. Default: ${DEFAULT-VALUE}.")
   private String workload;
 
   @Option(

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +12,7 @@ import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.MemberOptions;
+import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.Systems;
 import org.ordeal.explore.Exploration;
@@ -84,12 +84,7 @@ public final class ExploreCommand extends Subcommand {
           "Start a broker on one kept image, and judge it. --system may name another build.")
   private @Nullable Path image;
 
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Where the results go. Default: ${DEFAULT-VALUE}.")
-  private Path store;
+  @Mixin private StoreOption store;
 
   @Option(names = "--json", description = "Print exploration.json to standard output at the end.")
   private boolean json;
@@ -107,7 +102,7 @@ public final class ExploreCommand extends Subcommand {
           console.interruption().runBy(Thread.currentThread());
           try {
             Exploration exploration =
-                new Exploration(request, store, earlier == null, console.progress());
+                new Exploration(request, store.path(), earlier == null, console.progress());
             return ExitCode.of(
                 image == null
                     ? explore(console, exploration)
@@ -118,10 +113,6 @@ public final class ExploreCommand extends Subcommand {
             console.interruption().done(Thread.currentThread());
           }
         });
-  }
-
-  private boolean given(String option) {
-    return spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 
   private ExplorationSpec fresh() {
@@ -137,12 +128,13 @@ public final class ExploreCommand extends Subcommand {
     if (record != null && image != null) {
       throw new UsageException("--record and --image cannot be combined.");
     }
-    for (String option : List.of("--topology", "--flush", "--like", "--metadata", "--hardened")) {
-      if (given(option)) {
-        throw new UsageException(
-            "%s cannot be changed: the record was made with its own.".formatted(option));
-      }
-    }
+    refuse(
+        "cannot be changed: the record was made with its own",
+        "--topology",
+        "--flush",
+        "--like",
+        "--metadata",
+        "--hardened");
     if (!Files.isRegularFile(earlier.resolve("ledger.json"))) {
       throw new UsageException("%s is no exploration with a record.".formatted(earlier));
     }

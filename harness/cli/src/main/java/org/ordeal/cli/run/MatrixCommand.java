@@ -2,6 +2,7 @@ package org.ordeal.cli.run;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import org.ordeal.campaigns.matrix.MatrixTrials;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
+import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.model.configuration.Flush;
@@ -30,6 +32,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,12 +47,13 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  ordeal matrix --system reference --seeds 3",
-      "  ordeal matrix --shard 2/4 --dir shard2",
-      "  ordeal matrix --merge shard1,shard2,shard3,shard4 --dir whole",
-      "  ordeal matrix --dir whole --page choosing.md"
+      "  ordeal matrix --shard 2/4 --store shard2",
+      "  ordeal matrix --merge shard1,shard2,shard3,shard4 --store whole",
+      "  ordeal matrix --store whole --page choosing.md"
     })
 public final class MatrixCommand extends Subcommand {
 
+  private static final String MATRIX = "matrix";
   private static final int PROCESSORS_OF_A_CLUSTER = 4;
   private static final long MEMORY_OF_A_CLUSTER = 3L << 30;
 
@@ -57,7 +61,7 @@ public final class MatrixCommand extends Subcommand {
       paramLabel = "WORKLOAD",
       arity = "0..1",
       defaultValue = "durability",
-      description = "See 'ordeal list workloads'. Default: ${DEFAULT-VALUE}.")
+      description = "See 'ordeal help workloads'. Default: ${DEFAULT-VALUE}.")
   private String workload;
 
   @Option(
@@ -147,12 +151,7 @@ public final class MatrixCommand extends Subcommand {
       description = "process or container. Default: ${DEFAULT-VALUE}.")
   private String runtime;
 
-  @Option(
-      names = "--dir",
-      paramLabel = "DIR",
-      defaultValue = "store/matrix",
-      description = "Where entries, runs and the report go. Default: ${DEFAULT-VALUE}.")
-  private Path directory;
+  @Mixin private StoreOption store;
 
   @Option(
       names = "--shard",
@@ -173,7 +172,7 @@ public final class MatrixCommand extends Subcommand {
       paramLabel = "DIR",
       split = ",",
       description =
-          "Run nothing: merge the results of these directories and report. Of a run that several"
+          "Run nothing: merge the results of these stores and report. Of a run that several"
               + " have, the worst outcome counts.")
   private List<Path> merge = List.of();
 
@@ -181,7 +180,7 @@ public final class MatrixCommand extends Subcommand {
       names = "--page",
       paramLabel = "FILE",
       description =
-          "Run nothing: write a page (Markdown) that compares all configurations measured in --dir,"
+          "Run nothing: write a page (Markdown) that compares all configurations measured in --store,"
               + " for people who must choose one.")
   private @Nullable Path page;
 
@@ -190,7 +189,7 @@ public final class MatrixCommand extends Subcommand {
 
   @Override
   public Integer call() {
-
+    Path directory = store.directory(MATRIX);
     Console console = Console.of(spec, json);
     MatrixSession session =
         new MatrixSession(console, new MatrixDirectory(directory), json, Instant.now());
@@ -199,7 +198,7 @@ public final class MatrixCommand extends Subcommand {
       return ExitCode.PASS.number();
     }
     if (!merge.isEmpty()) {
-      return session.merge(merge).number();
+      return session.merge(merge.stream().map(MatrixCommand::matrixIn).toList()).number();
     }
     if (seeds < 1) {
       throw new UsageException("--seeds must be at least 1.");
@@ -224,6 +223,11 @@ public final class MatrixCommand extends Subcommand {
     int atOnce = parallel != null ? Math.max(1, parallel) : clusters();
     return console.interruptible(
         "The matrix was interrupted.", () -> session.run(matrix.on(trials, plan), plan, atOnce));
+  }
+
+  /** Returns the matrix of a store, or the path itself if it is not a store with a matrix. */
+  private static Path matrixIn(Path path) {
+    return Files.isDirectory(path.resolve(MATRIX)) ? path.resolve(MATRIX) : path;
   }
 
   private List<MatrixCell> cells() {

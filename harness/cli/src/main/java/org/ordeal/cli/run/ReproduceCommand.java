@@ -1,15 +1,16 @@
 package org.ordeal.cli.run;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.TreeMap;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.reproduce.Candidate;
 import org.ordeal.campaigns.reproduce.ClusterTrials;
 import org.ordeal.campaigns.reproduce.KnownBug;
-import org.ordeal.campaigns.reproduce.KnownBugRuns;
 import org.ordeal.campaigns.reproduce.RecordedTrials;
 import org.ordeal.campaigns.reproduce.Reproducer;
 import org.ordeal.campaigns.reproduce.Reproduction;
@@ -19,13 +20,17 @@ import org.ordeal.campaigns.reproduce.Variants;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.options.StoreOption;
+import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.OldStore;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.plan.Series;
@@ -40,87 +45,127 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "reproduce",
     description = {
-      "Finds the smallest schedule with which a failed run fails again, and measures how often.",
-      "Writes repro.json (the schedule) and repro.md (the command and a JUnit test) into the run's"
-          + " directory. An interrupted search continues when the same command is called again; a"
-          + " longer --time continues one whose time was over.",
-      "For a published bug of Apache RocketMQ, runs a release that has it and one that has not, and"
-          + " adds the results to those in --store.",
-      "Exit code: 0 the failure occurred again; 1 the release without the bug failed too; 2 the"
-          + " failure did not occur, or the command was interrupted."
+      "Repeats a failed run, and finds the smallest schedule that still fails.",
+      "Writes repro.json (the schedule) and repro.md (the command, a JUnit test, and how often it fails) into the run's"
+          + " directory. The same command continues a search that was interrupted; a"
+          + " longer --budget continues one whose time was over.",
+      "Exit code: 0 the failure occurred again; 2 it did not, or the command was interrupted. With"
+          + " --once, that of the run."
     },
-    footer = {"  ordeal reproduce store/latest --time 30m", "  ordeal reproduce rocketmq-2706"})
+    footer = {
+      "  ordeal reproduce store/latest --budget 30m",
+      "  ordeal reproduce store/latest --once"
+    })
 public final class ReproduceCommand extends Subcommand {
 
-  private static final String ALL_BUGS = "known-bugs";
+  /** Ways to read the node names of an executed schedule. */
+  enum Binding {
+    ROLES,
+    NODES
+  }
 
-  @Parameters(
-      paramLabel = "RUN",
-      description =
-          "A run directory whose verdict is fail, the name of a published bug (see 'ordeal list"
-              + " bugs'), or known-bugs for all of these.")
+  @Parameters(paramLabel = "RUN", description = "A run directory.")
   private Path run;
 
   @Option(
-      names = "--time",
+      names = "--budget",
       paramLabel = "DURATION",
       defaultValue = "1h",
-      description = "Time for all runs together. Default: ${DEFAULT-VALUE}.")
-  private Duration time;
+      description = "Time for all runs of the search together. Default: ${DEFAULT-VALUE}.")
+  private Duration budget;
 
   @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "For published bugs: runs of each release. Default: ${DEFAULT-VALUE}.")
-  private int runs;
-
-  @Option(
-      names = "--system",
-      paramLabel = "SYSTEM",
-      description = "For published bugs: run this system only, such as a build of your own.")
-  private @Nullable String system;
-
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
+      names = "--once",
       description =
-          "Where the run directories go. Default: repro-runs in the failed run's directory; store for published bugs.")
-  private @Nullable Path store;
+          "Do not search: repeat any run once, with the same seed and the faults that were injected."
+              + " The interleaving differs.")
+  private boolean once;
 
-  @Mixin private SecretOptions secrets;
+  @Option(
+      names = "--as",
+      paramLabel = "roles|nodes",
+      defaultValue = "roles",
+      description =
+          "With --once: faults hit the nodes with the same roles, or with the same names. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private Binding as;
+
+  @Option(names = "--dry-run", description = "With --once: print the schedule as JSON and exit.")
+  private boolean dryRun;
+
+  @Option(names = "--json", description = "With --once: print results.json at the end.")
+  private boolean json;
+
+  @Option(
+      names = "--property",
+      paramLabel = "NAME=VALUE",
+      description =
+          "A secret property that the run had and did not store; may be given several times.")
+  private Map<String, String> secrets = Map.of();
+
+  @Mixin private StoreOption store;
 
   @Override
   public Integer call() {
-    Console console = Console.of(spec, false);
-    List<KnownBug> bugs =
-        KnownBug.all().stream()
-            .filter(bug -> run.toString().equals(ALL_BUGS) || run.toString().equals(bug.name()))
-            .toList();
-    if (bugs.isEmpty()) {
-      for (String option : List.of("--system", "--runs")) {
-        if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-          throw new UsageException(
-              "%s is for published bugs (see 'ordeal list bugs'): a run is repeated with its own system."
-                  .formatted(option));
-        }
-      }
-      return search(console);
+    if (KnownBug.all().stream().anyMatch(bug -> run.toString().equals(bug.name()))
+        || run.toString().equals(RunDirectory.KNOWN_BUGS)) {
+      throw new UsageException(
+          "'ordeal reproduce %s' is now 'ordeal run --bug %s'."
+              .formatted(run, run.toString().replace(RunDirectory.KNOWN_BUGS, "all")));
     }
-    if (runs < 1) {
-      throw new UsageException("--runs must be at least 1.");
+    if (once) {
+      refuse("cannot be combined with --once", "--budget");
+      return replay(RunDirectory.existing(run), Console.of(spec, json || dryRun));
     }
-    Path place = store == null ? Path.of("store") : store;
-    return console.interruptible(
-        "Interrupted.", new KnownBugRuns(bugs, system, runs, place, console.trials())::run);
+    refuse("needs --once", "--as", "--dry-run", "--json");
+    return search(RunDirectory.existing(run), Console.of(spec, false));
   }
 
-  private int search(Console console) {
-    RunDirectory stored = RunDirectory.existing(run);
+  private int replay(RunDirectory stored, Console console) {
+    Schedule executed = ScheduleFile.read(stored.executed());
+    if (as == Binding.NODES) {
+      executed =
+          new Schedule(
+              executed.seed(),
+              executed.durationMillis(),
+              executed.faults().stream().map(Schedule.Entry::byName).toList());
+    }
+    RunPlan plan = Trials.plan(repeat(stored, executed));
+    Invocation invocation = new Invocation(commandLine(), store.path());
+    SingleRun replay = new SingleRun(console, plan, invocation, _ -> caveats(stored));
+    return dryRun ? replay.dryRun() : replay.run(console.progress());
+  }
+
+  /** Returns the caveats of the recorded run, whose cluster the replay shares. */
+  private static List<Note> caveats(RunDirectory stored) {
+    return Files.exists(stored.results())
+        ? stored.readResults().notes().stream()
+            .filter(note -> note.kind() == Note.Kind.UNLIKE_FILES)
+            .toList()
+        : List.of();
+  }
+
+  /** Returns the specification of a stored run with its secrets and a schedule. */
+  private RunSpec repeat(RunDirectory recorded, Schedule schedule) {
+    RunSpec stored = recorded.info().spec();
+    Map<String, String> properties = new TreeMap<>(stored.cluster().properties());
+    secrets.forEach(
+        (name, value) -> {
+          if (!Secrets.isSecret(name) || properties.put(name, value) == null) {
+            throw new UsageException(
+                "%s is no secret property of %s, and a repetition changes nothing else."
+                    .formatted(name, recorded.path()));
+          }
+        });
+    RunSpec again = stored.withCluster(stored.cluster().withProperties(properties));
+    return OldStore.asIn(recorded.info(), again.withSchedule(schedule), schedule);
+  }
+
+  private int search(RunDirectory stored, Console console) {
     Results failed = stored.readResults();
     if (failed.verdict() != Verdict.FAIL) {
       throw new UsageException(
-          "%s did not fail (its verdict is %s), so there is nothing to reproduce."
+          "%s did not fail (its verdict is %s), so there is nothing to reproduce; --once repeats it."
               .formatted(run, failed.verdict().label()));
     }
 
@@ -138,10 +183,11 @@ public final class ReproduceCommand extends Subcommand {
       failed = rounds.get(first);
       schedule = new Series(schedule, starts).round(first);
     }
-    RunSpec request = secrets.repeat(stored, schedule);
+    RunSpec request = repeat(stored, schedule);
     Invocation invocation =
         new Invocation(
-            stored.info().origin().command(), store == null ? stored.file("repro-runs") : store);
+            stored.info().origin().command(),
+            given("--store") ? store.path() : stored.file("repro-runs"));
     RunPlan plan = Trials.plan(request);
     console.seed(plan.schedule().seed(), plan.traits());
     Trials trials = console.trials();
@@ -177,7 +223,7 @@ public final class ReproduceCommand extends Subcommand {
     List<List<String>> groups = RunPlan.groups(plan.spec());
     Variants variants = new Variants(groups.size() > 1 ? List.of() : groups.getFirst());
     Reproduction found =
-        new Reproducer(trials, variants, time, console::say).search(Candidate.of(plan));
+        new Reproducer(trials, variants, budget, console::say).search(Candidate.of(plan));
     if (found.original().failures() == 0) {
       console.result(
           "The failure did not occur again in %d runs (95 %%: less than %.2f), %d more were inconclusive."
@@ -186,7 +232,7 @@ public final class ReproduceCommand extends Subcommand {
     }
     ReproductionReport report = new ReproductionReport(plan.request(), signature, found);
     if (!found.complete()) {
-      console.say("The search did not decide every step; a longer --time continues it.");
+      console.say("The search did not decide every step; a longer --budget continues it.");
     }
     console.result(report.line());
     console.result(report.write(stored.path()).toString());

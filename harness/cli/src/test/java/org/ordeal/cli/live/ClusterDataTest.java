@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
+import picocli.CommandLine;
 
 /** The data that an earlier {@code cluster up} has left in its directory. */
 class ClusterDataTest {
@@ -16,11 +17,11 @@ class ClusterDataTest {
   @Test
   void shouldServeAnotherVersionButNoOtherBrokerOrTopology(@TempDir Path directory)
       throws IOException {
-    ClusterDirectory place = new ClusterDirectory();
-    place.directory = directory;
+    ClusterDirectory place =
+        CommandLine.populateCommand(new ClusterDirectory(), "--store=" + directory);
     place.claim("reference", Topology.SINGLE); // It leaves no data.
     place.claim("rocketmq:5.1.0", Topology.DLEDGER);
-    Files.createDirectory(directory.resolve("nodes"));
+    Files.createDirectory(directory.resolve("cluster/nodes"));
     place.claim("rocketmq:5.5.0", Topology.DLEDGER);
 
     assertThatThrownBy(() -> place.claim("reference", Topology.DLEDGER))

@@ -76,9 +76,9 @@ class ReproduceCommandTest {
 
   @Test
   void shouldRefuseOptionsThatWouldHaveNoEffect() {
-    CommandRun stored = CommandRun.of("reproduce", "store/run", "--system", "dist:mine");
+    CommandRun stored = CommandRun.of("reproduce", "store/run", "--dry-run");
     assertThat(stored.code()).isEqualTo(64);
-    assertThat(stored.output()).contains("--system is for published bugs");
+    assertThat(stored.output()).contains("--dry-run needs --once");
     CommandRun recorded =
         CommandRun.of("conformance", "--record", "answers", "--case", "sending/first");
     assertThat(recorded.code()).isEqualTo(64);

@@ -57,7 +57,7 @@ class ReferenceRunChaosIT {
         .filteredOn(note -> note.kind() == Note.Kind.UNLIKE_FILES)
         .singleElement()
         .matches(note -> note.sentence().contains("reference broker"));
-    assertThat(CommandRun.of("replay", run.path().toString(), "--dry-run").output())
+    assertThat(CommandRun.of("reproduce", "--once", run.path().toString(), "--dry-run").output())
         .contains("reference broker");
     assertThat(results.checks())
         .hasEntrySatisfying(

@@ -48,7 +48,7 @@ record FaultLog(List<Entry> entries) {
    * One line.
    *
    * @param nanos when, in nanoseconds since the start of the audit
-   * @param fault a fault that {@code ordeal list faults} names
+   * @param fault a fault that {@code ordeal help faults} names
    * @param traits of that fault with its default attributes
    * @param nodes brokers or groups, as they were written
    */
@@ -101,7 +101,7 @@ record FaultLog(List<Entry> entries) {
       FaultTraits traits = words.size() < 2 ? null : known.get(words.get(1));
       if (traits == null) {
         unusable.accept(
-            "%s:%d names no fault of 'ordeal list faults' behind the time: %s"
+            "%s:%d names no fault of 'ordeal help faults' behind the time: %s"
                 .formatted(file, number, line));
       } else if (millis >= startMillis) {
         // Earlier versions took a length, such as for=30s.

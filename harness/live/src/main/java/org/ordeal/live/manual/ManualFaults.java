@@ -106,12 +106,13 @@ final class ManualFaults {
     boolean aimed = false;
     for (String word : words) {
       int equals = word.indexOf('=');
+      Optional<FaultTarget> named = FaultTarget.named(word).filter(fault.targets()::contains);
       if (equals > 0) {
         settings.put(word.substring(0, equals), word.substring(equals + 1));
       } else if (names.contains(word)) {
         nodes.add(word);
-      } else if (targets.contains(word) && !aimed) {
-        target = fault.targets().get(targets.indexOf(word));
+      } else if (named.isPresent() && !aimed) {
+        target = named.get();
         aimed = true;
       } else {
         List<String> known = new ArrayList<>(targets);

@@ -61,7 +61,7 @@ public final class StoreServer implements AutoCloseable {
   public static StoreServer start(Path store, int port) {
     try {
       StoreServer serving = new StoreServer(store.toRealPath(), port);
-      serving.server.serve("ordeal serve", serving::answer);
+      serving.server.serve("ordeal show", serving::answer);
       return serving;
     } catch (IOException missing) {
       throw new UsageException("There is no store at %s.".formatted(store), missing);

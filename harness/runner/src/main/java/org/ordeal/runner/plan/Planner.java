@@ -254,7 +254,7 @@ public final class Planner {
       case CLOCK ->
           "This build has no library that shifts a clock on this processor; install a C compiler"
               + " and build Ordeal here.";
-      default -> "See 'ordeal list faults' for the others.";
+      default -> "See 'ordeal help faults' for the others.";
     };
   }
 

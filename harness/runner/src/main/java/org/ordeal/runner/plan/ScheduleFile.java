@@ -76,7 +76,7 @@ public final class ScheduleFile {
       if (corrupt instanceof InvalidFormatException word
           && word.getTargetType() == FaultTarget.class) {
         throw new UsageException(
-            "%s:%d has the unknown target '%s'. See 'ordeal list faults' for the targets."
+            "%s:%d has the unknown target '%s'. See 'ordeal help faults' for the targets."
                 .formatted(file, line(corrupt), word.getValue()),
             corrupt);
       }

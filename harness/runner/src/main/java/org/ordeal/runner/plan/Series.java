@@ -179,7 +179,7 @@ public record Series(Schedule schedule, List<Integer> starts) {
     Series all = new Series(plan.schedule(), starts(plan.schedule()));
     if (all.size() < count) {
       throw new UsageException(
-          "--rounds %d needs faults that can be repeated, and these give %d. See 'ordeal list faults'."
+          "--rounds %d needs faults that can be repeated, and these give %d. See 'ordeal help faults'."
               .formatted(count, all.size()));
     }
     Duration reaction = plan.traits().reactionToSilence(plan.configuration()).orElse(Duration.ZERO);

@@ -1,12 +1,11 @@
-package org.ordeal.cli;
+package org.ordeal.cli.help;
 
-import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.reproduce.KnownBug;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
@@ -21,26 +20,25 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.workloads.Workloads;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ordeal list}: the names that other commands take. */
+/** {@code ordeal help}: a command's usage, or the names that commands take. */
 @Command(
-    name = "list",
-    description = "Lists workloads, faults, systems, topologies, runtimes, checks and known bugs.",
-    footer = "  ordeal list faults")
-final class ListCommand extends Subcommand {
+    name = "help",
+    description = "Explains a command, or lists faults, workloads, systems and more.",
+    footer = {"  ordeal help run", "  ordeal help faults"})
+public final class HelpCommand extends Subcommand {
 
   private static final List<String> KINDS =
       List.of("workloads", "faults", "systems", "topologies", "runtimes", "checks", "bugs");
 
   @Parameters(
-      arity = "0..1",
-      paramLabel = "KIND",
-      description =
-          "workloads, faults, systems, topologies, runtimes, checks or bugs. Default: all.")
-  private @Nullable String kind;
+      paramLabel = "TOPIC",
+      description = "A command, or workloads, faults, systems, topologies, runtimes, checks, bugs.")
+  private List<String> words = List.of();
 
   @Option(names = "--json", description = "Print one JSON object: kind -> names.")
   private boolean json;
@@ -81,30 +79,29 @@ final class ListCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    String wanted = kind;
-
-    Map<String, List<Item>> lists = new LinkedHashMap<>();
-    for (String each : wanted == null ? KINDS : List.of(wanted)) {
-      lists.put(each, items(each));
-    }
-    PrintWriter out = out();
-    if (json) {
-      Map<String, Object> document = new LinkedHashMap<>();
-      lists.forEach(
-          (name, items) -> document.put(name, items.stream().map(Item::document).toList()));
-      out.println(Documents.text(document));
+    CommandLine command = spec.root().commandLine();
+    if (!words.isEmpty() && KINDS.contains(words.getFirst())) {
+      List<Item> items = items(words.getFirst());
+      if (json) {
+        out()
+            .println(
+                Documents.text(
+                    Map.of(words.getFirst(), items.stream().map(Item::document).toList())));
+      } else {
+        items.forEach(item -> out().println(item.text()));
+      }
       return 0;
     }
-    lists.forEach(
-        (name, items) -> {
-          if (wanted == null) {
-            out.println(name + ":");
-          }
-          items.forEach(item -> out.println(item.text()));
-          if (wanted == null) {
-            out.println();
-          }
-        });
+    for (String word : words) {
+      CommandLine next = command.getSubcommands().get(word);
+      if (next == null) {
+        List<String> known = new ArrayList<>(command.getSubcommands().keySet());
+        known.addAll(KINDS);
+        throw UsageException.unknownName("command or topic", word, known);
+      }
+      command = next;
+    }
+    command.usage(out());
     return 0;
   }
 
@@ -131,7 +128,7 @@ final class ListCommand extends Subcommand {
     return switch (kind) {
       case "workloads" ->
           Workloads.all().stream().map(w -> new Item(w.name(), w.description())).toList();
-      case "faults" -> FaultRegistry.all().stream().map(ListCommand::fault).toList();
+      case "faults" -> FaultRegistry.all().stream().map(HelpCommand::fault).toList();
       case "systems" ->
           Systems.providers().stream()
               .map(
@@ -144,8 +141,8 @@ final class ListCommand extends Subcommand {
           Arrays.stream(Topology.values()).map(t -> new Item(t.label(), t.description())).toList();
       case "runtimes" ->
           Runtimes.all().stream().map(r -> new Item(r.name(), r.description())).toList();
-      case "bugs" -> KnownBug.all().stream().map(ListCommand::bug).toList();
-      case "checks" -> HistoryChecks.byName().entrySet().stream().map(ListCommand::check).toList();
+      case "bugs" -> KnownBug.all().stream().map(HelpCommand::bug).toList();
+      case "checks" -> HistoryChecks.byName().entrySet().stream().map(HelpCommand::check).toList();
       default -> throw UsageException.unknownName("list", kind, KINDS);
     };
   }

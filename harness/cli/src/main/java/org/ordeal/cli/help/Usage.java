@@ -1,0 +1,100 @@
+package org.ordeal.cli.help;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/** The layout of help texts: commands in groups, and common options before the others. */
+public final class Usage {
+
+  /** Headings of the list of commands, by the command that begins each group. */
+  private static final Map<String, String> GROUPS =
+      Map.of(
+          "matrix", "Decide on a release",
+          "show", "Look at results",
+          "cluster", "Work on this machine");
+
+  /** The options that most calls need, in the order in which help shows them. */
+  private static final List<String> COMMON =
+      List.of(
+          ("--namesrv --during --init --run --policy --baseline --fix --system --like --topology"
+                  + " --flush --faults --time --seeds --seed --once --budget --store")
+              .split(" "));
+
+  /** Most options that need no second list. */
+  private static final int FEW = 8;
+
+  private Usage() {}
+
+  /** Applies the layout to {@code ordeal} and all its commands. */
+  public static void layOut(CommandLine command) {
+    UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+    usage.abbreviateSynopsis(true).sortOptions(false).longOptionsMaxWidth(24);
+    usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, Usage::options);
+    if (command.getParent() == null) {
+      usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+      usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Usage::commands);
+    }
+    command.getSubcommands().values().forEach(Usage::layOut);
+  }
+
+  /** Returns the options that help shows, the common ones first. */
+  static List<OptionSpec> sorted(List<OptionSpec> options) {
+    return options.stream()
+        .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
+        .sorted(Comparator.comparingInt(Usage::rank).thenComparing(OptionSpec::longestName))
+        .toList();
+  }
+
+  private static int rank(OptionSpec option) {
+    int rank = COMMON.indexOf(option.longestName());
+    return rank < 0 ? COMMON.size() : rank;
+  }
+
+  private static String options(Help help) {
+    List<OptionSpec> all = sorted(help.commandSpec().options());
+    int common = (int) all.stream().filter(option -> rank(option) < COMMON.size()).count();
+    return all.size() <= FEW || common == 0
+        ? section(help, "Options", all)
+        : section(help, "Common options", all.subList(0, common))
+            + section(help, "More options", all.subList(common, all.size()));
+  }
+
+  private static String section(Help help, String title, List<OptionSpec> options) {
+    return options.isEmpty()
+        ? ""
+        : "%n%s:%n%s".formatted(title, help.optionListExcludingGroups(options));
+  }
+
+  private static String commands(Help help) {
+    List<String> lines = new ArrayList<>(List.of("Test a broker or a cluster:"));
+    help.subcommands()
+        .forEach(
+            (name, command) -> {
+              if (GROUPS.containsKey(name)) {
+                lines.addAll(List.of("", GROUPS.get(name) + ":"));
+              }
+              String[] about = command.commandSpec().usageMessage().description();
+              lines.add(row(help, 15, name, about.length == 0 ? "" : about[0]).stripTrailing());
+            });
+    return String.join(System.lineSeparator(), lines) + System.lineSeparator();
+  }
+
+  /** Returns a name and a text beside it, which is wrapped to the width of the terminal. */
+  static String row(Help help, int indent, String name, String text) {
+    int width = help.commandSpec().usageMessage().width();
+    Help.TextTable table =
+        Help.TextTable.forColumns(
+            help.colorScheme(),
+            new Help.Column(indent, 2, Help.Column.Overflow.SPAN),
+            new Help.Column(width - indent, 0, Help.Column.Overflow.WRAP));
+    table.indentWrappedLines = 0;
+    table.addRowValues(name, text);
+    return table.toString();
+  }
+}
