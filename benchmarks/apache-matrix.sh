@@ -55,7 +55,7 @@ measure() { # row flush fault seed
     --seed "$4" --seeds 1 --time 15s --dir "$place" </dev/null || code=$?
   [ "$code" -le 2 ] || exit "$code" # 1 and 2 are results
   cp "$place"/entries/*.json "$published/entries/"
-  "$root/ordeal" matrix --dir "$published" --page "$root/docs/choosing.md" || true # no verdict yet
+  "$root/ordeal" matrix --dir "$published" --page "$published/README.md" || true # no verdict yet
 }
 
 for ((seed = 1; seed <= seeds; seed++)); do

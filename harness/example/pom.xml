@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>ordeal-example</artifactId>
-  <name>Ordeal: example of docs/junit.md</name>
+  <name>Ordeal: example of docs/tutorials/junit.md</name>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

@@ -1,5 +1,5 @@
 # What a release must have shown: `ordeal gate store --policy harness/policies/release.yaml`.
-# All keys: docs/gate.md. The pipelines inject each fault ten times; a leader may win its own election again.
+# All keys: docs/how-to/policy.md. The pipelines inject each fault ten times; a leader may win its own election again.
 name: release
 
 promises:

@@ -27,7 +27,7 @@ class HistoriesDocumentTest {
   private static final Pattern SOURCE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
   private static List<MatchResult> find(Pattern pattern) throws IOException {
-    String page = Files.readString(ReferenceProvider.home().resolve("docs/histories.md"));
+    String page = Files.readString(ReferenceProvider.home().resolve("docs/how-to/histories.md"));
     return pattern.matcher(page).results().toList();
   }
 

@@ -14,8 +14,8 @@ import org.ordeal.conformance.CaseFiles.Area;
 import org.ordeal.conformance.CaseFiles.Entry;
 
 /**
- * The pages of {@code docs/reference-broker}, as Markdown: for each area what the protocol demands,
- * which cases show it, and where versions differ; and an index. Stateless.
+ * The pages of {@code docs/developers/protocol}, as Markdown: for each area what the protocol
+ * demands, which cases show it, and where versions differ; and an index. Stateless.
  */
 final class AreaPages {
 

@@ -13,9 +13,9 @@ class AreaPagesTest {
   @Test
   void shouldStandInTheDocumentationAsItIsInTheCases() throws Exception {
     for (Map.Entry<String, String> page : ConformanceSuite.pages().entrySet()) {
-      Path file = Path.of("../../docs/reference-broker").resolve(page.getKey());
+      Path file = Path.of("../../docs/developers/protocol").resolve(page.getKey());
       assertThat(Files.readString(file))
-          .as("%s is out of date: ordeal conformance --pages docs/reference-broker", file)
+          .as("%s is out of date: ordeal conformance --pages docs/developers/protocol", file)
           .isEqualTo(page.getValue());
     }
   }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/architecture.md. They live here since this module is built last. */
+/** The rules of docs/developers/architecture.md. They live here since this module is built last. */
 class ArchitectureTest {
 
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
@@ -177,7 +177,7 @@ class ArchitectureTest {
     assertThat(guarded).as("after a change, run harness/api/accept").hasSameElementsAs(named);
     assertThat(
             Pattern.compile("org\\.ordeal(\\.[a-z]+)+\\.[A-Z]\\w*")
-                .matcher(Files.readString(HOME.resolve("docs/adding.md")))
+                .matcher(Files.readString(HOME.resolve("docs/developers/adding.md")))
                 .results()
                 .map(type -> type.group()))
         .isNotEmpty()

@@ -17,7 +17,7 @@ class JunitDocumentTest {
         Files.readString(
             home.resolve("harness/example/src/test/java/com/example/OrdersChaosIT.java"));
 
-    assertThat(home.resolve("docs/junit.md"))
+    assertThat(home.resolve("docs/tutorials/junit.md"))
         .content()
         .contains(example.substring(example.indexOf("class OrdersChaosIT")));
   }

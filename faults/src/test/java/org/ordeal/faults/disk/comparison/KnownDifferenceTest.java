@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class KnownDifferenceTest {
-  private static final Path PAGE = Path.of("../docs/faults/disk.md");
+  private static final Path PAGE = Path.of("../docs/developers/disk-model.md");
   private static final String BEGIN = "<!-- differences: written by KnownDifferenceTest -->\n";
   private static final String END = "<!-- end of differences -->\n";
 

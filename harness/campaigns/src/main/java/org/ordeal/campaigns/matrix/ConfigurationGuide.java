@@ -34,8 +34,8 @@ public final class ConfigurationGuide {
       - A column of an overview has the worst of its faults. *Master killed* includes a kill together with the leading controller, and *master cut off* a cut from the controllers only.
       - *Kept*: no run lost a message, as promised. *May lose*: no run lost one, but nothing is promised. *In part*: some faults or runs of the column have no verdict. *N/a*: the configuration cannot have the fault. *No fail-over*: no other broker became leader.
       - A message counts as *lost* when no broker serves it. One that is *on a slave only* was acknowledged, but the master does not have it, so consumers of the master never get it; older runs did not count these. *Did not recover* says that a broker stayed down or behind; it may then serve other messages than its master. An *anomaly* is any other broken promise. Where a loss is permitted, so is its consequence, such as a message that was delivered and is gone.
-      - When one member of a `dledger` group loses power, it is drawn from the seed and need not be the master. The others are [made to lag](faults/disk.md#lagging-replicas-in-the-matrix), so that test is harder than in other lines.
-      - *Hardened* [settings](configuration.md#promises) (`inSyncReplicas=2`; with controllers `allAckInSyncStateSet=true` and `minInSyncReplicas=2`) acknowledge a message when two brokers have it.
+      - When one member of a `dledger` group loses power, it is drawn from the seed and need not be the master. The others are made to lag, so that test is harder than in other lines.
+      - *Hardened* settings (`inSyncReplicas=2`; with controllers `allAckInSyncStateSet=true` and `minInSyncReplicas=2`) acknowledge a message when two brokers have it.
       - *Carries* is what the cluster took before the faults, on the machine that measured: the median of short warm-ups, which scatter widely, without fault disks if there are such runs. Heed only large differences between lines.
       - *99 %* of the sends were answered within this time before the faults, at the run's load: with `--full-load` half of what the cluster carries, or less.
       - *Outage* is the longest time in which no queue could be written while a broker was killed, but not its controller too. Other faults can cause longer ones.
@@ -43,7 +43,7 @@ public final class ConfigurationGuide {
 
       ## Measured
 
-      By `ordeal matrix --full-load`, and written by `ordeal matrix --page`; see [the matrix](matrix.md).
+      By `ordeal matrix --full-load`, and written by `ordeal matrix --page`.
 
       """;
 
@@ -92,7 +92,7 @@ public final class ConfigurationGuide {
             """
             # Choosing a configuration
 
-            What became of acknowledged messages, and what each configuration costs. A number is the most that one run lost. **Bold** is a broken promise; those of Apache RocketMQ are explained in the [findings](findings.md#cells-of-the-matrix). Few runs without a loss prove little: the findings have failures of further runs and other workloads, so read them before you choose. See also [the terms](#terms).
+            What became of acknowledged messages, and what each configuration costs. A number is the most that one run lost. **Bold** is a broken promise; those of Apache RocketMQ are explained in the findings. Few runs without a loss prove little: the findings have failures of further runs and other workloads, so read them before you choose. See also [the terms](#terms).
             """);
     Map<String, List<MatrixEntry>> systems =
         all.stream()

@@ -37,7 +37,7 @@ public final class TrackRecord {
       ./ordeal help bugs                                      # what is run for each
       ```
 
-      The command adds its runs to `store/known-bugs.json` and writes this page, `store/track-record.md`. A run fails if it finds the anomaly named. A `wrong answer` is one that differs from the answer of 5.5.0 to the same [request](conformance.md). Inconclusive runs are repeated and do not count. In brackets: the 95 % interval of the probability that a run fails.
+      The command adds its runs to `store/known-bugs.json` and writes this page, `store/track-record.md`. A run fails if it finds the anomaly named. A `wrong answer` is one that differs from the answer of 5.5.0 to the same [request](../how-to/conformance.md). Inconclusive runs are repeated and do not count. In brackets: the 95 % interval of the probability that a run fails.
 
       | bug | what the broker does | anomaly | release with the bug | release without it | last reproduced |
       |---|---|---|---|---|---|

@@ -40,8 +40,8 @@ class PipelinesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "docs/ci/Jenkinsfile,         docs/ci.md",
-    "docs/ci/ordeal.yml,          docs/ci.md",
+    "docs/ci/Jenkinsfile,         docs/tutorials/gate.md",
+    "docs/ci/ordeal.yml,          docs/tutorials/gate.md",
     "Jenkinsfile,                 harness/policies/release.yaml",
     ".github/workflows/chaos.yml, harness/policies/release.yaml"
   })
@@ -53,9 +53,9 @@ class PipelinesTest {
   void shouldStayClosedIfTheMatrixLacksWhatThePolicyAsksFor() throws IOException {
     String pipeline = read("docs/ci/ordeal.yml");
 
-    assertThat(unmet(pipeline.replace("--hardened", ""), read("docs/ci.md")))
+    assertThat(unmet(pipeline.replace("--hardened", ""), read("docs/tutorials/gate.md")))
         .anyMatch(sentence -> sentence.contains("no promise was at stake"));
-    assertThat(unmet(pipeline.replace("kill:leader", "kill:one"), read("docs/ci.md")))
+    assertThat(unmet(pipeline.replace("kill:leader", "kill:one"), read("docs/tutorials/gate.md")))
         .anyMatch(sentence -> sentence.contains("the fault hit no leader"));
   }
 

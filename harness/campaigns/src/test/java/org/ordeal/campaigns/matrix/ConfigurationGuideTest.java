@@ -128,8 +128,9 @@ class ConfigurationGuideTest {
 
   @Test
   void shouldHaveWrittenThePublishedPageFromTheCommittedEntries() {
-    assertThat(Path.of("../../docs/choosing.md"))
-        .as("write it again: ordeal matrix --dir benchmarks/apache-matrix --page docs/choosing.md")
+    assertThat(Path.of("../../benchmarks/apache-matrix/README.md"))
+        .as(
+            "write it again: ordeal matrix --dir benchmarks/apache-matrix --page benchmarks/apache-matrix/README.md")
         .hasContent(
             ConfigurationGuide.of(new MatrixDirectory(Path.of("../../benchmarks/apache-matrix"))));
   }

@@ -66,7 +66,7 @@ class TrackRecordTest {
   void shouldBeInTheDocumentationWithEveryBug() throws Exception {
     List<String> rows = KnownBug.all().stream().map(TrackRecord::beginOfRow).toList();
 
-    assertThat(Files.readString(Path.of("../../docs/track-record.md")))
+    assertThat(Files.readString(Path.of("../../docs/developers/track-record.md")))
         .contains(rows)
         .startsWith(TrackRecord.in(store).page(List.of()));
   }

@@ -49,7 +49,7 @@ class AddingDocumentIT {
 
   @BeforeEach
   void compileThePage() throws IOException {
-    String page = Files.readString(ReferenceProvider.home().resolve("docs/adding.md"));
+    String page = Files.readString(ReferenceProvider.home().resolve("docs/developers/adding.md"));
     List<Path> sources = new ArrayList<>();
     for (MatchResult block : SOURCE.matcher(page).results().toList()) {
       String name = CLASS.matcher(block.group(1)).results().findFirst().orElseThrow().group(1);

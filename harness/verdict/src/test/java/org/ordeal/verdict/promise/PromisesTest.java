@@ -445,8 +445,8 @@ class PromisesTest {
         table.append(row(topology, topology.hardened()));
       }
     }
-    assertThat(Files.readString(Path.of("../../docs/configuration.md")).contains(table))
-        .as("docs/configuration.md must hold these rows:%n%s", table)
+    assertThat(Files.readString(Path.of("../../docs/how-to/settings.md")).contains(table))
+        .as("docs/how-to/settings.md must hold these rows:%n%s", table)
         .isTrue();
   }
 

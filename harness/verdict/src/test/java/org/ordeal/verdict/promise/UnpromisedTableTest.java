@@ -21,8 +21,8 @@ class UnpromisedTableTest {
             + Arrays.stream(Unpromised.values())
                 .map(UnpromisedTableTest::row)
                 .collect(Collectors.joining());
-    assertThat(Files.readString(Path.of("../../docs/verdict.md")))
-        .as("docs/verdict.md must hold this table:%n%s", table)
+    assertThat(Files.readString(Path.of("../../docs/developers/judge.md")))
+        .as("docs/developers/judge.md must hold this table:%n%s", table)
         .contains(table);
   }
 
