@@ -1,5 +1,6 @@
 package org.ordeal.cli;
 
+import org.ordeal.cli.help.ReferenceCommand;
 import picocli.CommandLine.Command;
 
 /** {@code ordeal dev}: a group of commands, which the list of commands does not show. */
@@ -7,6 +8,6 @@ import picocli.CommandLine.Command;
     name = "dev",
     hidden = true,
     description = "Commands for those who develop Ordeal itself.",
-    subcommands = {ImagesCommand.class},
+    subcommands = {ImagesCommand.class, ReferenceCommand.class},
     footer = "  ordeal dev images")
 final class DevCommand {}

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** {@code ordeal doctor}. */
 @Command(
     name = "doctor",
-    description = "Shows which features work on this machine, and what the others need.",
+    description = "Shows what works on this machine, and what is missing.",
     footer = "  ordeal doctor")
 final class DoctorCommand extends Subcommand {
 

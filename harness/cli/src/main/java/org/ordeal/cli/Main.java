@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 import org.ordeal.cli.console.Version;
 import org.ordeal.cli.files.CheckCommand;
 import org.ordeal.cli.files.GateCommand;
@@ -52,12 +53,11 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  ordeal run durability --topology dledger --flush sync --faults kill,partition --time 60s",
-      "  ordeal run durability --system rocketmq:5.5.0 --topology dledger --faults kill",
+      "  ordeal test conf/",
+      "  ordeal run --system 5.5.0 --topology controller --faults kill:master",
       "  ordeal help faults",
       "",
-      "Exit codes: 0 pass, 1 a promise was broken, 2 inconclusive, 64 wrong usage,",
-      "70 internal error, 75 the environment lacks something."
+      "Exit codes: " + Usage.EXIT_CODES
     })
 public final class Main implements Callable<Integer> {
 
@@ -81,6 +81,9 @@ public final class Main implements Callable<Integer> {
           HelpCommand.class,
           CompletionCommand.class,
           DevCommand.class);
+
+  private static final Pattern BARE_VERSION =
+      Pattern.compile("--(system|upgrade-to)=\\d+\\.[.\\d]+");
 
   private static final String NO_MEMORY =
       "ordeal: The heap of the harness is exhausted. Give it more, as in"
@@ -140,7 +143,20 @@ public final class Main implements Callable<Integer> {
    * @return the exit code, see {@link org.ordeal.model.failure.ExitCode}
    */
   public static int execute(PrintWriter out, PrintWriter err, String... arguments) {
-    return commandLine(out, err, arguments).execute(arguments);
+    String[] words = withSystems(arguments);
+    return commandLine(out, err, words).execute(words);
+  }
+
+  /** Writes each system that is a bare version, such as {@code 5.5.0}, as a release of Apache's. */
+  private static String[] withSystems(String... arguments) {
+    String[] words = arguments.clone();
+    for (int i = 1; i < words.length; i++) {
+      if (BARE_VERSION.matcher(words[i]).matches()
+          || BARE_VERSION.matcher(words[i - 1] + "=" + words[i]).matches()) {
+        words[i] = words[i].replaceFirst("[0-9]", "rocketmq:$0");
+      }
+    }
+    return words;
   }
 
   static CommandLine commandLine(PrintWriter out, PrintWriter err, String... arguments) {

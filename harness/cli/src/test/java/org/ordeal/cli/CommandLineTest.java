@@ -196,11 +196,42 @@ class CommandLineTest {
     "topologies, dledger",
     "runtimes, process",
     "checks, linearizable-log",
+    "anomalies lost, Look first at",
+    "faults power-loss, @keep=0.0",
     "cluster inject, kill:master"
   })
   void shouldHelpWithEveryTopic(String topic, String expected) {
     assertThat(ordeal(("help " + topic).split(" "))).isZero();
     assertThat(out.toString()).contains(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--flush ASYNC_FLUSH --faults kill:master, --flush async --faults kill:leader",
+    "--faults pause:slave, --faults pause:follower",
+    "--system 5.5.1 --topology SYNC_MASTER, --system rocketmq --topology sync-master",
+    "--system 5.5.0, --system rocketmq:5.5.0",
+    "--system=4.9.7, --system rocketmq:4.9.7"
+  })
+  void shouldAcceptTheWordsOfRocketMq(String theirs, String ours) {
+    String run = "run durability --seed 1 --dry-run ";
+    CommandRun expected = CommandRun.of((run + ours).split(" "));
+
+    assertThat(expected.code()).as(expected.output()).isZero();
+    assertThat(CommandRun.of((run + theirs).split(" "))).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldWriteTheReferenceFromTheCode(@TempDir Path pages) {
+    assertThat(ordeal("dev", "reference", pages.toString())).as(err.toString()).isZero();
+
+    assertThat(pages.resolve("commands.md"))
+        .content()
+        .contains("## ordeal run", "### ordeal cluster inject", "| `--like FILE` |")
+        .doesNotContain("ordeal dev", "DEFAULT-VALUE", "--dir");
+    assertThat(pages.resolve("faults.md")).content().contains("## power-loss", "| `:one-way` |");
+    assertThat(pages.resolve("workloads.md")).content().contains("## durability");
+    assertThat(pages.resolve("anomalies.md")).content().contains("## lost", "Look first at");
   }
 
   @Test
@@ -246,6 +277,9 @@ class CommandLineTest {
     "run --bug rocketmq-270, There is no bug called",
     "run --bug all --faults kill, --bug and --faults cannot be combined",
     "run log --bug all, --bug and log cannot be combined",
+    "matrix --like conf --flush sync, --like and --flush cannot be combined",
+    "cluster up --like conf --nodes 2, --like and --nodes cannot be combined",
+    "explore --like conf --topology single, --like and --topology cannot be combined",
     "run --runs 2, --runs needs --bug",
     "help fault, Did you mean faults?",
     "cluster inject kill@x, does not set an attribute",

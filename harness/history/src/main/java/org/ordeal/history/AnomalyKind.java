@@ -3,6 +3,7 @@ package org.ordeal.history;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -208,6 +209,38 @@ public enum AnomalyKind {
       case SKIPPED_BY_TAG -> check.equals("tags");
       case NOT_FOUND, NOT_FOUND_BY_KEY, GONE_AFTER_RESTART -> check.equals("inspection");
       case NOT_SERVING, OTHER -> false;
+    };
+  }
+
+  /** Returns the usual causes in a broker, a phrase each; empty where there is no usual one. */
+  public List<String> suspects() {
+    return switch (this) {
+      case LOST -> List.of("the flush mode", "a power loss of the master that acknowledged");
+      case UNREADABLE, OFFSET_GAP, POLL_SKIP, NONMONOTONIC_POLL, SKIPPED_BY_TAG ->
+          List.of("the consume queue and its recovery");
+      case NOT_FOUND, NOT_FOUND_BY_KEY -> List.of("the index and its recovery");
+      case TRUNCATED, DIVERGENCE, TORN_BATCH ->
+          List.of("a new master that lacks entries", "the truncation of a slave");
+      case INCONSISTENT_OFFSET,
+          NONMONOTONIC_OFFSET,
+          STALE_READ,
+          END_OFFSET_REGRESSION,
+          NOT_LINEARIZABLE ->
+          List.of("a former master that still serves");
+      case CONSUMED_THEN_LOST -> List.of("reads of unreplicated or unsynced messages");
+      case DUPLICATE -> List.of("retries inside the broker", "a replay after a fail-over");
+      case UNEXPECTED -> List.of("torn writes", "reused files");
+      case ABORTED_READ -> List.of("an error that does not prove that nothing was stored");
+      case GROUP_OFFSET_REGRESSION, NEVER_DELIVERED, REDELIVERED, GONE_AFTER_RESTART ->
+          List.of("state that is in memory only, or on one broker only");
+      case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> List.of("the queue's lock after a fail-over");
+      case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
+          List.of("the record that ends a half message, after a crash or a fail-over");
+      case EARLY_DELIVERY, LATE_DELIVERY -> List.of("clocks", "the timer after a fail-over");
+      case VANISHED, RESURRECTED -> List.of("how slaves receive topics and groups");
+      case UNSERVED_READS -> List.of("slaveReadEnable");
+      case NOT_SERVING -> List.of("the server's log");
+      case DUPLICATE_BY_CLIENT, OTHER -> List.of();
     };
   }
 

@@ -1,6 +1,8 @@
 package org.ordeal.campaigns.matrix;
 
+import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -11,11 +13,18 @@ import org.ordeal.model.configuration.Secrets;
  *
  * @param hardened whether brokers acknowledge only what two of them have
  * @param properties further properties of brokers, NameServers and controllers
+ * @param like the files that the only row is like, also in its size; empty for the usual clusters
  */
-public record MatrixSettings(boolean hardened, Map<String, String> properties) {
+public record MatrixSettings(boolean hardened, Map<String, String> properties, List<Path> like) {
 
   public MatrixSettings {
     properties = Collections.unmodifiableMap(new TreeMap<>(properties));
+    like = List.copyOf(like);
+  }
+
+  /** Creates settings for the usual clusters. */
+  public MatrixSettings(boolean hardened, Map<String, String> properties) {
+    this(hardened, properties, List.of());
   }
 
   /** Returns a name such as {@code default} or {@code hardened, controllerType=jRaft}. */

@@ -55,11 +55,15 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
    * @param harness see {@link Trials#harnessDigest}
    */
   public String configuration(SystemUnderTest sut, String version, String harness) {
+    RunSpec.Cluster cluster = common.cluster();
+    String size =
+        "%d x %d brokers, %d NameServers, "
+            .formatted(cluster.groups(), cluster.nodes(), cluster.nameServers());
     return "%s (sha256 %.16s), %s settings, %s, load %s, rate %s, recovery %s, %s runtime, ordeal %s (sha256 %.16s), Java %d"
         .formatted(
             sut.name(),
             sut.digest(),
-            settings.label(),
+            (settings.like().isEmpty() ? "" : size) + settings.label(),
             common.load().workload(),
             common.load().time(),
             Objects.toString(
@@ -158,8 +162,11 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
     BiConsumer<String, Object> option =
         (name, value) -> words.addAll(List.of(name, value.toString()));
     option.accept("--system", common.system());
-    option.accept("--topology", cell.topology());
-    option.accept("--flush", cell.flush());
+    if (settings.like().isEmpty()) {
+      option.accept("--topology", cell.topology());
+      option.accept("--flush", cell.flush());
+    }
+    settings.like().forEach(file -> option.accept("--like", file));
     runs.stream()
         .map(run -> run.cell().fault())
         .distinct()
@@ -254,10 +261,13 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
     // One controller alone could not fail over.
     int nameServers = cell.topology() == Topology.CONTROLLER ? 3 : 1;
     Map<String, String> given = settings.properties();
+    RunSpec.Cluster cluster =
+        settings.like().isEmpty()
+            ? RunSpec.Cluster.of(cell.topology(), cell.flush()).withNameServers(nameServers)
+            : common.cluster();
     return common
         .withCluster(
-            RunSpec.Cluster.of(cell.topology(), cell.flush())
-                .withNameServers(nameServers)
+            cluster
                 .withRuntime(common.cluster().runtime())
                 .withProperties(
                     settings.hardened() ? GivenProperties.hardened(cell.topology(), given) : given))

@@ -1,15 +1,20 @@
 package org.ordeal.cli.files;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.StoreOption;
+import org.ordeal.history.Verdict;
 import org.ordeal.live.pages.StoreServer;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.FileTree;
+import org.ordeal.model.store.Pruning;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.RunResults;
 import picocli.CommandLine.Command;
@@ -20,8 +25,8 @@ import picocli.CommandLine.Parameters;
 /** {@code ordeal show}: the store, or one run, as web pages. */
 @Command(
     name = "show",
-    description = "Serves the stored runs, or one run's report, as web pages.",
-    footer = {"  ordeal show", "  ordeal show store/latest"})
+    description = "Serves the stored runs as web pages, or prunes them.",
+    footer = {"  ordeal show", "  ordeal show store/latest", "  ordeal show --prune 20"})
 public final class ShowCommand extends Subcommand {
 
   @Parameters(
@@ -44,8 +49,52 @@ public final class ShowCommand extends Subcommand {
       description = "Write report.html and junit.xml of RUN again, print the path and exit.")
   private boolean rewrite;
 
+  @Option(
+      names = "--prune",
+      paramLabel = "N",
+      description =
+          "Delete all but N runs and exit: passed runs first, failed runs last, the oldest first."
+              + " Runs of a matrix lose only their nodes' files. Audits, unfinished and renamed runs stay.")
+  private @Nullable Integer keep;
+
+  @Option(names = "--dry-run", description = "With --prune: print what would be deleted.")
+  private boolean dryRun;
+
+  private int prune(int kept) {
+    if (kept < 0 || run != null || rewrite || !Files.isDirectory(store.path())) {
+      throw new UsageException(
+          "--prune takes the number of runs to keep, and a --store that exists; no RUN.");
+    }
+    try {
+      List<Pruning> plan = Pruning.plan(store.path(), kept);
+      for (Pruning each : plan) {
+        if (!dryRun) {
+          FileTree.delete(each.target());
+        }
+        out()
+            .printf(
+                "%s %s (%s)%n",
+                dryRun ? "would delete" : "deleted", each.target(), each.verdict().label());
+      }
+      if (plan.isEmpty()) {
+        out().println("There is nothing to delete.");
+      } else if (plan.stream()
+          .anyMatch(each -> each.verdict() != Verdict.PASS && !each.indexed())) {
+        out().println("Some of these runs did not pass. A gate does not see a deleted run.");
+      }
+      return 0;
+    } catch (IOException | UncheckedIOException failed) {
+      throw new EnvironmentException(
+          "%s cannot be pruned: %s.".formatted(store.path(), failed), failed);
+    }
+  }
+
   @Override
   public Integer call() throws InterruptedException {
+    if (keep != null) {
+      return prune(keep);
+    }
+    refuse("needs --prune", "--dry-run");
     if (rewrite) {
       if (run == null) {
         throw new UsageException(

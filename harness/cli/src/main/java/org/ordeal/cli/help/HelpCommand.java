@@ -1,102 +1,53 @@
 package org.ordeal.cli.help;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.ordeal.campaigns.reproduce.KnownBug;
-import org.ordeal.checks.HistoryCheck;
-import org.ordeal.checks.HistoryChecks;
+import java.util.stream.Stream;
 import org.ordeal.cli.console.Subcommand;
-import org.ordeal.cluster.Runtimes;
-import org.ordeal.cluster.Systems;
-import org.ordeal.faults.Fault;
-import org.ordeal.faults.FaultRegistry;
-import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.FaultTarget;
-import org.ordeal.model.configuration.Topology;
+import org.ordeal.cli.help.Topic.Item;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
-import org.ordeal.workloads.Workloads;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ordeal help}: a command's usage, or the names that commands take. */
+/** {@code ordeal help}: a command's usage, the names of a topic, or all about one name. */
 @Command(
     name = "help",
-    description = "Explains a command, or lists faults, workloads, systems and more.",
-    footer = {"  ordeal help run", "  ordeal help faults"})
+    description = "Explains a command, or lists faults, workloads and more.",
+    footer = {"  ordeal help run", "  ordeal help faults", "  ordeal help faults power-loss"})
 public final class HelpCommand extends Subcommand {
-
-  private static final List<String> KINDS =
-      List.of("workloads", "faults", "systems", "topologies", "runtimes", "checks", "bugs");
 
   @Parameters(
       paramLabel = "TOPIC",
-      description = "A command, or workloads, faults, systems, topologies, runtimes, checks, bugs.")
+      description =
+          "A command, or workloads, faults, targets, systems, topologies, runtimes, checks,"
+              + " anomalies or bugs. Add a name for its details.")
   private List<String> words = List.of();
 
-  @Option(names = "--json", description = "Print one JSON object: kind -> names.")
+  @Option(names = "--json", description = "Print a topic as one JSON object.")
   private boolean json;
-
-  /**
-   * A name that a command takes.
-   *
-   * @param description a clause or a sentence
-   * @param details lists by their titles: targets and attributes of a fault, versions of a system
-   */
-  private record Item(String name, String description, Map<String, List<String>> details) {
-
-    Item(String name, String description) {
-      this(name, description, Map.of());
-    }
-
-    String text() {
-      StringBuilder text =
-          new StringBuilder("  %-28s %s".formatted(name, description))
-              .append(description.endsWith(".") ? "" : ".");
-      details.forEach(
-          (title, values) -> {
-            if (!values.isEmpty()) {
-              text.append("%n%31s%s: %s".formatted("", title, String.join(", ", values)));
-            }
-          });
-      return text.toString();
-    }
-
-    Map<String, Object> document() {
-      Map<String, Object> document = new LinkedHashMap<>();
-      document.put("name", name);
-      document.put("description", description);
-      details.forEach((title, values) -> document.put(title.toLowerCase(Locale.ROOT), values));
-      return document;
-    }
-  }
 
   @Override
   public Integer call() {
-    CommandLine command = spec.root().commandLine();
-    if (!words.isEmpty() && KINDS.contains(words.getFirst())) {
-      List<Item> items = items(words.getFirst());
-      if (json) {
-        out()
-            .println(
-                Documents.text(
-                    Map.of(words.getFirst(), items.stream().map(Item::document).toList())));
-      } else {
-        items.forEach(item -> out().println(item.text()));
-      }
+    List<String> topics = Stream.of(Topic.values()).map(Topic::toString).toList();
+    if (!words.isEmpty() && topics.contains(words.getFirst())) {
+      print(
+          UsageException.parse("topic", Topic.class, words.getFirst()),
+          words.subList(1, words.size()));
       return 0;
     }
+    refuse("needs a topic, such as faults", "--json");
+    CommandLine command = spec.root().commandLine();
     for (String word : words) {
       CommandLine next = command.getSubcommands().get(word);
       if (next == null) {
         List<String> known = new ArrayList<>(command.getSubcommands().keySet());
-        known.addAll(KINDS);
+        known.addAll(topics);
         throw UsageException.unknownName("command or topic", word, known);
       }
       command = next;
@@ -105,54 +56,42 @@ public final class HelpCommand extends Subcommand {
     return 0;
   }
 
-  private static Item fault(Fault fault) {
-    Map<String, List<String>> details = new LinkedHashMap<>();
-    details.put("Targets", fault.targets().stream().map(FaultTarget::toString).toList());
-    details.put(
-        "Attributes",
-        fault.attributes().stream()
-            .map(attribute -> attribute.name() + "=" + attribute.defaultValue())
-            .toList());
-    return new Item(fault.name(), fault.description(), details);
+  private void print(Topic topic, List<String> names) {
+    List<Item> all = topic.items();
+    List<Item> items =
+        names.isEmpty()
+            ? all
+            : names.stream()
+                .map(name -> UsageException.named("entry of " + topic, name, all, Item::name))
+                .toList();
+    if (json) {
+      out()
+          .println(
+              Documents.text(
+                  Map.of(topic.toString(), items.stream().map(HelpCommand::document).toList())));
+      return;
+    }
+    for (Item item : items) {
+      row(item.name(), item.description());
+      if (!names.isEmpty() || topic == Topic.SYSTEMS) {
+        item.lists().forEach((title, values) -> row("", title + ": " + String.join(", ", values)));
+        item.terms().forEach((term, text) -> row("  " + term, text));
+      }
+    }
+    if (names.isEmpty() && topic != Topic.SYSTEMS && !all.getFirst().lists().isEmpty()) {
+      out().printf("%nDetails: ordeal help %s NAME%n", topic);
+    }
   }
 
-  private static Item bug(KnownBug bug) {
-    Map<String, List<String>> details = new LinkedHashMap<>();
-    details.put("Broken", List.of(bug.broken()));
-    details.put("Sound", bug.sound() == null ? List.of("none known") : List.of(bug.sound()));
-    details.put("Command", List.of(bug.command()));
-    return new Item(bug.name(), bug.summary(), details);
+  private void row(String name, String text) {
+    out().println(Usage.row(spec, 26, name, text));
   }
 
-  private static List<Item> items(String kind) {
-    return switch (kind) {
-      case "workloads" ->
-          Workloads.all().stream().map(w -> new Item(w.name(), w.description())).toList();
-      case "faults" -> FaultRegistry.all().stream().map(HelpCommand::fault).toList();
-      case "systems" ->
-          Systems.providers().stream()
-              .map(
-                  p ->
-                      p.known().size() < 2
-                          ? new Item(p.usage(), p.description())
-                          : new Item(p.usage(), p.description(), Map.of("Known", p.known())))
-              .toList();
-      case "topologies" ->
-          Arrays.stream(Topology.values()).map(t -> new Item(t.label(), t.description())).toList();
-      case "runtimes" ->
-          Runtimes.all().stream().map(r -> new Item(r.name(), r.description())).toList();
-      case "bugs" -> KnownBug.all().stream().map(HelpCommand::bug).toList();
-      case "checks" -> HistoryChecks.byName().entrySet().stream().map(HelpCommand::check).toList();
-      default -> throw UsageException.unknownName("list", kind, KINDS);
-    };
-  }
-
-  private static Item check(Map.Entry<String, HistoryCheck> check) {
-    List<String> anomalies =
-        Arrays.stream(AnomalyKind.values())
-            .filter(anomaly -> anomaly.isReportedBy(check.getKey()))
-            .map(AnomalyKind::id)
-            .toList();
-    return new Item(check.getKey(), check.getValue().description(), Map.of("anomalies", anomalies));
+  private static Map<String, Object> document(Item item) {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("name", item.name());
+    document.put("description", item.description());
+    item.lists().forEach((title, values) -> document.put(title.toLowerCase(Locale.ROOT), values));
+    return document;
   }
 }

@@ -6,11 +6,16 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The layout of help texts: commands in groups, and common options before the others. */
 public final class Usage {
+
+  /** The meaning of each exit code; {@code %n} ends a line. */
+  public static final String EXIT_CODES =
+      "0 pass, 1 a promise was broken, 2 inconclusive, 64 wrong usage,%n70 internal error, 75 the environment lacks something.";
 
   /** Headings of the list of commands, by the command that begins each group. */
   private static final Map<String, String> GROUPS =
@@ -80,21 +85,20 @@ public final class Usage {
                 lines.addAll(List.of("", GROUPS.get(name) + ":"));
               }
               String[] about = command.commandSpec().usageMessage().description();
-              lines.add(row(help, 15, name, about.length == 0 ? "" : about[0]).stripTrailing());
+              lines.add(row(help.commandSpec(), 15, name, about.length == 0 ? "" : about[0]));
             });
     return String.join(System.lineSeparator(), lines) + System.lineSeparator();
   }
 
   /** Returns a name and a text beside it, which is wrapped to the width of the terminal. */
-  static String row(Help help, int indent, String name, String text) {
-    int width = help.commandSpec().usageMessage().width();
-    Help.TextTable table =
-        Help.TextTable.forColumns(
-            help.colorScheme(),
-            new Help.Column(indent, 2, Help.Column.Overflow.SPAN),
-            new Help.Column(width - indent, 0, Help.Column.Overflow.WRAP));
-    table.indentWrappedLines = 0;
-    table.addRowValues(name, text);
-    return table.toString();
+  static String row(CommandSpec command, int indent, String name, String text) {
+    int width = command.usageMessage().width();
+    // Not picocli's table, which also breaks a line within rocketmq:5.5.0.
+    String margin = System.lineSeparator() + " ".repeat(indent);
+    String head = "  " + name;
+    return (head.length() < indent ? head + " ".repeat(indent - head.length()) : head + margin)
+        + text.replaceAll(
+            "\\G(?=.{%d})(.{1,%d}|\\S+) ".formatted(width - indent + 1, width - indent),
+            "$1" + margin);
   }
 }

@@ -1,11 +1,25 @@
 package org.ordeal.cli.live;
 
+import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cluster.container.ContainerRuntime;
+import org.ordeal.cluster.process.ProcessRuntime;
+import org.ordeal.cluster.wire.RoleObserver;
+import org.ordeal.history.NodeKind;
+import org.ordeal.live.manual.ClusterFile;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
+import org.ordeal.workloads.control.HostPort;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
@@ -14,13 +28,8 @@ import picocli.CommandLine.Parameters;
 /** {@code ordeal cluster}. */
 @Command(
     name = "cluster",
-    description = "Starts a cluster for manual tests, with a live page, and breaks it.",
-    subcommands = {
-      ClusterUpCommand.class,
-      ClusterStatusCommand.class,
-      ClusterDownCommand.class,
-      ClusterKeepCommand.class
-    },
+    description = "Starts a cluster with a live page, to break it by hand.",
+    subcommands = {ClusterUpCommand.class, ClusterKeepCommand.class},
     footer = {
       "  ordeal cluster up --topology dledger",
       "  ordeal cluster send 1000",
@@ -32,6 +41,9 @@ public final class ClusterCommand extends Subcommand {
 
   /** Names the configuration of the log of Apache's client: a file, or a resource. */
   public static final String CLIENT_LOG = "rmq.logback.configurationFile";
+
+  private static final Duration STOP = Duration.ofMinutes(1);
+  private static final Duration ANSWER = Duration.ofSeconds(2);
 
   @Override
   public Integer call() {
@@ -103,5 +115,73 @@ public final class ClusterCommand extends Subcommand {
       footer = "  ordeal cluster heal")
   int heal(@Mixin ClusterDirectory place) throws InterruptedException {
     return place.call(spec, "heal", Map.of());
+  }
+
+  @Command(
+      name = "down",
+      description = "Stops a cluster and keeps its files.",
+      footer = "  ordeal cluster down")
+  int down(@Mixin ClusterDirectory place) throws InterruptedException {
+    PrintWriter out = out();
+    Optional<ClusterFile> running = place.running();
+    if (running.isPresent()) {
+      ProcessHandle keeper = ProcessHandle.of(running.get().keeper()).orElseThrow();
+      keeper.destroy();
+      try {
+        keeper.onExit().get(STOP.toSeconds(), TimeUnit.SECONDS);
+      } catch (TimeoutException | ExecutionException e) {
+        throw new EnvironmentException(
+            "The process %d keeps the cluster in %s and did not end within %d s of being asked to."
+                .formatted(keeper.pid(), place.directory(), STOP.toSeconds()),
+            e);
+      }
+      out.println("Stopped the cluster in " + place.directory() + ".");
+    } else {
+      out.println("No cluster runs in " + place.directory() + ".");
+    }
+    ProcessRuntime.sweep(out::println);
+    ContainerRuntime.sweep(out::println);
+    return ExitCode.PASS.number();
+  }
+
+  @Command(
+      name = "status",
+      description = "Shows the nodes of a running cluster, its leaders and its addresses.",
+      footer = "  ordeal cluster status")
+  int status(@Mixin ClusterDirectory place) {
+    place
+        .running()
+        .ifPresentOrElse(
+            file -> explain(file, out()),
+            () -> out().println("No cluster runs in " + place.directory() + "."));
+    return ExitCode.PASS.number();
+  }
+
+  /** Writes what a user needs to know of a cluster. */
+  static void explain(ClusterFile file, PrintWriter out) {
+    out.printf("%s, %s%n", file.system(), file.topology());
+    for (ClusterFile.Entry node : file.nodes()) {
+      if (node.kind().equals(NodeKind.CLIENT.name())) {
+        continue; // it stands for clients that the user starts
+      }
+      out.printf(
+          "  %-5s %-10s %-10s %-20s pid %-8d %s%n",
+          node.name(),
+          node.kind().toLowerCase(java.util.Locale.ROOT),
+          role(node),
+          node.address(),
+          node.pid(),
+          node.directory());
+    }
+    out.printf("clients     NAMESRV_ADDR=%s (any language)%n", file.nameServer());
+    out.printf("live page   %s%n", file.page());
+    out.flush();
+  }
+
+  private static String role(ClusterFile.Entry node) {
+    if (!node.kind().equals(NodeKind.BROKER.name())) {
+      return "";
+    }
+    return RoleObserver.ask(HostPort.parse(node.address()), ANSWER).role().label();
   }
 }

@@ -12,6 +12,7 @@ import org.ordeal.cluster.ClientPrograms;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
+import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Runtimes;
@@ -67,7 +68,7 @@ final class ClusterKeepCommand extends Subcommand {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> end(page, live, cluster, directory)));
       ClusterFile file = describe(cluster, gateway.address(), page.address());
       file.write(directory);
-      ClusterStatusCommand.explain(file, out);
+      ClusterCommand.explain(file, out);
       if (attached) {
         System.in.transferTo(OutputStream.nullOutputStream());
         System.exit(ExitCode.PASS.number());
@@ -86,12 +87,13 @@ final class ClusterKeepCommand extends Subcommand {
   private RunningCluster launch(Path directory, PrintWriter err)
       throws ClusterException, IOException, InterruptedException {
     SystemUnderTest system = Systems.resolve(options.tested.system, err::println);
-    place.claim(system.name(), options.spec().topology());
+    ClusterSpec cluster = options.spec();
+    place.claim(system.name(), cluster.topology());
     return Runtimes.named("process")
         .launch(
             new Launch(
-                ProxiedSystem.of(system, options.spec(), err::println),
-                options.spec(),
+                ProxiedSystem.of(system, cluster, err::println),
+                cluster,
                 ClientPrograms.ofTheUser(),
                 directory,
                 System.nanoTime(),

@@ -2,6 +2,7 @@ package org.ordeal.cli.live;
 
 import java.time.Duration;
 import java.util.Map;
+import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.ClusterSpec;
@@ -17,6 +18,8 @@ final class ClusterOptions {
   @Mixin SystemOptions tested;
 
   @Mixin private SizeOptions size;
+
+  @Mixin LikeOption like;
 
   @Option(
       names = "--rate",
@@ -46,7 +49,7 @@ final class ClusterOptions {
 
   /** Returns the cluster that these options describe. */
   ClusterSpec spec() {
-    Map<String, String> properties = tested.properties();
+    Map<String, String> properties = like.adopt(tested, size, "", Duration.ZERO);
     GivenProperties.check(properties, tested.topology, tested.flush, Map.of(), Duration.ZERO);
     Integer each = size.nodes;
     try {

@@ -22,7 +22,10 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "up",
     description = "Starts a cluster in the background and prints its addresses.",
-    footer = "  ordeal cluster up --system rocketmq:5.1.0 --topology dledger")
+    footer = {
+      "  ordeal cluster up --topology controller",
+      "  ordeal cluster up --system 5.5.1 --like conf/"
+    })
 final class ClusterUpCommand extends Subcommand {
 
   private static final long LOOK_MILLIS = 100;
@@ -33,6 +36,8 @@ final class ClusterUpCommand extends Subcommand {
   @Override
   public Integer call() throws InterruptedException {
     options.spec(); // report bad options here, and not in the keeper's log
+    options.like.sentences().forEach(err()::println);
+    options.like.caveats().forEach(err()::println);
     Path directory = place.path();
     if (place.running().isPresent()) {
       throw new UsageException(
@@ -46,7 +51,7 @@ final class ClusterUpCommand extends Subcommand {
     while (!keeper.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
       Optional<ClusterFile> ready = place.running();
       if (ready.isPresent()) {
-        ClusterStatusCommand.explain(ready.get(), out);
+        ClusterCommand.explain(ready.get(), out);
         return ExitCode.PASS.number();
       }
     }

@@ -5,8 +5,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.faults.process.UpgradeFault;
@@ -21,8 +19,6 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.plan.Series;
-import org.ordeal.workloads.Workload;
-import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -38,17 +34,17 @@ public final class RunOptions {
 
   @Mixin private SizeOptions size;
 
-  private @Nullable Likeness likeness;
+  @Mixin public TrialOptions trial;
+
+  @Mixin private LikeOption like;
 
   @Option(
       names = "--faults",
-      paramLabel = "FAULT[:TARGET][@NAME=VALUE]",
+      paramLabel = "FAULT",
       split = ",",
       defaultValue = "none",
       description =
-          "Faults to inject, such as kill:leader,partition:one-way; mixed for patterns that are known to break brokers; or none; @ sets attributes, as"
-              + " in power-loss:all@keep=0.5@metadata=strict. See 'ordeal help faults'. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "Faults to inject, each as NAME[:TARGET][@ATTRIBUTE=VALUE], such as kill:master,power-loss:all@keep=0.5; see 'ordeal help faults'. Or mixed, for patterns that are known to break brokers. Default: ${DEFAULT-VALUE}.")
   List<String> faults;
 
   @Option(
@@ -86,20 +82,6 @@ public final class RunOptions {
   Duration time;
 
   @Option(
-      names = "--rate",
-      paramLabel = "N",
-      description =
-          "Operations a second, all clients together. Default: " + RunPlan.MODEST_RATE + ".")
-  public @Nullable Integer rate;
-
-  @Option(
-      names = "--full-load",
-      description =
-          "Without --rate: measure in a warm-up what the cluster carries, and send half of that."
-              + " Finds races that a modest load misses.")
-  boolean fullLoad;
-
-  @Option(
       names = "--clients",
       paramLabel = "N",
       description = "Client nodes (a JVM each). Default: the workload's own.")
@@ -133,23 +115,6 @@ public final class RunOptions {
   @Nullable Integer messageBytes;
 
   @Option(
-      names = "--runtime",
-      paramLabel = "RUNTIME",
-      defaultValue = "process",
-      description = "process or container. Default: ${DEFAULT-VALUE}.")
-  public String runtime;
-
-  @Option(
-      names = "--like",
-      paramLabel = "FILE",
-      arity = "1..*",
-      description =
-          "Your own property files, or a folder of them: topology, flush mode and settings are taken"
-              + " from them, and differences are printed. Cannot be combined with --topology, --flush,"
-              + " --groups or --nodes.")
-  List<Path> like = List.of();
-
-  @Option(
       names = "--require",
       paramLabel = "PROMISE",
       description =
@@ -164,15 +129,6 @@ public final class RunOptions {
       defaultValue = "store",
       description = "Where run directories go. Default: ${DEFAULT-VALUE}.")
   public Path store;
-
-  @Option(
-      names = "--recovery",
-      paramLabel = "DURATION",
-      defaultValue = "60s",
-      description =
-          "Time that the cluster may take to recover after all faults are healed. Default:"
-              + " ${DEFAULT-VALUE}.")
-  Duration recovery;
 
   /**
    * Returns the run that the options describe.
@@ -197,22 +153,7 @@ public final class RunOptions {
       throw new UsageException(
           "--rounds needs --faults, and cannot be combined with --time, --exact or --schedule.");
     }
-    Map<String, String> properties = new TreeMap<>();
-    if (!like.isEmpty()) {
-      Optional<Workload> chosen =
-          Workloads.all().stream().filter(known -> known.name().equals(workload)).findFirst();
-      likeness =
-          Likeness.adopt(
-              like,
-              tested,
-              size,
-              spec.commandLine().getParseResult(),
-              chosen.map(Workload::brokerProperties).orElse(Map.of()),
-              chosen.filter(Workload::speaksGrpc).isPresent(),
-              time);
-      properties.putAll(likeness.properties());
-    }
-    properties.putAll(tested.properties());
+    Map<String, String> properties = like.adopt(tested, size, workload, time);
     long drawn =
         seed != null ? seed : given != null ? given.seed() : new SecureRandom().nextLong(1L << 48);
     RunSpec.Pace pace =
@@ -220,23 +161,15 @@ public final class RunOptions {
     RunSpec request =
         new RunSpec(
             tested.system,
-            new RunSpec.Cluster(
-                tested.topology,
-                tested.flush,
-                size.nodes,
-                size.groups,
-                size.nameServers,
-                size.proxies,
-                runtime,
-                properties),
+            size.cluster(tested, trial.runtime, properties),
             new RunSpec.Load(
                 workload,
                 time,
-                rate,
+                trial.rate,
                 clients,
                 new LoadShape(topics, queues, messageBytes, features),
-                fullLoad),
-            new RunSpec.Faults(requests, given, recovery, pace, List.of()),
+                trial.fullLoad),
+            new RunSpec.Faults(requests, given, trial.recovery, pace, List.of()),
             require,
             drawn);
     return rounds == null ? request : Series.drawn(request, rounds, Trials::plan);
@@ -263,7 +196,7 @@ public final class RunOptions {
 
   /** Returns what the cluster of {@code --like} has in common with the files, and what not. */
   public List<String> likeness() {
-    return likeness == null ? List.of() : likeness.sentences();
+    return like.sentences();
   }
 
   /**
@@ -272,6 +205,7 @@ public final class RunOptions {
    * @param settings what the servers of the run are told
    */
   public List<Note> caveats(RunPlan plan, Map<String, String> settings) {
+    Likeness likeness = like.likeness;
     return likeness == null
         ? UntestedFeature.notes(settings).stream()
             .map(sentence -> new Note(Note.Kind.SETTING, sentence))

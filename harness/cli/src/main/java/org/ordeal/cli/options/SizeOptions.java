@@ -1,6 +1,8 @@
 package org.ordeal.cli.options;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.run.RunSpec;
 import picocli.CommandLine.Option;
 
 /** The options that say how many nodes a cluster has. */
@@ -13,23 +15,22 @@ public final class SizeOptions {
           "Brokers in each group. Default: what the topology needs (dledger 3, single 1).")
   public @Nullable Integer nodes;
 
-  @Option(
-      names = "--groups",
-      paramLabel = "N",
-      defaultValue = "1",
-      description = "Broker groups. Default: ${DEFAULT-VALUE}.")
-  public int groups;
+  @Option(names = "--groups", paramLabel = "N", description = "Broker groups. Default: 1.")
+  public int groups = 1;
 
-  @Option(
-      names = "--nameservers",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "NameServers. Default: ${DEFAULT-VALUE}.")
-  public int nameServers;
+  @Option(names = "--nameservers", paramLabel = "N", description = "NameServers. Default: 3.")
+  public int nameServers = 3;
 
   @Option(
       names = "--proxies",
       paramLabel = "N",
       description = "Apache's proxies in front of the brokers, for gRPC clients. Default: none.")
   public int proxies;
+
+  /** Returns a cluster of this size. */
+  public RunSpec.Cluster cluster(
+      SystemOptions tested, String runtime, Map<String, String> properties) {
+    return new RunSpec.Cluster(
+        tested.topology, tested.flush, nodes, groups, nameServers, proxies, runtime, properties);
+  }
 }

@@ -18,7 +18,7 @@ public final class SystemOptions {
       paramLabel = "SYSTEM",
       defaultValue = "reference",
       description =
-          "System under test: reference, rocketmq:VERSION, dist:DIR, image:REF, exec:COMMAND. Default:"
+          "System under test: reference, a version of Apache RocketMQ such as 5.5.0, dist:DIR, image:REF, exec:COMMAND. Default:"
               + " ${DEFAULT-VALUE}.")
   public String system;
 
@@ -32,7 +32,7 @@ public final class SystemOptions {
   @Option(
       names = "--flush",
       paramLabel = "MODE",
-      description = "sync or async. Default: ${DEFAULT-VALUE}.")
+      description = "sync or async (SYNC_FLUSH, ASYNC_FLUSH). Default: ${DEFAULT-VALUE}.")
   public Flush flush = Flush.SYNC;
 
   @Option(

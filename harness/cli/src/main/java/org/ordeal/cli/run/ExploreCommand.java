@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
-import org.ordeal.cli.options.MemberOptions;
+import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.StoreOption;
+import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.Systems;
 import org.ordeal.explore.Exploration;
+import org.ordeal.explore.Member;
 import org.ordeal.explore.check.Outcome;
 import org.ordeal.explore.results.ExplorationPage;
 import org.ordeal.explore.results.ExplorationResults;
@@ -26,6 +28,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -37,12 +40,15 @@ import picocli.CommandLine.Option;
 /** {@code ordeal explore}: thousands of power losses of one broker, from one recorded load. */
 @Command(
     name = "explore",
-    description =
-        "Records one broker's disk, and recovers thousands of stores that a power loss could leave.",
+    description = {
+      "Recovers thousands of stores that a power loss could leave.",
+      "Records the disk of one broker under load, and starts the broker on crash images of it."
+    },
     footer = {"  ordeal explore --system rocketmq:5.5.1 --flush sync --time 60s"})
 public final class ExploreCommand extends Subcommand {
 
-  @Mixin private MemberOptions member;
+  @Mixin private SystemOptions tested = new SystemOptions();
+  @Mixin private LikeOption like;
 
   @Option(
       names = "--time",
@@ -89,13 +95,20 @@ public final class ExploreCommand extends Subcommand {
   @Option(names = "--json", description = "Print exploration.json to standard output at the end.")
   private boolean json;
 
+  ExploreCommand() {
+    tested.topology = Topology.SINGLE;
+  }
+
   @Override
   public Integer call() {
     Console console = Console.of(spec, json);
     Path earlier = image == null ? record : Exploration.origin(image);
     ExplorationSpec request = earlier == null ? fresh() : stored(earlier);
     console.seed(seed, Systems.traits(request.system()));
-    member.likeness().forEach(console::say);
+    if (!like.files.isEmpty()) {
+      console.say(
+          "From your files: %s with %s.".formatted(tested.topology, tested.flush.property()));
+    }
     return console.interruptible(
         "The exploration was interrupted.",
         () -> {
@@ -116,12 +129,12 @@ public final class ExploreCommand extends Subcommand {
   }
 
   private ExplorationSpec fresh() {
-    Configuration group = member.configuration();
-    boolean promisesAll =
-        Systems.traits(member.tested.system).lineage() == SystemTraits.Lineage.REFERENCE;
+    Map<String, String> properties = like.adoptOne(tested, Member.SMALL_STORE);
+    Configuration group = new Configuration(tested.topology, tested.flush, properties);
+    boolean promisesAll = Systems.traits(tested.system).lineage() == SystemTraits.Lineage.REFERENCE;
     MetadataMode rules =
         metadata != null ? metadata : promisesAll ? MetadataMode.STRICT : MetadataMode.EXT4;
-    return new ExplorationSpec(member.tested.system, group, rules, require, time, seed);
+    return new ExplorationSpec(tested.system, group, rules, require, time, seed);
   }
 
   private ExplorationSpec stored(Path earlier) {
@@ -140,9 +153,9 @@ public final class ExploreCommand extends Subcommand {
     }
     ExplorationSpec before = ExplorationResults.read(earlier).subject().spec();
     Map<String, String> properties = new TreeMap<>(before.configuration().properties());
-    properties.putAll(member.tested.properties());
+    properties.putAll(tested.properties());
     return new ExplorationSpec(
-            given("--system") ? member.tested.system : before.system(),
+            given("--system") ? tested.system : before.system(),
             before.configuration(),
             before.metadata(),
             given("--require") ? require : before.require(),
@@ -152,7 +165,7 @@ public final class ExploreCommand extends Subcommand {
   }
 
   private Verdict explore(Console console, Exploration exploration) throws IOException {
-    ExplorationResults results = exploration.run(record, member.caveats());
+    ExplorationResults results = exploration.run(record, like.caveats());
     Path directory = exploration.directory();
     Path page = directory.resolve("report.html");
     ExplorationPage.write(page, results, group -> command(directory, group));

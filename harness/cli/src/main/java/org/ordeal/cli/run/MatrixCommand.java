@@ -22,7 +22,11 @@ import org.ordeal.campaigns.matrix.MatrixTrials;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
+import org.ordeal.cli.options.LikeOption;
+import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.StoreOption;
+import org.ordeal.cli.options.SystemOptions;
+import org.ordeal.cli.options.TrialOptions;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.model.configuration.Flush;
@@ -40,7 +44,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "matrix",
     description = {
-      "Runs every topology, flush mode and fault, and compares losses with promises.",
+      "Measures losses for every topology, flush mode and fault.",
       "An interrupted matrix continues when the same command is called again.",
       "Exit code: 0 every promise held and every permitted loss was seen; 1 a promise was broken; 2"
           + " a cell is inconclusive, saw no loss although one is permitted, or was not run."
@@ -115,20 +119,8 @@ public final class MatrixCommand extends Subcommand {
       description = "Time for which the faults of each run are drawn. Default: ${DEFAULT-VALUE}.")
   private Duration time;
 
-  @Option(
-      names = "--recovery",
-      paramLabel = "DURATION",
-      defaultValue = "60s",
-      description = "Time that a cluster may take to recover. Default: ${DEFAULT-VALUE}.")
-  private Duration recovery;
-
-  @Option(names = "--rate", paramLabel = "N", description = "Operations a second.")
-  private @Nullable Integer rate;
-
-  @Option(
-      names = "--full-load",
-      description = "Without --rate: measure what each cluster carries, and send half of that.")
-  private boolean fullLoad;
+  @Mixin private TrialOptions trial;
+  @Mixin private LikeOption like;
 
   @Option(
       names = "--hardened",
@@ -143,13 +135,6 @@ public final class MatrixCommand extends Subcommand {
       description =
           "A property of brokers, NameServers or controllers; may be given several times.")
   private Map<String, String> properties = Map.of();
-
-  @Option(
-      names = "--runtime",
-      paramLabel = "RUNTIME",
-      defaultValue = "process",
-      description = "process or container. Default: ${DEFAULT-VALUE}.")
-  private String runtime;
 
   @Mixin private StoreOption store;
 
@@ -206,15 +191,18 @@ public final class MatrixCommand extends Subcommand {
     int[] share = share();
     console.seed(firstSeed, Systems.traits(system));
     RunSpec usual = RunSpec.of(workload).withSystem(system).withSeed(firstSeed);
+    RunSpec.Cluster cluster =
+        like.files.isEmpty() ? usual.cluster().withProperties(properties) : adopt(console);
     RunSpec common =
         usual
-            .withCluster(usual.cluster().withRuntime(runtime))
+            .withCluster(cluster.withRuntime(trial.runtime))
             .withTime(time)
-            .withRate(rate)
-            .withFullLoad(fullLoad)
-            .withRecovery(recovery);
+            .withRate(trial.rate)
+            .withFullLoad(trial.fullLoad)
+            .withRecovery(trial.recovery);
     MatrixTrials matrix =
-        new MatrixTrials(common, new MatrixSettings(hardened, properties), directory);
+        new MatrixTrials(
+            common, new MatrixSettings(hardened, cluster.properties(), like.files), directory);
     List<MatrixRun> runs = matrix.runs(cells(), seeds);
     Trials trials = console.trials();
     SystemUnderTest sut = trials.system(common);
@@ -228,6 +216,20 @@ public final class MatrixCommand extends Subcommand {
   /** Returns the matrix of a store, or the path itself if it is not a store with a matrix. */
   private static Path matrixIn(Path path) {
     return Files.isDirectory(path.resolve(MATRIX)) ? path.resolve(MATRIX) : path;
+  }
+
+  /** Returns the cluster of {@code --like}, and makes it the only row. */
+  private RunSpec.Cluster adopt(Console console) {
+    SystemOptions tested = new SystemOptions();
+    tested.system = system;
+    tested.single = properties;
+    SizeOptions size = new SizeOptions();
+    Map<String, String> adopted = like.adopt(tested, size, workload, time);
+    like.sentences().forEach(console::say);
+    like.caveats().forEach(console::say);
+    topologies = List.of(tested.topology);
+    flushes = List.of(tested.flush);
+    return size.cluster(tested, trial.runtime, adopted);
   }
 
   private List<MatrixCell> cells() {

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "reproduce",
     description = {
-      "Repeats a failed run, and finds the smallest schedule that still fails.",
+      "Repeats a failed run, and shrinks its schedule.",
       "Writes repro.json (the schedule) and repro.md (the command, a JUnit test, and how often it fails) into the run's"
           + " directory. The same command continues a search that was interrupted; a"
           + " longer --budget continues one whose time was over.",

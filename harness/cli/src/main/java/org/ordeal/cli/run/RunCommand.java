@@ -24,11 +24,11 @@ import picocli.CommandLine.Parameters;
 /** {@code ordeal run}: one workload on one cluster under faults, to a verdict. */
 @Command(
     name = "run",
-    description =
-        "Runs a workload on a cluster, injects faults and reports whether the promises held.",
+    description = "Runs a workload under faults, and checks the promises.",
     footer = {
-      "  ordeal run durability --topology dledger --flush sync --faults kill,partition --time 60s"
-          + " --seed 1",
+      "  ordeal run durability --faults kill,partition --time 60s --seed 1",
+      "  ordeal run --system 5.5.1 --like conf/ --faults mixed",
+      "  ordeal run --bug rocketmq-2706",
       "",
       "The same seed gives the same schedule and messages, but not the same interleaving."
     })

@@ -1,0 +1,81 @@
+package org.ordeal.model.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.UsageException;
+
+/**
+ * A finished run, exploration or comparison of a store, and what pruning takes of it.
+ *
+ * <p>Pruning leaves alone a run without results, which may be going on; an audit, whose ledger is
+ * read later; and a run that the user has renamed. It follows no links.
+ *
+ * @param verdict {@code fail} also where the results do not tell
+ * @param indexed whether a matrix or a benchmark refers to it; it then loses only the nodes' files
+ */
+public record Pruning(Path run, Verdict verdict, boolean indexed) {
+
+  /**
+   * Returns what must go so that a number of runs stay: passed runs before inconclusive ones,
+   * failed runs last, and of each the oldest first. Changes nothing.
+   */
+  public static List<Pruning> plan(Path store, int keep) throws IOException {
+    List<Pruning> runs = new ArrayList<>();
+    find(store, false, runs);
+    runs.sort(Comparator.comparing(Pruning::verdict).thenComparing(each -> each.run.getFileName()));
+    return List.copyOf(runs.subList(0, Math.max(0, runs.size() - keep)));
+  }
+
+  private static void find(Path directory, boolean indexed, List<Pruning> runs) throws IOException {
+    Optional<Path> results =
+        Stream.of("results.json", "exploration.json", "conformance.json")
+            .map(directory::resolve)
+            .filter(Files::isRegularFile)
+            .findFirst();
+    if (results.isPresent()
+        && String.valueOf(directory.getFileName()).matches("\\d{8}T\\d{6}[.\\d]*")) {
+      if (!directory.endsWith(Path.of("audit").resolve(directory.getFileName()))
+          && (!indexed || Files.exists(directory.resolve("nodes")))) {
+        runs.add(new Pruning(directory, read(results.get()), indexed));
+      }
+    } else if (!Files.exists(directory.resolve("nodes"))
+        && !Files.exists(directory.resolve("run.json"))) {
+      boolean index =
+          indexed
+              || Stream.of("entries", "trials")
+                  .anyMatch(name -> Files.isDirectory(directory.resolve(name)));
+      try (Stream<Path> files = Files.list(directory)) {
+        for (Path below :
+            files.filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)).toList()) {
+          find(below, index, runs);
+        }
+      }
+    }
+  }
+
+  private static Verdict read(Path results) {
+    try {
+      String label = Documents.read(results, JsonNode.class).path("verdict").asText();
+      return Stream.of(Verdict.values())
+          .filter(each -> each.label().equals(label))
+          .findAny()
+          .orElse(Verdict.FAIL);
+    } catch (UsageException corrupt) {
+      return Verdict.FAIL;
+    }
+  }
+
+  /** Returns the directory to delete. */
+  public Path target() {
+    return indexed ? run.resolve("nodes") : run;
+  }
+}
