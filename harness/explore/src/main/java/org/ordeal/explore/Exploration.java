@@ -295,9 +295,15 @@ public final class Exploration {
     List<FailureGroup> groups = new ArrayList<>();
     for (Failures.Kept kept : search == null ? List.<Failures.Kept>of() : search.groups()) {
       Path home = directory.resolve(kept.group().directory());
-      kept.image().writeTo(Files.createDirectories(home.resolve("store")));
+      Path store = Files.createDirectories(home.resolve("store"));
+      kept.image().writeTo(store);
       Documents.write(home.resolve(MOMENT), kept.image().moment());
-      groups.add(kept.group());
+      try (Stream<Path> empty =
+          Files.find(
+              store, Integer.MAX_VALUE, (_, file) -> file.isRegularFile() && file.size() == 0)) {
+        List<String> names = empty.map(file -> store.relativize(file).toString()).toList();
+        groups.add(kept.group().recognised(traits, spec.configuration(), names));
+      }
     }
     Conclusion conclusion = Conclusion.of(effort, groups, doubts);
     ExplorationSpec shown = spec.with(Secrets.hidden(spec.configuration().properties()));

@@ -40,7 +40,14 @@ class ConclusionTest {
     Timeline timeline = new Timeline(0, 1, 0, List.of(new Timeline.Row(HOSTILE, List.of())));
     FailureGroup.Story story = new FailureGroup.Story(HOSTILE, List.of(HOSTILE), timeline);
     return new FailureGroup(
-        new Finding(symptom, permitted, HOSTILE, -1), standing, List.of(), 1, true, story, "");
+        new Finding(symptom, permitted, HOSTILE, -1),
+        standing,
+        List.of(),
+        1,
+        true,
+        story,
+        "",
+        null);
   }
 
   private static Verdict verdict(Effort effort, FailureGroup... groups) {

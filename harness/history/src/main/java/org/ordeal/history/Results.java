@@ -2,6 +2,7 @@ package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,15 @@ public record Results(
 
   /** Returns the same results of a command that ended with another exit code. */
   public Results withExitCode(int code) {
+    return with(code, failures);
+  }
+
+  /** Returns the same results with other descriptions of the failures. */
+  public Results withFailures(List<Failure> described) {
+    return with(exitCode, described);
+  }
+
+  private Results with(int code, List<Failure> described) {
     return new Results(
         verdict,
         code,
@@ -83,9 +93,20 @@ public record Results(
         unavailability,
         checks,
         faults,
-        failures,
+        described,
         doubts,
         notes);
+  }
+
+  /**
+   * Says of the failures whether they are known: a sentence for all new ones, then one a defect.
+   */
+  public List<String> recognition() {
+    return failures.stream()
+        .sorted(Comparator.comparing(failure -> failure.known != null))
+        .map(failure -> KnownDefect.sentence(failure.known))
+        .distinct()
+        .toList();
   }
 
   /** Returns how many acknowledged messages a follower serves and its leader does not. */
@@ -139,12 +160,14 @@ public record Results(
    * @param unrecovered nodes or groups that did not come back, where that is the failure
    * @param acknowledged when the missing messages were acknowledged; null where none is missing, or
    *     that is not known
+   * @param known the defect that it was recognised as; null for a new failure
    */
   public record Failure(
       String sentence,
       Map<AnomalyKind, Long> anomalies,
       List<String> unrecovered,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Span acknowledged) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Span acknowledged,
+      @Nullable KnownDefect known) {
 
     /**
      * Times of the first and the last of some events, in nanoseconds since the start of the run.
@@ -165,6 +188,39 @@ public record Results(
     /** Makes one without times. */
     public Failure(String sentence, Map<AnomalyKind, Long> anomalies, List<String> unrecovered) {
       this(sentence, anomalies, unrecovered, null);
+    }
+
+    /** Makes one that has not been recognised. */
+    public Failure(
+        String sentence,
+        Map<AnomalyKind, Long> anomalies,
+        List<String> unrecovered,
+        @Nullable Span acknowledged) {
+      this(sentence, anomalies, unrecovered, acknowledged, null);
+    }
+
+    /** Returns the same failure as a known defect or, for null, as a new one. */
+    public Failure as(@Nullable KnownDefect defect) {
+      return new Failure(sentence, anomalies, unrecovered, acknowledged, defect);
+    }
+  }
+
+  /**
+   * A known defect of the system under test. A failure that is one still fails its run.
+   *
+   * @param id never changes; the anchor in {@code docs/findings.md}
+   * @param title one clause, without a full stop
+   * @param remedy what to do, in a sentence or two
+   * @param properties the remedy's lines for {@code broker.conf}; empty where no setting helps
+   */
+  public record KnownDefect(
+      String id, String title, String remedy, Map<String, String> properties) {
+
+    /** Says that a failure is this defect and what to do or, for null, that it is new. */
+    public static String sentence(@Nullable KnownDefect known) {
+      return known == null
+          ? "New: this failure matches no known finding."
+          : "Known: %s (%s). What to do: %s".formatted(known.title, known.id, known.remedy);
     }
   }
 }

@@ -39,6 +39,7 @@ import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.Inspection;
 import org.ordeal.verdict.evidence.Proofs;
 import org.ordeal.verdict.evidence.Service;
+import org.ordeal.verdict.findings.KnownFindings;
 import org.ordeal.verdict.promise.Excuses;
 import org.ordeal.verdict.promise.Ruling;
 
@@ -253,20 +254,22 @@ public final class Judge {
     if (judgement.verdict() == Verdict.FAIL && !unrecovered.isEmpty()) {
       sentences.addAll(evidence.nodes().reasons());
     }
-    return new Results(
-        judgement.verdict(),
-        judgement.verdict().exitCode(),
-        String.join(" ", sentences),
-        messages,
-        judgement.verdict() == Verdict.FAIL ? obligations : obligations.inDoubt(),
-        proven,
-        unrecovered,
-        unavailability,
-        judgement.checks(),
-        evidence.faults(),
-        judgement.failures(),
-        judgement.doubts(),
-        evidence.notes());
+    Results results =
+        new Results(
+            judgement.verdict(),
+            judgement.verdict().exitCode(),
+            String.join(" ", sentences),
+            messages,
+            judgement.verdict() == Verdict.FAIL ? obligations : obligations.inDoubt(),
+            proven,
+            unrecovered,
+            unavailability,
+            judgement.checks(),
+            evidence.faults(),
+            judgement.failures(),
+            judgement.doubts(),
+            evidence.notes());
+    return KnownFindings.recognise(info, results);
   }
 
   /** Returns a doubt if a feature was on, and no check saw it at work. */

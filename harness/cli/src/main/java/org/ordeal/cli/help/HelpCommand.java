@@ -26,7 +26,7 @@ public final class HelpCommand extends Subcommand {
       paramLabel = "TOPIC",
       description =
           "A command, or workloads, faults, targets, systems, topologies, runtimes, checks,"
-              + " anomalies or bugs. Add a name for its details.")
+              + " anomalies, findings or bugs. Add a name for its details.")
   private List<String> words = List.of();
 
   @Option(names = "--json", description = "Print a topic as one JSON object.")

@@ -18,6 +18,8 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.verdict.findings.Finding;
+import org.ordeal.verdict.findings.KnownFindings;
 import org.ordeal.workloads.Workloads;
 
 /** A kind of name that commands take or print. Each thing describes itself, plug-ins too. */
@@ -30,6 +32,7 @@ enum Topic {
   RUNTIMES,
   CHECKS,
   ANOMALIES,
+  FINDINGS,
   BUGS;
 
   /**
@@ -85,6 +88,7 @@ enum Topic {
                           new Item(c.getKey(), c.getValue().description())
                               .with("Anomalies", reportedBy(c.getKey())));
           case ANOMALIES -> Arrays.stream(AnomalyKind.values()).map(Topic::anomaly);
+          case FINDINGS -> KnownFindings.all().stream().map(Topic::finding);
           case BUGS -> KnownBug.all().stream().map(Topic::bug);
         };
     return items.toList();
@@ -120,6 +124,13 @@ enum Topic {
         .with("Look first at", kind.suspects())
         .with(
             "Checks", HistoryChecks.byName().keySet().stream().filter(kind::isReportedBy).toList());
+  }
+
+  private static Item finding(Finding finding) {
+    return new Item(finding.id(), finding.title())
+        .with("Releases", List.of(finding.releases()))
+        .with("What to do", List.of(finding.remedy().text()))
+        .with("To file upstream", List.of(finding.report()));
   }
 
   private static Item bug(KnownBug bug) {

@@ -177,6 +177,9 @@ public final class ExploreCommand extends Subcommand {
       group.story().losses().stream()
           .limit(group.shrunk() ? 3 : 0)
           .forEach(loss -> console.summary("  " + loss));
+      if (group.fails()) {
+        console.summary("  " + group.recognition());
+      }
       console.summary("  " + command(directory, group));
     }
     results.notes().forEach(note -> console.summary("note: " + note));

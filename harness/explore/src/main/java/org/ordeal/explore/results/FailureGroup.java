@@ -1,7 +1,13 @@
 package org.ordeal.explore.results;
 
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.explore.check.Outcome.Finding;
+import org.ordeal.history.Results.KnownDefect;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.verdict.findings.KnownFindings;
 
 /**
  * Images that show one symptom for one cause, and the smallest of them.
@@ -10,6 +16,7 @@ import org.ordeal.explore.check.Outcome.Finding;
  * @param images the number of images that show the symptom and lack such writes
  * @param shrunk false if the time did not suffice to leave out every write that does not matter
  * @param directory of the kept image, relative to the exploration
+ * @param known the defect that it was recognised as; null for a new failure, and for no failure
  */
 public record FailureGroup(
     Finding finding,
@@ -18,7 +25,8 @@ public record FailureGroup(
     long images,
     boolean shrunk,
     Story story,
-    String directory) {
+    String directory,
+    @Nullable KnownDefect known) {
 
   /** What the broker's process says. Only a confirmed group can fail an exploration. */
   public enum Standing {
@@ -40,6 +48,32 @@ public record FailureGroup(
   /** Returns whether a real broker broke a promise. */
   public boolean fails() {
     return standing == Standing.CONFIRMED && !finding.permitted();
+  }
+
+  /**
+   * Returns the group with the known defect of a system that it shows, if it fails.
+   *
+   * @param emptyFiles the files of length 0 in its image, relative to the store
+   */
+  public FailureGroup recognised(
+      SystemTraits system, Configuration member, List<String> emptyFiles) {
+    List<String> lines = new ArrayList<>(List.of(finding.example()));
+    lines.addAll(story.losses());
+    emptyFiles.forEach(file -> lines.add("empty " + file));
+    KnownDefect defect =
+        KnownFindings.recognise(
+                KnownFindings.of(system, member),
+                finding.symptom().label(),
+                cause,
+                String.join("\n", lines))
+            .filter(_ -> fails())
+            .orElse(null);
+    return new FailureGroup(finding, standing, cause, images, shrunk, story, directory, defect);
+  }
+
+  /** Says whether its failure is known, and what to do; empty if it does not fail. */
+  public String recognition() {
+    return fails() ? KnownDefect.sentence(known) : "";
   }
 
   /** Returns the symptom and its cause, as a sentence. */

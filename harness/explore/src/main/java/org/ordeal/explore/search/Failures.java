@@ -65,7 +65,7 @@ public final class Failures {
     FailureGroup told(String directory) {
       FailureGroup.Story story = smallest.image().story(finding());
       return new FailureGroup(
-          finding(), standing, cause(), images, smallest.complete(), story, directory);
+          finding(), standing, cause(), images, smallest.complete(), story, directory, null);
     }
   }
 

@@ -3,7 +3,8 @@ package org.ordeal.lint.deployment;
 import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.SystemTraits.Defect;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.verdict.promise.FaultImpact;
 
 /** Says what a cluster is and what it keeps. */
 public final class ClusterSummary {
@@ -13,13 +14,13 @@ public final class ClusterSummary {
   /** Returns a sentence on the cluster, one on what it keeps, and one for each assumption. */
   public static String of(Deployment cluster) {
     List<String> sentences = new ArrayList<>(List.of(description(cluster), promise(cluster)));
-    if (cluster.master().has(Defect.SLAVES_STAY_WRONG)) {
+    if (cluster.master().has("slave-ahead")) {
       sentences.add(
           cluster.flush() == Flush.SYNC
               ? "After the master loses power, its slaves may stay wrong."
               : "After the master loses power, its consumers miss what only a slave has, and the slaves may stay wrong.");
     }
-    if (cluster.master().has(Defect.WRONG_MESSAGES_AFTER_KILL)) {
+    if (cluster.master().has("other-queues")) {
       sentences.add("From 5.2.0 on, a leader that was killed may serve wrong messages.");
     }
     if (cluster.features().contains(Deployment.Feature.PASSING_STORE)) {
@@ -52,7 +53,8 @@ public final class ClusterSummary {
     List<String> loses = new ArrayList<>();
     Master.CIRCUMSTANCES.forEach(
         (impact, when) -> (cluster.master().keeps(impact) ? keeps : loses).add(when));
-    if (cluster.master().has(Defect.ISOLATED_MASTER_ACKNOWLEDGES)) {
+    if (cluster.topology() == Topology.CONTROLLER
+        && !cluster.master().keeps(FaultImpact.FAIL_OVER)) {
       loses.add("the master is cut off from the others");
     }
     if (keeps.isEmpty()) {

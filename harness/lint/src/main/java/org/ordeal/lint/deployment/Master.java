@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.model.configuration.SystemTraits.Defect;
+import org.ordeal.verdict.findings.KnownFindings;
 import org.ordeal.verdict.promise.FaultImpact;
 import org.ordeal.verdict.promise.Promises;
 
@@ -49,18 +49,20 @@ public record Master(
         file, Configuration.of(configuration.topology(), properties), system, controllers);
   }
 
-  boolean has(Defect defect) {
-    return system.has(defect, configuration.topology());
+  /** Returns whether the release has a known finding, by its id, in this configuration. */
+  boolean has(String finding) {
+    return KnownFindings.named(finding).orElseThrow().affects(system, configuration);
   }
 
   /** Returns whether a fault costs no acknowledged message. */
   boolean keeps(FaultImpact impact) {
     return promises(impact)
-        && !(impact == FaultImpact.POWER_MANY && has(Defect.ELECTS_UNSYNCED_SLAVE));
+        && !(impact == FaultImpact.POWER_MANY && has("truncated-synced"))
+        && !(impact == FaultImpact.FAIL_OVER && has("separated-master"));
   }
 
   private boolean promises(FaultImpact impact) {
-    Flush flush = has(Defect.ACKNOWLEDGES_UNSYNCED) ? Flush.ASYNC : configuration.flush();
+    Flush flush = has("dledger-unsynced") ? Flush.ASYNC : configuration.flush();
     Map<String, String> settings = new TreeMap<>(configuration.properties());
     // Only controllers read this key, and they read none of the others that a promise depends on.
     settings.compute(Configuration.UNCLEAN_ELECTION, (key, _) -> controllers.get(key));

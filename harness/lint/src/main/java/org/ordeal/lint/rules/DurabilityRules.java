@@ -10,8 +10,8 @@ import org.ordeal.lint.rules.Finding.Severity;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.KnownKeys.Kind;
-import org.ordeal.model.configuration.SystemTraits.Defect;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.verdict.findings.KnownFindings;
 
 /**
  * Settings that promise more than they keep: flush modes that have no effect, synchronous
@@ -59,8 +59,9 @@ record DurabilityRules(Release release) implements Rule {
   }
 
   private void flushMode(PropertyLines file, Configuration configuration, Reporter report) {
-    if (configuration.sync()
-        && release.traits().has(Defect.ACKNOWLEDGES_UNSYNCED, configuration.topology())) {
+    if (KnownFindings.named("dledger-unsynced")
+        .orElseThrow()
+        .affects(release.traits(), configuration)) {
       report.warning(
           file.at("flushDiskType"),
           "has no effect in Apache RocketMQ's DLedger mode: nobody fsyncs before the"

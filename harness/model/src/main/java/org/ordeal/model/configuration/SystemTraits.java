@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * The behaviour that a system declares of itself. A run stores it, so that its verdict needs no
@@ -22,7 +21,6 @@ import java.util.function.Predicate;
  *     fault has to be prolonged for that
  * @param behaviours properties that a run has to allow for
  * @param unpromised anomalies that break no promise of the system
- * @param defects promises that the system is known to break; a run still holds it to them
  * @param storeChoices settings from which a run draws; with small files, brokers must take the age
  *     of a file from its modification time
  */
@@ -33,7 +31,6 @@ public record SystemTraits(
     long leaderTimeoutMillis,
     Set<Behaviour> behaviours,
     Set<Unpromised> unpromised,
-    Set<Defect> defects,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StoreChoice> storeChoices) {
 
   /** The code that a system is built from. */
@@ -60,27 +57,6 @@ public record SystemTraits(
     SLAVES_POLL_TOPICS
   }
 
-  /** A promise that is known to be broken in some topologies; see {@code docs/findings.md}. */
-  public enum Defect {
-    /** No replica syncs before the acknowledgement, whatever {@code flushDiskType} says. */
-    ACKNOWLEDGES_UNSYNCED(topology -> topology == Topology.DLEDGER),
-    /** A leader that was killed serves messages of other queues. */
-    WRONG_MESSAGES_AFTER_KILL(topology -> topology == Topology.DLEDGER),
-    /** Slaves confirm messages that they have not synced, and such a slave may be elected. */
-    ELECTS_UNSYNCED_SLAVE(topology -> topology == Topology.CONTROLLER),
-    /** A master that is cut off from the others acknowledges alone. */
-    ISOLATED_MASTER_ACKNOWLEDGES(topology -> topology == Topology.CONTROLLER),
-    /** A slave that was ahead of its master never catches up. */
-    SLAVES_STAY_WRONG(Topology::hasFixedMaster);
-
-    @SuppressWarnings("ImmutableEnumChecker") // stateless
-    private final Predicate<Topology> affects;
-
-    Defect(Predicate<Topology> affects) {
-      this.affects = affects;
-    }
-  }
-
   /** Apache's DLedger waits for three heartbeats of 2 s. */
   private static final long DLEDGER_TIMEOUT_MILLIS = 6_000;
 
@@ -96,7 +72,6 @@ public record SystemTraits(
   public SystemTraits {
     behaviours = Collections.unmodifiableSet(new TreeSet<>(behaviours));
     unpromised = Collections.unmodifiableSet(new TreeSet<>(unpromised));
-    defects = Collections.unmodifiableSet(new TreeSet<>(defects));
     // Runs of earlier versions have none.
     storeChoices = List.copyOf(Objects.requireNonNullElse(storeChoices, List.of()));
   }
@@ -108,27 +83,22 @@ public record SystemTraits(
       String release,
       long leaderTimeoutMillis,
       Set<Behaviour> behaviours,
-      Set<Unpromised> unpromised,
-      Set<Defect> defects) {
-    this(title, lineage, release, leaderTimeoutMillis, behaviours, unpromised, defects, List.of());
+      Set<Unpromised> unpromised) {
+    this(title, lineage, release, leaderTimeoutMillis, behaviours, unpromised, List.of());
   }
 
   /** Returns the traits of the reference broker or a mutant: it promises everything. */
   public static SystemTraits reference(String title) {
     return new SystemTraits(
-        title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), Set.of(), StoreChoice.common());
+        title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), StoreChoice.common());
   }
 
   /**
    * Returns the traits of Apache RocketMQ or a build of it.
    *
-   * @param release such as {@code 5.1.0}; empty for a release that may have any known defect
+   * @param release such as {@code 5.1.0}; empty where it is not known
    */
   public static SystemTraits apache(String title, String release) {
-    Set<Defect> defects = EnumSet.allOf(Defect.class);
-    if (release.matches("(4|5\\.[01])\\..*")) {
-      defects.remove(Defect.WRONG_MESSAGES_AFTER_KILL);
-    }
     return new SystemTraits(
         title,
         Lineage.APACHE,
@@ -136,7 +106,6 @@ public record SystemTraits(
         DLEDGER_TIMEOUT_MILLIS,
         EnumSet.allOf(Behaviour.class),
         EnumSet.allOf(Unpromised.class),
-        defects,
         StoreChoice.apache(release));
   }
 
@@ -146,17 +115,12 @@ public record SystemTraits(
    */
   public static SystemTraits undeclared(String title) {
     return new SystemTraits(
-        title, Lineage.UNDECLARED, "", 0, Set.of(Behaviour.MAPPED_LOG), Set.of(), Set.of());
+        title, Lineage.UNDECLARED, "", 0, Set.of(Behaviour.MAPPED_LOG), Set.of());
   }
 
   /** Returns whether the system declares a behaviour. */
   public boolean has(Behaviour behaviour) {
     return behaviours.contains(behaviour);
-  }
-
-  /** Returns whether the system is known to have a defect in a topology. */
-  public boolean has(Defect defect, Topology topology) {
-    return defects.contains(defect) && defect.affects.test(topology);
   }
 
   /**

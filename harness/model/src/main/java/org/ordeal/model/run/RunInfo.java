@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
@@ -51,6 +52,13 @@ public record RunInfo(
   /** Returns the same run with another specification and other criteria. */
   public RunInfo with(RunSpec otherSpec, Criteria otherCriteria) {
     return new RunInfo(origin, otherSpec, systemDigest, traits, setup, otherCriteria, audit);
+  }
+
+  /** Returns the configuration with which the brokers ran. */
+  public Configuration configuration() {
+    Map<String, String> settings = new TreeMap<>(spec.cluster().properties());
+    settings.putAll(setup.brokerSettings);
+    return new Configuration(topology(), flush(), settings);
   }
 
   @JsonProperty

@@ -42,22 +42,6 @@ class SystemTraitsTest {
     assertThat(UNDECLARED.unpromised()).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "4.9.7, DLEDGER, false",
-    "5.1.4, DLEDGER, false",
-    "5.2.0, DLEDGER, true",
-    "5.10.0, DLEDGER, true",
-    "'', DLEDGER, true",
-    "5.5.0, CONTROLLER, false"
-  })
-  void shouldKnowWhichReleaseHasADefect(String release, Topology topology, boolean has) {
-    assertThat(
-            SystemTraits.apache("Apache", release)
-                .has(SystemTraits.Defect.WRONG_MESSAGES_AFTER_KILL, topology))
-        .isEqualTo(has);
-  }
-
   @Test
   void shouldComeBackFromJson() throws IOException {
     ObjectMapper json = new ObjectMapper();

@@ -1,7 +1,6 @@
 package org.ordeal.verdict.promise;
 
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,11 +54,9 @@ public final class Promises {
   /** Takes the faults of a run by their real times and nodes. */
   static Promises under(RunInfo run, List<FaultRecord> faults) {
     RunSpec.Cluster cluster = run.spec().cluster();
-    Map<String, String> settings = new HashMap<>(cluster.properties());
-    settings.putAll(run.setup().brokerSettings());
     int size = Objects.requireNonNullElse(cluster.nodes(), cluster.topology().defaultNodes());
     return new Promises(
-        new Configuration(cluster.topology(), cluster.flush(), settings),
+        run.configuration(),
         faults.stream().map(Promises::happened).toList(),
         IntStream.range(0, cluster.groups() * size)
             .mapToObj(NodeKind.BROKER::node)

@@ -1,0 +1,88 @@
+package org.ordeal.verdict.findings;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Results.KnownDefect;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.run.RunInfo;
+import org.yaml.snakeyaml.Yaml;
+
+/** The one list of known findings. Thread-safe. */
+public final class KnownFindings {
+
+  private static final List<Finding> ALL = read();
+
+  private KnownFindings() {}
+
+  private static List<Finding> read() {
+    try (InputStream yaml = KnownFindings.class.getResourceAsStream("findings.yaml")) {
+      Object tree = new Yaml().load(yaml);
+      return List.of(new JsonMapper().convertValue(tree, Finding[].class));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Returns all findings, in the order of {@code docs/findings.md}. */
+  public static List<Finding> all() {
+    return ALL;
+  }
+
+  /** Finds a finding by its id. */
+  public static Optional<Finding> named(String id) {
+    return ALL.stream().filter(finding -> finding.id().equals(id)).findAny();
+  }
+
+  /** Returns the defects that a system has in a configuration; none unless it is Apache's. */
+  public static List<Finding> of(SystemTraits system, Configuration configuration) {
+    return ALL.stream().filter(finding -> finding.affects(system, configuration)).toList();
+  }
+
+  /**
+   * Returns the same results, in which each failure names the first finding whose signature fits
+   * it. Every failure of a run with an upgrade is new: it is not known which release caused it.
+   */
+  public static Results recognise(RunInfo run, Results results) {
+    List<Finding> possible =
+        run.setup().upgrade() == null ? of(run.traits(), run.configuration()) : List.of();
+    return results.withFailures(
+        results.failures().stream().map(failure -> named(failure, results, possible)).toList());
+  }
+
+  private static Failure named(Failure failure, Results results, List<Finding> possible) {
+    return failure.as(
+        possible.stream()
+            .filter(one -> one.signatures().runs().stream().anyMatch(s -> s.fits(failure, results)))
+            .findFirst()
+            .map(Finding::known)
+            .orElse(null));
+  }
+
+  /**
+   * Recognises a failing crash image.
+   *
+   * @param possible the defects of the explored broker
+   * @param symptom its label
+   * @param lacking the kinds of write that the image lacks
+   * @param description the example, the lost writes and {@code empty FILE} for each empty file, a
+   *     line each
+   */
+  public static Optional<KnownDefect> recognise(
+      List<Finding> possible, String symptom, Collection<String> lacking, String description) {
+    return possible.stream()
+        .filter(
+            one ->
+                one.signatures().images().stream()
+                    .anyMatch(image -> image.fits(symptom, lacking, description)))
+        .findFirst()
+        .map(Finding::known);
+  }
+}

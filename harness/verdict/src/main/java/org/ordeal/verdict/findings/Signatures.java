@@ -1,0 +1,146 @@
+package org.ordeal.verdict.findings;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Verdict;
+
+/**
+ * The ways in which a defect shows. One signature must fit with all its conditions; a condition
+ * that is null always holds. Immutable.
+ */
+public record Signatures(List<OfRun> runs, List<OfImage> images) {
+
+  public Signatures {
+    runs = runs == null ? List.of() : List.copyOf(runs);
+    images = images == null ? List.of() : List.copyOf(images);
+  }
+
+  /**
+   * A failure of a run.
+   *
+   * @param anomalies the failure has no others, but for those that follow from a loss; empty for
+   *     brokers that do not come back
+   * @param check the only check that reports these anomalies
+   * @param examples is found in the summary of every example of these anomalies
+   * @param log is found in the last log lines of the brokers, which the run's reason quotes
+   * @param fault the fault that must have acted
+   */
+  public record OfRun(
+      Set<AnomalyKind> anomalies,
+      @Nullable String check,
+      @Nullable Pattern examples,
+      @Nullable Pattern log,
+      @Nullable Trigger fault) {
+
+    boolean fits(Failure failure, Results run) {
+      Set<AnomalyKind> kinds = new HashSet<>(failure.anomalies().keySet());
+      if (kinds.contains(AnomalyKind.LOST)) {
+        kinds.removeIf(kind -> kind != AnomalyKind.LOST && !kind.causes().isEmpty());
+      }
+      return anomalies.containsAll(kinds)
+          && (!kinds.isEmpty() || (anomalies.isEmpty() && !failure.unrecovered().isEmpty()))
+          && run.checks().values().stream()
+              .filter(result -> result.verdict() == Verdict.FAIL)
+              .allMatch(result -> fits(result, kinds))
+          && finds(log, run.reason())
+          && (fault == null
+              || run.proven().stream().anyMatch(proof -> fault.fits(proof, failure, run)));
+    }
+
+    private boolean fits(CheckResult result, Set<AnomalyKind> kinds) {
+      return result.anomalies().stream()
+          .filter(example -> kinds.contains(example.kind()))
+          .allMatch(
+              example ->
+                  (check == null || check.equals(result.check()))
+                      && finds(examples, example.summary()));
+    }
+  }
+
+  /** The brokers that a fault must have hit. */
+  public enum Reach {
+    /** At least one broker. */
+    BROKER,
+    /** A broker that led its group. */
+    LEADER,
+    /** A leader, and another broker took over. */
+    FAIL_OVER,
+    /** Every broker of a group. */
+    GROUP
+  }
+
+  /**
+   * The fault that brings a defect out.
+   *
+   * @param effects the fault has at least one of them
+   * @param fact was seen under the fault
+   * @param lostSinceSeconds every lost message was acknowledged during the fault, or at most so
+   *     long before it; null if the defect loses nothing
+   */
+  public record Trigger(
+      Set<Trait> effects,
+      Reach hits,
+      FaultRecord.@Nullable Fact fact,
+      @Nullable Integer lostSinceSeconds) {
+
+    /** A deposed master acknowledges until it hears of its successor, some heartbeats later. */
+    private static final long AFTER_HEALING_NANOS = SECONDS.toNanos(5);
+
+    boolean fits(FaultProof proof, Failure failure, Results run) {
+      FaultRecord fault = run.faults().get(proof.number());
+      long brokers =
+          proof.nodes().stream().filter(hit -> hit.role() != FaultProof.Role.NO_BROKER).count();
+      return fault.took()
+          && effects.stream().anyMatch(fault.traits().effects()::contains)
+          && (fact == null || !fault.seen(fact).isEmpty())
+          && (!failure.anomalies().containsKey(AnomalyKind.LOST)
+              || (proof.verdict() == Verdict.FAIL && covers(fault, failure.acknowledged())))
+          && switch (hits) {
+            case BROKER -> brokers > 0;
+            case LEADER -> proof.hitLeader();
+            case FAIL_OVER -> proof.failedOver();
+            case GROUP -> brokers > 0 && brokers >= proof.groupSize();
+          };
+    }
+
+    private boolean covers(FaultRecord fault, Failure.@Nullable Span lost) {
+      return lostSinceSeconds != null
+          && lost != null
+          && fault.startNanos() - SECONDS.toNanos(lostSinceSeconds) <= lost.fromNanos()
+          && lost.toNanos() - AFTER_HEALING_NANOS
+              <= Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE);
+    }
+  }
+
+  /**
+   * A failing crash image of an exploration.
+   *
+   * @param symptoms labels, one of which is the image's
+   * @param lacks the image lacks no other kinds of write
+   * @param shows is found in the description of the image
+   */
+  public record OfImage(Set<String> symptoms, Set<String> lacks, @Nullable Pattern shows) {
+
+    boolean fits(String symptom, Collection<String> lacking, String description) {
+      return symptoms.contains(symptom) && lacks.containsAll(lacking) && finds(shows, description);
+    }
+  }
+
+  private static boolean finds(@Nullable Pattern pattern, String text) {
+    return pattern == null || pattern.matcher(text).find();
+  }
+}

@@ -1,0 +1,558 @@
+# The known defects of Apache RocketMQ; Finding and Signatures explain the fields. A defect is listed
+# only when it was traced to the source, and a remedy only with the result of a run ('trial').
+# A failure is the first finding that fits. FindingsPageTest writes docs/findings*.md from this file.
+
+- id: separated-master
+  title: A separated master acknowledges alone
+  releases: {since: 5.4.0, seen: [5.5.0, 5.5.1]}
+  configuration: {topologies: [controller], "on": allAckInSyncStateSet}
+  signatures:
+    runs:
+      - anomalies: [lost]
+        fault: {effects: [cuts-network], hits: FAIL_OVER, lostSinceSeconds: 0}
+  remedy:
+    text: Set minInSyncReplicas=2, which limits the loss to the sends in flight. No setting is known to prevent it.
+    properties: {minInSyncReplicas: "2"}
+    trial: Runs lost 1 to 167.
+  analysis:
+    effect: A master that is cut off answers `SEND_OK` to all waiting sends after 20 s, although no slave has them.
+    cause: "`AutoSwitchHAService.removeConnection` shrinks the master's SyncStateSet before a controller agrees. 5.3.3 changed only a copy."
+    seen: Seen in 21 of 21 runs of 5.5.0.
+    command: ordeal run durability --system rocketmq:5.5.1 --topology controller --flush sync --hardened --faults partition:leader-site --time 15s --rate 20 --nameservers 1 --clients 2 --seed 1
+    diagram: |
+      Master-xSlave: copy
+      Master->>Producer: SEND_OK
+      Slave->>Master: elected, truncate
+    chinese:
+      title: 被隔离的 Master 独自确认消息
+      effect: 被网络隔离的 Master 在 20 秒后对所有等待中的发送返回 `SEND_OK`，但没有任何 Slave 拥有这些消息。
+      cause: "`AutoSwitchHAService.removeConnection` 在 Controller 同意之前就缩小了 Master 的 SyncStateSet。5.3.3 只修改副本。"
+      seen: 5.5.0 的 21 次运行全部出现。
+      remedy: 设置 minInSyncReplicas=2，可把损失限制在发送中的消息。尚无已知配置能完全避免。
+      trial: 各次运行丢失 1 至 167 条。
+
+- id: dledger-unsynced
+  title: DLedger mode acknowledges before any disk has the message
+  releases: {since: 4.5.0, seen: [5.1.0, 5.5.0, 5.5.1]}
+  configuration: {topologies: [dledger], flush: sync}
+  signatures:
+    runs:
+      - anomalies: [lost, consumed-then-lost]
+        fault: {effects: [drops-unsynced], hits: GROUP, lostSinceSeconds: 10}
+    images:
+      - symptoms: [lost, timer-lost, half-lost]
+        lacks: [a page of the commit log]
+        shows: dledger-\w+/(data|index)/\d+ was (lost|torn)
+  remedy:
+    text: No remedy is known. Give each broker its own power supply.
+  analysis:
+    effect: SYNC_FLUSH has no effect. When all brokers lose power, the newest acknowledged messages are gone.
+    cause: "`DLedgerCommitLog` waits for a majority, never for `force`."
+    seen: 38 of 40 runs with slowed syncs lost messages.
+    command: ordeal run durability --system rocketmq:5.5.0 --topology dledger --flush sync --faults power-loss:all,slow-fsync --time 12s --rate 300 --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Follower->>Leader: in memory
+      Leader->>Producer: SEND_OK
+      Leader-xDisk: power loss
+    chinese:
+      title: DLedger 模式在消息落盘之前就确认
+      effect: SYNC_FLUSH 不起作用。所有 Broker 断电时，最新的已确认消息会丢失。
+      cause: "`DLedgerCommitLog` 只等待多数派，从不等待 `force`。"
+      seen: 在刷盘被放慢的 40 次运行中，38 次丢失消息。
+      remedy: 尚无已知对策。请为每个 Broker 使用独立电源。
+
+- id: last-copy
+  title: The last complete copy is deleted
+  releases: {since: 4.5.0, seen: [5.1.0, 5.5.0]}
+  configuration: {topologies: [dledger], flush: sync}
+  signatures:
+    runs:
+      - anomalies: [lost]
+        fault: {effects: [drops-unsynced], hits: BROKER, lostSinceSeconds: 10}
+  remedy:
+    text: No remedy is known. Do not restart a broker after a power loss while another is unreachable.
+  analysis:
+    effect: Brokers return from a power loss with shorter logs and elect one of them. The intact broker truncates its log.
+    cause: DLedger syncs neither entries nor votes before it answers.
+    seen: Seen in 5 of 20 runs of 5.1.0, and 3 of 43 of 5.5.0.
+    command: ordeal run durability --system rocketmq:5.1.0 --topology dledger --flush sync --faults power-loss:majority,slow-fsync --time 12s --rate 300 --nameservers 1 --clients 1 --seed 5
+    diagram: |
+      A-xA: power loss
+      B->>A: vote
+      A->>Intact: truncate
+    chinese:
+      title: 最后一份完整副本被删除
+      effect: Broker 断电后带着较短的日志恢复，并从中选出 Leader。完好的 Broker 随之截断自己的日志。
+      cause: DLedger 在应答之前既不同步日志条目，也不同步投票。
+      seen: 5.1.0 的 20 次运行中出现 5 次，5.5.0 的 43 次中出现 3 次。
+      remedy: 尚无已知对策。组内另有 Broker 不可达时，不要重启断过电的 Broker。
+
+- id: truncated-synced
+  title: A synced message is truncated after a power loss
+  releases: {since: 5.0.0, seen: [5.5.0]}
+  configuration: {topologies: [controller], flush: sync}
+  signatures:
+    runs:
+      - anomalies: [lost]
+        fault: {effects: [drops-unsynced], hits: GROUP, lostSinceSeconds: 10}
+  remedy:
+    text: No remedy is known. Give each broker its own power supply.
+  analysis:
+    effect: All brokers lose power. A slave with a shorter log is elected, and the former master truncates its own.
+    cause: "`AutoSwitchHAClient` reports what a slave has written, not what it has synced."
+    seen: Seen in 2 of 6 runs.
+    command: ordeal run durability --system rocketmq:5.5.0 --topology controller --flush sync --hardened --faults power-loss:all@setup=durable --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Slave->>Master: in memory
+      Slave-xSlave: power loss
+      Slave->>Master: elected, truncate
+    chinese:
+      title: 已刷盘的消息在断电后被截断
+      effect: 所有 Broker 断电。日志较短的 Slave 当选，原 Master 截断自己的日志。
+      cause: "`AutoSwitchHAClient` 上报的是 Slave 已写入的位置，而不是已刷盘的位置。"
+      seen: 6 次运行中出现 2 次。
+      remedy: 尚无已知对策。请为每个 Broker 使用独立电源。
+
+- id: failed-sync
+  title: Messages are acknowledged after a failed sync
+  releases: {since: 4.1.0, orEarlier: true, seen: [5.1.0, 5.5.0, 5.5.1]}
+  configuration: {topologies: [single, async-master, sync-master], flush: sync}
+  signatures:
+    runs:
+      - anomalies: [lost]
+        fault: {effects: [fails-syncs], hits: LEADER, fact: dropped-by-failed-sync, lostSinceSeconds: 1}
+  remedy:
+    text: No remedy is known. Remove a broker that logs "Error occurred when force data to disk".
+  analysis:
+    effect: "`fsync` fails, and Linux drops the pages. The next `fsync` succeeds, and the broker answers `SEND_OK`."
+    cause: "`DefaultMappedFile.flush` catches the error and goes on."
+    seen: Seen in 10 of 10 runs.
+    command: ordeal run durability --system rocketmq:5.5.1 --topology single --flush sync --faults disk-error --time 10s --rate 100 --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Broker-xDisk: fsync fails
+      Broker->>Disk: empty fsync
+      Broker->>Producer: SEND_OK
+    chinese:
+      title: 刷盘失败后消息仍被确认
+      effect: "`fsync` 失败，Linux 丢弃这些页。下一次 `fsync` 成功，Broker 返回 `SEND_OK`。"
+      cause: "`DefaultMappedFile.flush` 捕获错误后继续运行。"
+      seen: 10 次运行全部出现。
+      remedy: 尚无已知对策。日志中出现 "Error occurred when force data to disk" 时请下线该 Broker。
+
+- id: dropped-timers
+  title: Timers are dropped while the disk is nearly full
+  releases: {since: 5.3.2, seen: [5.5.1]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        check: delay
+        fault: {effects: [stops-writes], hits: LEADER}
+  remedy:
+    text: Set timerEnableRetryUntilSuccess=true.
+    properties: {timerEnableRetryUntilSuccess: "true"}
+    prevents: true
+    trial: One run delivered all 1,097.
+  analysis:
+    effect: A broker whose disk is over 90 % full never delivers the timers that come due.
+    cause: Since apache/rocketmq#8980, `TimerMessageStore` gives up after three tries.
+    seen: One run dropped 26 of 1,111.
+    command: ordeal run timers --system rocketmq:5.5.1 --topology single --flush sync --faults disk-nearly-full --time 20s --rate 20 --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Timer-xLog: refused thrice
+      Timer->>Timer: drop
+    chinese:
+      title: 磁盘将满时定时消息被丢弃
+      effect: 磁盘使用率超过 90 % 时，到期的定时消息永远不会投递。
+      cause: 自 apache/rocketmq#8980 起，`TimerMessageStore` 重试三次后就放弃。
+      seen: 一次运行的 1,111 条中丢弃了 26 条。
+      remedy: 设置 timerEnableRetryUntilSuccess=true。
+      trial: 一次运行投递了全部 1,097 条。
+
+- id: torn-queue-entry
+  title: A tag's consumer skips an acknowledged message
+  releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [skipped-by-tag]
+        fault: {effects: [drops-unsynced], hits: BROKER}
+    images:
+      - symptoms: [skipped-by-tag]
+        lacks: [a page of a queue]
+        shows: consumequeue/\S+ was (lost, page|torn)
+      - symptoms: [lost]
+        lacks: [a page of a queue]
+        shows: "consumequeue/\\S+ was torn: only its bytes [1-9]"
+  remedy:
+    text: Subscribe to * and filter in the consumer.
+    trial: Such consumers got the message.
+  analysis:
+    effect: A power loss tears a queue's entry of 20 bytes, and zeroes its tag. In DLedger mode we saw a zeroed position, which hides the message from everyone.
+    cause: "`ConsumeQueue.recover` keeps every entry that has a size."
+    seen: Also seen on a real ext4.
+    command: ordeal explore --system rocketmq:5.5.1 --flush sync --time 600s --seed 1
+    diagram: |
+      Broker-xQueue: half an entry
+      Queue-xConsumer: wrong tag
+    chinese:
+      title: 按 Tag 订阅的消费者漏掉已确认的消息
+      effect: 断电撕裂了 20 字节的队列条目，使其 Tag 变为零。在 DLedger 模式下还出现过位置变为零，此时所有消费者都读不到该消息。
+      cause: "`ConsumeQueue.recover` 保留每个带有大小的条目。"
+      seen: 在真实的 ext4 上也出现过。
+      remedy: 订阅 * 并在消费者中过滤。
+      trial: 这样的消费者收到了消息。
+
+- id: slave-ahead
+  title: A slave that was ahead never catches up
+  releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0]}
+  configuration: {topologies: [async-master, sync-master]}
+  signatures:
+    runs:
+      - anomalies: [divergence, inconsistent-offset, nonmonotonic-offset]
+        fault: {effects: [drops-unsynced, loses-disk], hits: LEADER}
+  remedy:
+    text: No remedy is known. Never start a master with an empty disk.
+  analysis:
+    effect: The master loses power or its disk. The slave's log is longer, and it serves other messages from then on.
+    cause: "`DefaultHAConnection` resumes wherever a slave says; nothing truncates the slave."
+    seen: Seen in 49 of 54 runs.
+    command: ordeal run durability --system rocketmq:5.5.1 --topology sync-master --flush sync --faults disk-loss:leader --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Master->>Slave: A
+      Master-xMaster: loses A
+      Master-xSlave: B, same position
+    chinese:
+      title: 曾领先的 Slave 永远无法追平
+      effect: Master 断电或丢失磁盘。Slave 的日志更长，此后它提供的消息与 Master 不同。
+      cause: "`DefaultHAConnection` 从 Slave 上报的任意位置继续复制；没有任何机制截断 Slave。"
+      seen: 54 次运行中出现 49 次。
+      remedy: 尚无已知对策。切勿用空磁盘启动 Master。
+
+- id: other-queues
+  title: A restarted leader serves messages of other queues
+  releases: {since: 5.2.0, seen: [5.5.0]}
+  configuration: {topologies: [dledger]}
+  signatures:
+    runs:
+      - anomalies: [divergence, inconsistent-offset, unexpected]
+        examples: misplaced:|serves nothing|is up, and serves other messages
+        fault: {effects: [ends-process], hits: LEADER}
+  remedy:
+    text: No remedy is known but a release before 5.2.0.
+    trial: 5.1.0 passed.
+  analysis:
+    effect: After a kill, some offsets return another queue's message, or none.
+    cause: Since apache/rocketmq#7599, `dledgerRecoverAbnormally` queues the log's uncommitted end. The entries outlive its truncation.
+    seen: Seen in 5 of 6 runs.
+    command: ordeal run durability --system rocketmq:5.5.1 --topology dledger --flush sync --faults kill:leader --time 20s --rate 200 --clients 1 --nameservers 1 --seed 1
+    diagram: |
+      Log->>Queue: uncommitted entry
+      Leader->>Log: truncate, overwrite
+      Queue->>Consumer: wrong message
+    chinese:
+      title: 重启后的 Leader 返回其他队列的消息
+      effect: 进程被杀后，某些位点返回其他队列的消息，或什么也不返回。
+      cause: 自 apache/rocketmq#7599 起，`dledgerRecoverAbnormally` 会为日志中未提交的尾部建立队列条目。尾部被截断后，这些条目仍然保留。
+      seen: 6 次运行中出现 5 次。
+      remedy: 除使用 5.2.0 之前的版本外，尚无已知对策。
+      trial: 5.1.0 通过了测试。
+
+- id: stale-queue-entries
+  title: Entries of a queue outlive their messages
+  releases: {since: 5.5.1, seen: [5.5.1]}
+  configuration: {topologies: [dledger]}
+  signatures:
+    images:
+      - symptoms: [new-message-fails]
+        lacks: [a page of the commit log]
+        shows: does not serve the message that it acknowledged
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: A power loss takes the log's end, but not its queue entries. They then point to other messages.
+    cause: "`DefaultMessageStore.recover` passes the checkpoint's position, not the queues' end, so nothing cuts the queues."
+    seen: Seen in explorations.
+    command: ordeal explore --system rocketmq:5.5.1 --topology dledger --flush sync --time 600s --seed 1
+    diagram: |
+      Log-xLog: end lost
+      Queue->>Log: stale position
+    chinese:
+      title: 队列条目比其消息存活得更久
+      effect: 断电使日志尾部丢失，但对应的队列条目仍在。它们随后指向其他消息。
+      cause: "`DefaultMessageStore.recover` 传入的是检查点位置而不是队列末尾，因此队列没有被截断。"
+      seen: 在探索中出现。
+      remedy: 尚无已知对策。
+
+- id: epoch-file
+  title: A new broker does not start after a power loss
+  releases: {since: 5.0.0, seen: [5.5.0]}
+  configuration: {topologies: [controller]}
+  signatures:
+    runs:
+      - anomalies: []
+        log: (?s)NumberFormatException.*CheckpointFile\.read
+        fault: {effects: [drops-unsynced], hits: BROKER}
+  remedy:
+    text: Run sync on a broker's machine after it has joined.
+    trial: Brokers then restarted in 6 of 6 runs.
+  analysis:
+    effect: A power loss within 30 s of joining leaves `epochFileCheckpoint` empty. Every start then fails.
+    cause: "`CheckpointFile` does not sync, and cannot read an empty file."
+    seen: Seen in 5 of 5 runs, only in such young clusters.
+    command: ordeal run durability --system rocketmq:5.5.1 --topology controller --flush sync --faults power-loss:all --time 6s --rate 50 --recovery 20s --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Broker-xDisk: epoch, unsynced
+      Disk->>Broker: empty file
+    chinese:
+      title: 新加入的 Broker 断电后无法启动
+      effect: 加入后 30 秒内断电会使 `epochFileCheckpoint` 为空。此后每次启动都失败。
+      cause: "`CheckpointFile` 不刷盘，也无法读取空文件。"
+      seen: 5 次运行全部出现，仅见于这样的新集群。
+      remedy: Broker 加入后，在其机器上执行 sync。
+      trial: 此后 6 次运行中 Broker 都能重启。
+
+- id: empty-dledger-file
+  title: An empty file keeps a DLedger broker from starting
+  releases: {since: 4.5.0, seen: [5.5.1]}
+  configuration: {topologies: [dledger]}
+  signatures:
+    images:
+      - symptoms: [does-not-start]
+        lacks: [the name or size of the commit log]
+        shows: (?s)exit code 255.*empty dledger-\w+/(data|index)/\d+
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: A crash, even a kill, between creating and sizing a log file stops every later start.
+    cause: DLedger's `MmapFileList` refuses the file, and `DLedgerMmapFileStore.load` exits.
+    seen: Seen in one exploration.
+    command: ordeal explore --system rocketmq:5.5.1 --topology dledger --flush sync --time 600s --seed 1
+    diagram: |
+      Broker-xDisk: create, crash
+      Disk->>Broker: empty file
+    chinese:
+      title: 空文件使 DLedger Broker 无法启动
+      effect: 在创建日志文件与设置其大小之间崩溃（即使只是进程被杀），此后每次启动都会失败。
+      cause: DLedger 的 `MmapFileList` 拒绝该文件，`DLedgerMmapFileStore.load` 随即退出进程。
+      seen: 在一次探索中出现。
+      remedy: 尚无已知对策。
+
+- id: vanished-topic
+  title: A new topic vanishes at a fail-over
+  releases: {since: 4.5.0, seen: [5.1.0, 5.5.0]}
+  configuration: {topologies: [dledger, controller]}
+  signatures:
+    runs:
+      - anomalies: [vanished]
+        fault: {effects: [deposes-leader, cuts-network, silences], hits: FAIL_OVER}
+  remedy:
+    text: No remedy is known. Check every broker's topics.json before using a new topic.
+  analysis:
+    effect: Topics and groups of the last 12 s are gone, and their messages unreadable.
+    cause: "`SlaveSynchronize` polls the leader's list, and takes even an older one."
+    seen: Seen in 3 of 3 runs.
+    command: ordeal run churn --system rocketmq:5.5.0 --topology controller --hardened --faults kill:leader --time 20s --rate 100 --nameservers 1 --clients 1 --seed 1
+    issue: 9984
+    diagram: |
+      Admin->>Master: create
+      Slave->>Master: elected, older list
+    chinese:
+      title: 新 Topic 在故障切换时消失
+      effect: 最近 12 秒内创建的 Topic 和消费组消失，其消息无法读取。
+      cause: "`SlaveSynchronize` 轮询 Leader 的列表，即使更旧也会采用。"
+      seen: 3 次运行全部出现。
+      remedy: 尚无已知对策。使用新 Topic 之前，请检查每个 Broker 的 topics.json。
+
+- id: delivered-unsynced
+  title: A message is delivered before any disk has it
+  releases: {since: 5.0.0, seen: [5.5.0]}
+  configuration: {topologies: [controller], flush: sync}
+  signatures:
+    runs:
+      - anomalies: [consumed-then-lost]
+        fault: {effects: [drops-unsynced], hits: GROUP}
+  remedy:
+    text: No remedy is known. Consumers must tolerate a message whose send failed.
+  analysis:
+    effect: Consumers get an unacknowledged message, which a power loss then erases.
+    cause: In controller mode, `CommitLog.getConfirmOffset` ignores the synced position.
+    seen: Seen in 4 of 6 runs.
+    command: ordeal run durability --system rocketmq:5.5.0 --topology controller --flush sync --hardened --faults power-loss:all@setup=durable --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Master->>Consumer: message
+      Master-xDisk: power loss
+    chinese:
+      title: 消息在落盘之前就被投递
+      effect: 消费者收到一条尚未确认的消息，随后断电将其抹去。
+      cause: 在 Controller 模式下，`CommitLog.getConfirmOffset` 不考虑已刷盘的位置。
+      seen: 6 次运行中出现 4 次。
+      remedy: 尚无已知对策。消费者必须能容忍发送失败的消息。
+
+- id: torn-message
+  title: A torn message is served without its properties
+  releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
+  configuration: {}
+  signatures:
+    images:
+      - symptoms: [not-as-sent]
+        lacks: [a page of the commit log]
+        shows: (?m)was sent in its (keys|properties)\.$
+  remedy:
+    text: From 5.2.0, set enabledAppendPropCRC=true. Add forceVerifyPropCRC=true only after all older messages have expired, or a recovery cuts the log at them.
+    properties: {enabledAppendPropCRC: "true", forceVerifyPropCRC: "true"}
+    trial: One exploration was free of it.
+  analysis:
+    effect: After a power loss, an unacknowledged message has zeros for its tag, keys or properties.
+    cause: The checksum covers only the body.
+    seen: Seen in explorations.
+    command: ordeal explore --system rocketmq:5.5.1 --flush sync --time 600s --seed 1
+    diagram: |
+      Broker-xDisk: body only
+      Disk->>Consumer: body, zeros
+    chinese:
+      title: 被撕裂的消息在缺少属性的情况下被投递
+      effect: 断电后，一条未确认消息的 Tag、Key 或属性变为零。
+      cause: 校验和只覆盖消息体。
+      seen: 在探索中出现。
+      remedy: 从 5.2.0 起，设置 enabledAppendPropCRC=true。等所有旧消息过期后再加上 forceVerifyPropCRC=true，否则恢复时会在旧消息处截断日志。
+      trial: 一次探索中未再出现。
+
+- id: forgotten-keys
+  title: A kill takes older messages out of the index of keys
+  releases: {since: 4.1.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [not-found-by-key]
+        fault: {effects: [ends-process], hits: BROKER}
+    images:
+      - symptoms: [not-found-by-key]
+        lacks: []
+  remedy:
+    text: Set messageIndexSafe=true.
+    properties: {messageIndexSafe: "true"}
+    prevents: true
+    trial: It helped in one exploration.
+  analysis:
+    effect: After an unclean stop, queries by key find only the newest messages.
+    cause: "`IndexService.load` deletes the unfinished index file, and recovery rebuilds only its end."
+    seen: Seen in explorations.
+    command: ordeal explore --system rocketmq:5.5.1 --flush sync --time 600s --seed 1
+    diagram: |
+      Recovery-xIndex: delete
+      Log->>Index: newest keys
+    chinese:
+      title: 进程被杀后，较早的消息从 Key 索引中消失
+      effect: 非正常停止后，按 Key 查询只能找到最新的消息。
+      cause: "`IndexService.load` 删除未写满的索引文件，而恢复只重建其末尾部分。"
+      seen: 在探索中出现。
+      remedy: 设置 messageIndexSafe=true。
+      trial: 在一次探索中有效。
+
+- id: half-message-flag
+  title: A checked transaction loses its flag
+  releases: {since: 4.3.0, seen: [5.5.1]}
+  configuration: {}
+  signatures: {}
+  remedy:
+    text: Use a property instead of the flag.
+    trial: Properties arrived.
+  analysis:
+    effect: A message that is committed after a check-back has `getFlag()` 0.
+    cause: "`TransactionalMessageBridge.renewHalfMessageInner` does not copy it."
+    seen: No run fails for it.
+    diagram: |
+      Producer->>Broker: flag 7
+      Broker->>Consumer: flag 0
+    chinese:
+      title: 被回查的事务消息丢失 flag
+      effect: 回查之后才提交的消息，其 `getFlag()` 为 0。
+      cause: "`TransactionalMessageBridge.renewHalfMessageInner` 没有复制它。"
+      seen: 运行不会因此失败。
+      remedy: 用属性代替 flag。
+      trial: 属性能够送达。
+
+- id: group-offsets
+  title: A fail-over loses the offsets of consumer groups
+  releases: {since: 5.5.0, repaired: 5.5.1, seen: [5.5.0]}
+  configuration: {topologies: [controller, dledger]}
+  signatures:
+    runs:
+      - anomalies: [group-offset-regression]
+        fault: {effects: [deposes-leader, cuts-network, silences], hits: FAIL_OVER}
+  remedy:
+    text: Use 5.4.0.
+    trial: One run passed.
+  analysis:
+    effect: Slaves stop copying offsets once a consumer has pulled.
+    cause: fastjson2 fails on the unquoted keys of `pullOffsetTable`.
+    seen: Seen in one run.
+    command: ordeal run queue --system rocketmq:5.5.0 --topology controller --hardened --faults kill:leader --time 30s --rate 100 --nameservers 1 --clients 1 --seed 1
+    issue: 10284
+    diagram: |
+      Master-xSlave: offsets
+      Slave->>Consumer: no offset
+    chinese:
+      title: 故障切换丢失消费组的位点
+      effect: 一旦有消费者拉取过消息，Slave 就不再复制位点。
+      cause: fastjson2 无法解析 `pullOffsetTable` 中不带引号的键。
+      seen: 在一次运行中出现。
+      remedy: 使用 5.4.0。
+      trial: 一次运行通过。
+
+- id: deleted-group
+  title: A deleted consumer group comes back at once
+  releases: {since: 5.5.0, repaired: 5.5.1, seen: [5.5.0]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [resurrected]
+        examples: group/\S+ was deleted
+  remedy:
+    text: Upgrade to 5.5.1, or set autoCreateSubscriptionGroup=false.
+    properties: {autoCreateSubscriptionGroup: "false"}
+    prevents: true
+    trial: Each passed one run.
+  analysis:
+    effect: The request that deletes a group creates it again.
+    cause: "`LiteMetadataUtil.isLiteGroupType` uses a lookup that creates missing groups."
+    seen: Seen in 4 of 4 runs.
+    command: ordeal run churn --system rocketmq:5.5.0 --topology single --faults none --time 8s --rate 100 --clients 1 --seed 1
+    diagram: |
+      Admin->>Broker: delete
+      Broker->>Broker: create
+    chinese:
+      title: 已删除的消费组立即重现
+      effect: 删除消费组的请求又把它创建了出来。
+      cause: "`LiteMetadataUtil.isLiteGroupType` 使用的查找会自动创建不存在的消费组。"
+      seen: 4 次运行全部出现。
+      remedy: 升级到 5.5.1，或设置 autoCreateSubscriptionGroup=false。
+      trial: 两者各通过一次运行。
+
+- id: former-master-id
+  title: A former master keeps the id 0 and never replicates
+  releases: {since: 5.1.0, orEarlier: true, repaired: 5.1.1, seen: [5.1.0]}
+  configuration: {topologies: [controller]}
+  signatures:
+    runs:
+      - anomalies: [divergence, inconsistent-offset, nonmonotonic-offset]
+        fault: {effects: [ends-process], hits: FAIL_OVER}
+  remedy:
+    text: Upgrade.
+    trial: 5.5.0 was free of it in 16 runs.
+  analysis:
+    effect: A killed master returns before the election, and stays apart for good.
+    cause: "`ReplicasInfoManager.registerBroker` elects a slave, but gives the caller the master's id."
+    seen: Seen in 2 of 2 runs.
+    command: ordeal matrix --system rocketmq:5.1.0 --topology controller --flush sync --faults kill:leaders --seed 1 --seeds 1 --time 15s --full-load
+    diagram: |
+      Controller->>Slave: elected
+      Controller->>Master: id 0
+    chinese:
+      title: 原 Master 保留 id 0，永不复制
+      effect: 被杀的 Master 在选举之前恢复，从此一直脱离复制。
+      cause: "`ReplicasInfoManager.registerBroker` 选出一个 Slave，却把 Master 的 id 交给了调用方。"
+      seen: 2 次运行全部出现。
+      remedy: 升级。
+      trial: 5.5.0 的 16 次运行均未出现。

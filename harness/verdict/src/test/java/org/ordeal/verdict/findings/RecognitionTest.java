@@ -1,0 +1,176 @@
+package org.ordeal.verdict.findings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.store.Documents;
+
+/** Each folder of {@code src/test/findings} has the shortened documents of a real run. */
+class RecognitionTest {
+
+  private static final Path RUNS = Path.of("src/test/findings");
+
+  @TempDir private Path directory;
+
+  static List<String> runs() throws IOException {
+    try (Stream<Path> runs = Files.list(RUNS)) {
+      return runs.map(run -> run.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  private static RunInfo info(String run) {
+    return Documents.read(RUNS.resolve(run).resolve("run.json"), RunInfo.class);
+  }
+
+  private static Results results(String run) {
+    return Documents.read(RUNS.resolve(run).resolve("results.json"), Results.class);
+  }
+
+  private static List<String> ids(RunInfo info, Results results) {
+    return KnownFindings.recognise(info, results).failures().stream()
+        .map(failure -> failure.known() == null ? "new" : failure.known().id())
+        .distinct()
+        .toList();
+  }
+
+  /** Recognises a run in whose documents a regular expression has been replaced. */
+  private List<String> ids(String run, String pattern, String replacement) throws IOException {
+    boolean changed = false;
+    for (String name : List.of("run.json", "results.json")) {
+      String text = Files.readString(RUNS.resolve(run).resolve(name));
+      String other = text.replaceAll(pattern, replacement);
+      changed |= !other.equals(text);
+      Files.writeString(directory.resolve(name), other);
+    }
+    assertThat(changed).as("%s has %s", run, pattern).isTrue();
+    return ids(
+        Documents.read(directory.resolve("run.json"), RunInfo.class),
+        Documents.read(directory.resolve("results.json"), Results.class));
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void shouldNameARealRunAndLeaveItFailed(String run) throws IOException {
+    Results known = KnownFindings.recognise(info(run), results(run));
+    Documents.write(directory.resolve("results.json"), known);
+
+    assertThat(ids(info(run), results(run))).containsExactly(run);
+    assertThat(known.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(known.exitCode()).isOne();
+    assertThat(Documents.read(directory.resolve("results.json"), Results.class).recognition())
+        .singleElement()
+        .asString()
+        .startsWith("Known: ")
+        .contains("(" + run + "). What to do: ");
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void shouldCallTheSameFailureOfAnotherSystemNew(String run) throws IOException {
+    for (String lineage : List.of("REFERENCE", "OTHER", "UNDECLARED")) {
+      assertThat(ids(run, "\"APACHE\"", '"' + lineage + '"')).containsExactly("new");
+    }
+    assertThat(ids(run, "\"release\":\"[^\"]*", "\"release\":\"4.0.0")).containsExactly("new");
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void shouldHideNoOtherFailure(String run) {
+    for (Failure other :
+        List.of(
+            new Failure("Twice.", Map.of(AnomalyKind.DUPLICATE, 1L)),
+            new Failure("Gone, nobody knows when.", Map.of(AnomalyKind.LOST, 1L)),
+            new Failure("A check failed.", Map.of()))) {
+      List<Failure> both = new ArrayList<>(results(run).failures());
+      both.add(other);
+      Results results = results(run).withFailures(both);
+
+      assertThat(ids(info(run), results)).containsExactly(run, "new");
+      assertThat(KnownFindings.recognise(info(run), results).recognition().getFirst())
+          .startsWith("New: ");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          separated-master | 5\\.5\\.1                   | 5.3.3
+          separated-master | "topology":"controller"     | "topology":"dledger"
+          separated-master | SyncStateSet":"true"        | SyncStateSet":"false"
+          separated-master | cuts-network                | ends-process
+          separated-master | "leaderChanged":true        | "leaderChanged":false
+          separated-master | "took":true                 | "took":false
+          separated-master | "fromNanos":\\d+            | "fromNanos":1
+          separated-master | "toNanos":\\d+              | "toNanos":999000000000
+          separated-master | "truncated":                | "duplicate":
+          separated-master | "setup":\\{                 | "setup":{"upgrade":{"system":"x","digest":""},
+          failed-sync      | "flush":"sync"              | "flush":"async"
+          failed-sync      | dropped-by-failed-sync      | ended
+          failed-sync      | "role":"leader"             | "role":"follower"
+          deleted-group    | 5\\.5\\.0                   | 5.5.1
+          deleted-group    | group/                      | topic/
+          deleted-group    | "brokerSettings":\\{        | "brokerSettings":{"autoCreateSubscriptionGroup":"false",
+          """)
+  void shouldCallANearMissNew(String run, String pattern, String replacement) throws IOException {
+    assertThat(ids(run, pattern, replacement)).containsExactly("new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "other-queues, 5.1.4, DLEDGER, false",
+    "other-queues, 5.2.0, DLEDGER, true",
+    "other-queues, 5.2, DLEDGER, true",
+    "other-queues, 5.10.0, DLEDGER, true",
+    "other-queues, '', DLEDGER, true",
+    "other-queues, 5.5.0, CONTROLLER, false",
+    "deleted-group, 5.5.0, SINGLE, true",
+    "deleted-group, 5.5.1, SINGLE, false",
+    "deleted-group, '', SINGLE, false"
+  })
+  void shouldKnowWhichReleaseHasADefect(String id, String release, Topology topology, boolean has) {
+    Configuration cluster = new Configuration(topology, Flush.SYNC, Map.of());
+    assertThat(
+            KnownFindings.of(SystemTraits.apache("Apache", release), cluster)
+                .contains(KnownFindings.named(id).orElseThrow()))
+        .isEqualTo(has);
+  }
+
+  @Test
+  void shouldHaveRunEachRemedyOrSayThatNoneIsKnown() {
+    assertThat(KnownFindings.all()).extracting(Finding::id).doesNotHaveDuplicates();
+    for (Finding finding : KnownFindings.all()) {
+      Finding.Remedy remedy = finding.remedy();
+      assertThat(remedy.tested() || remedy.text().startsWith("No remedy is known"))
+          .as(finding.id())
+          .isTrue();
+      assertThat(remedy.prevents() && remedy.properties().isEmpty()).as(finding.id()).isFalse();
+      remedy
+          .properties()
+          .forEach((key, value) -> assertThat(remedy.text()).contains(key + "=" + value));
+      assertThat(finding.releases().seen()).allMatch(finding.releases()::contain);
+      assertThat(finding.report()).startsWith(finding.title()).doesNotContain("null");
+    }
+  }
+}
