@@ -132,7 +132,7 @@ public final class RegisterWorkload extends DescribedWorkload {
     /** The process's unique value as a number, above 0. */
     private static long fresh(RecordedProcess process) {
       String unique = process.uniqueValue();
-      int point = unique.indexOf('.');
+      int point = unique.indexOf('#');
       return Long.parseLong(unique, 0, point, 10) * PER_PROCESS
           + Long.parseLong(unique, point + 1, unique.length(), 10)
           + 1;

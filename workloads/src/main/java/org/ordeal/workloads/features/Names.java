@@ -45,7 +45,7 @@ public record Names(ClientEnvironment environment, String prefix, long timeoutMi
    */
   public @Nullable String create(RecordedProcess process, String brokers, Kind kind)
       throws InterruptedException {
-    String name = kind.prefix + prefix + process.uniqueValue().replace('.', '-');
+    String name = kind.prefix + prefix + process.uniqueValue().replace('#', '-');
     return change(process, MetadataOperations.CREATE, brokers, name) ? name : null;
   }
 

@@ -34,10 +34,10 @@ public final class RecordedProcess {
 
   /**
    * A value that no other process of the run, nor this one again, ever uses: process number and
-   * sequence.
+   * sequence, such as {@code 297#19}.
    */
   public String uniqueValue() {
-    return number + "." + values++;
+    return number + "#" + values++;
   }
 
   /**

@@ -71,7 +71,7 @@ class RecorderKillIT {
     }
     process.waitFor();
     // The last line may have been cut off in the pipe.
-    told.removeIf(value -> !value.matches("\\d+\\.\\d+"));
+    told.removeIf(value -> !value.matches("\\d+#\\d+"));
 
     Set<Object> recorded = new HashSet<>();
     HistoryMerge.open(List.of(directory), Collections.emptyIterator())

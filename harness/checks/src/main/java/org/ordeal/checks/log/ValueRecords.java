@@ -34,11 +34,14 @@ final class ValueRecords {
 
   static final int NONE = -1;
 
-  private static final byte DOTTED = 0;
+  /** Marks a value of a history before version 2, which has a dot between its numbers. */
+  private static final long WITH_DOT = 1L << 62;
+
+  private static final byte NUMBERED = 0;
   private static final byte WHOLE = 1;
   private static final byte OTHER = 2;
 
-  private final LongIntMap dotted = new LongIntMap();
+  private final LongIntMap numbered = new LongIntMap();
   private final LongIntMap whole = new LongIntMap();
   private final Map<Object, Integer> other = new HashMap<>();
   private final List<Object> others = new ArrayList<>();
@@ -120,11 +123,11 @@ final class ValueRecords {
       itsKey = number;
     } else if (value instanceof String text) {
       itsKey = parse(text);
-      itsKind = itsKey >= 0 ? DOTTED : OTHER;
+      itsKind = itsKey >= 0 ? NUMBERED : OTHER;
     }
     int found =
         switch (itsKind) {
-          case DOTTED -> dotted.get(itsKey);
+          case NUMBERED -> numbered.get(itsKey);
           case WHOLE -> whole.get(itsKey);
           default -> other.getOrDefault(value, LongIntMap.ABSENT);
         };
@@ -133,7 +136,7 @@ final class ValueRecords {
     }
     int number = add(itsKind, itsKey);
     switch (itsKind) {
-      case DOTTED -> dotted.put(itsKey, number);
+      case NUMBERED -> numbered.put(itsKey, number);
       case WHOLE -> whole.put(itsKey, number);
       default -> {
         key[number] = others.size();
@@ -144,15 +147,16 @@ final class ValueRecords {
     return number;
   }
 
-  /** {@code "process.sequence"} as one long, or -1 where the text is anything else. */
+  /** {@code "process#sequence"} as one long, or -1 where the text is anything else. */
   private static long parse(String text) {
-    int dot = text.indexOf('.');
+    int dot = Math.max(text.indexOf('#'), text.indexOf('.'));
     if (dot < 1 || dot > 9 || text.length() - dot < 2 || text.length() - dot > 10) {
       return -1;
     }
     long left = digits(text, 0, dot);
     long right = digits(text, dot + 1, text.length());
-    return left < 0 || right < 0 ? -1 : left << 32 | right;
+    long older = text.charAt(dot) == '.' ? WITH_DOT : 0;
+    return left < 0 || right < 0 ? -1 : older | left << 32 | right;
   }
 
   private static long digits(String text, int from, int to) {
@@ -209,7 +213,7 @@ final class ValueRecords {
   /** The value with this number. */
   Object value(int number) {
     return switch (kind[number]) {
-      case DOTTED -> (key[number] >>> 32) + "." + (key[number] & 0xffff_ffffL);
+      case NUMBERED -> (key[number] % WITH_DOT >>> 32) + (key[number] < WITH_DOT ? "#" : ".") + (int) key[number];
       case WHOLE -> key[number];
       default -> others.get((int) key[number]);
     };

@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A set of messages that stays small however many it has. A value such as {@code commit-3.17} names
+ * A set of messages that stays small however many it has. A value such as {@code commit-3#17} names
  * a process and its sequence number, and the set keeps ranges of these numbers. So the messages of
  * one batch are one element. Any other value stands for itself. Not thread-safe.
  */
 public final class MessageSet {
 
-  private static final Pattern NUMBERED = Pattern.compile("(?<!\\d)(\\d+\\.)(\\d{1,8})(?!\\d)");
+  private static final Pattern NUMBERED = Pattern.compile("(?<!\\d)(\\d+[#.])(\\d{1,8})(?!\\d)");
 
   private final Map<String, BitSet> numbers = new TreeMap<>();
 
