@@ -43,10 +43,7 @@ record AnomalyMoment(long nanos, String event) {
     for (Anomaly anomaly : anomalies) {
       List<Operation> witness = anomaly.operations();
       if (LOSSES.contains(anomaly.kind())) {
-        witness.stream()
-            .filter(one -> !one.byNemesis() && one.type() == OperationType.OK)
-            .findFirst()
-            .ifPresent(acknowledged::add);
+        acknowledgement(anomaly).ifPresent(acknowledged::add);
       } else if (!witness.isEmpty()) {
         moments.add(
             new AnomalyMoment(
@@ -59,6 +56,14 @@ record AnomalyMoment(long nanos, String event) {
       moments.add(ofLoss(acknowledged, faults));
     }
     return moments.stream().min(Comparator.comparingLong(AnomalyMoment::nanos));
+  }
+
+  /** Returns the first answer that told of a message which is missing in the end. */
+  static Optional<Operation> acknowledgement(Anomaly anomaly) {
+    return anomaly.operations().stream()
+        .filter(_ -> LOSSES.contains(anomaly.kind()))
+        .filter(one -> !one.byNemesis() && one.type() == OperationType.OK)
+        .findFirst();
   }
 
   /** Returns the start of the next fault, or the last acknowledgement under an active one. */

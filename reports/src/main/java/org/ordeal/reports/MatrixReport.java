@@ -14,7 +14,7 @@ import org.ordeal.reports.html.Templates;
  *
  * @param system the system under test
  * @param command the command line that made the matrix
- * @param startedAt wall-clock time of its start, ISO 8601
+ * @param startedAt wall-clock time of its start, ISO 8601; empty for the entries of several calls
  * @param seconds how long it took
  * @param faults the columns, in order
  * @param rows one per topology and flush mode, in order
@@ -33,10 +33,15 @@ public record MatrixReport(
   }
 
   /** Writes {@code junit.xml} and {@code matrix.html} into a directory, and returns the page. */
-  public Path write(Path directory) throws IOException {
-    Map<String, Object> model = Map.of("matrix", this);
+  public Path write(Path directory, Map<String, String> events) throws IOException {
+    Map<String, Object> model = Map.of("matrix", this, "events", events);
     Templates.write(directory.resolve("junit.xml"), "reports/matrix.xml", model);
     return Templates.write(directory.resolve("matrix.html"), "reports/matrix.html", model);
+  }
+
+  /** Returns the page; events are plain words for some faults, such as "master killed". */
+  public String page(Map<String, String> events) throws IOException {
+    return Templates.fill("reports/matrix.html", Map.of("matrix", this, "events", events));
   }
 
   /** Returns the cells of all rows. */
@@ -65,9 +70,11 @@ public record MatrixReport(
    *
    * @param topology such as {@code dledger}
    * @param flush {@code sync} or {@code async}
+   * @param settings such as {@code hardened}
    * @param cells in the order of the faults
    */
-  public record Row(String topology, String flush, List<Cell> cells) {
+  public record Row(
+      String system, String topology, String flush, String settings, List<Cell> cells) {
     public Row {
       cells = List.copyOf(cells);
     }

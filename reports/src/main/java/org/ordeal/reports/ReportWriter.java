@@ -30,14 +30,14 @@ public final class ReportWriter {
     RunFiles run = RunFiles.read(runDirectory);
     HistorySummary history =
         run.history()
-            .map(file -> HistorySummary.read(file, run.results().faults()))
+            .map(HistorySummary::read)
             .orElseGet(() -> HistorySummary.none("This run left no history."));
     LatencySummary latencies =
         run.latencies().map(LatencySummary::read).orElseGet(LatencySummary::none);
     RunTimeline timeline = new RunTimeline(run.results(), history, latencies);
     Map<String, Object> model = model(run);
     model.putAll(Map.of("history", history, "latencies", latencies, "timeline", timeline));
-    model.putAll(Map.of("page", new RunPage(run), "data", timeline.data()));
+    model.putAll(Map.of("page", new RunPage(run, history), "data", timeline.data()));
     return Templates.write(runDirectory.resolve("report.html"), "reports/run.html", model);
   }
 

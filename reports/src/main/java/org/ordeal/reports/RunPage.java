@@ -4,6 +4,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,15 +14,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
-import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.timeline.HistorySummary;
 
 /** What the template of a run's report needs beside the run's documents. */
-record RunPage(RunFiles run) {
+record RunPage(RunFiles run, HistorySummary history) {
 
   private static final int MOST_REASON = 360;
+  private static final int MOST_ANOMALIES = 60;
   private static final List<String> FILES =
       List.of(
           "results.json",
@@ -39,13 +42,8 @@ record RunPage(RunFiles run) {
    */
   private static final Set<String> SHOWN_OTHERWISE = Set.of("bars", "picture", "configurations");
 
-  /**
-   * The reason of the verdict in two parts.
-   *
-   * @param first in large letters
-   * @param folded whether the rest is long, as when it quotes a log
-   */
-  record Reason(String first, String rest, boolean folded) {}
+  /** The reason of the verdict: the part that the first screen shows, and the folded rest. */
+  record Reason(String first, String rest) {}
 
   /** The nodes' logs around a moment of a run. */
   record Logs(Instant start, AnomalyMoment moment, LogExcerpt excerpt) {
@@ -67,51 +65,27 @@ record RunPage(RunFiles run) {
   /** Returns the colour of the header; a permitted loss is not green. */
   public String tone() {
     Verdict verdict = run.results().verdict();
-    return verdict == Verdict.PASS && missing(run.results().messages()) > 0
+    return verdict == Verdict.PASS && !headlines().getFirst().who().isEmpty()
         ? "loss"
         : Figures.tone(verdict);
   }
 
-  public String headline() {
-    return headline(run.results().verdict(), run.results().messages());
+  public List<Headline> headlines() {
+    return Headline.all(run.results());
   }
 
-  private static long missing(MessageCounts counts) {
-    return counts.lost() + counts.unreadable();
+  public List<WritesAfterFault> writes() {
+    return WritesAfterFault.of(run.results());
   }
 
-  static String headline(Verdict verdict, MessageCounts counts) {
-    long missing = missing(counts);
-    String fate =
-        counts.unreadable() == 0
-            ? "lost"
-            : counts.lost() == 0 ? "unreadable" : "lost or unreadable";
-    String loss =
-        "%s of %s acknowledged messages %s"
-            .formatted(Figures.count(missing), Figures.count(counts.acknowledged()), fate);
-    return switch (verdict) {
-      case PASS -> missing > 0 ? loss + ", as the promise permits" : "The promise held";
-      case FAIL -> "A promise was broken" + (missing > 0 ? ": " + loss : "");
-      case UNKNOWN -> "This run proves nothing";
-    };
-  }
-
-  /** Returns the reason; the sentences of failures are its first part. */
   public Reason reason() {
     String reason = run.results().reason();
-    if (!run.results().failures().isEmpty()) {
-      String told =
-          String.join(" ", run.results().failures().stream().map(Failure::sentence).toList());
-      String rest = reason.startsWith(told) ? reason.substring(told.length()).strip() : "";
-      return new Reason(told, rest, rest.length() > MOST_REASON / 3);
-    }
-    reason = reason.replace(". " + run.info().promise(), "."); // The promise stands right below.
-    if (reason.length() <= MOST_REASON) {
-      return new Reason(reason, "", false);
-    }
     int sentence = reason.lastIndexOf(". ", MOST_REASON);
-    int end = sentence > 0 ? sentence + 1 : MOST_REASON;
-    return new Reason(reason.substring(0, end), reason.substring(end).strip(), true);
+    int end =
+        reason.length() <= MOST_REASON
+            ? reason.length()
+            : sentence > 0 ? sentence + 1 : MOST_REASON;
+    return new Reason(reason.substring(0, end), reason.substring(end).strip());
   }
 
   /** Returns the logs around the first anomaly; null where there are none to show. */
@@ -129,10 +103,31 @@ record RunPage(RunFiles run) {
     }
   }
 
-  public List<Anomaly> anomalies() {
-    return run.results().checks().values().stream()
-        .flatMap(check -> check.anomalies().stream())
-        .toList();
+  /** Returns the examples of anomalies: first those that broke a promise, and the worst first. */
+  public List<AnomalyStory> stories() {
+    Set<String> broken = run.results().broken();
+    List<AnomalyStory> stories = new ArrayList<>();
+    new TreeMap<>(run.results().checks())
+        .values().stream()
+            .flatMap(check -> check.anomalies().stream().limit(MOST_ANOMALIES))
+            .distinct()
+            .sorted(
+                Comparator.comparing((Anomaly one) -> !broken.contains(one.kind().id()))
+                    .thenComparing(Anomaly::kind))
+            .forEach(
+                one ->
+                    stories.add(
+                        new AnomalyStory(
+                            stories.size() + 1, one, run.results().faults(), history.roles())));
+    return stories;
+  }
+
+  /** Returns the value of a send or a read in words, such as "message 3#17 at offset 5". */
+  public String messages(Operation operation) {
+    return String.valueOf(operation.value())
+        .replaceAll("\\[(\\d+), ([^\\[\\]]+)]", "message $2 at offset $1")
+        .replaceAll("^\\[(message .*)]$", "$1")
+        .replaceAll("^(message )?null|^\\[]$", "nothing");
   }
 
   public List<CounterexampleBar> bars(Anomaly anomaly) {

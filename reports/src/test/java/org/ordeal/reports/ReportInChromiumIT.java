@@ -57,10 +57,13 @@ final class ReportInChromiumIT {
         const before = bar.getAttribute("x") + bar.getAttribute("width");
         document.querySelector("button.scale").click();
         const moved = before !== bar.getAttribute("x") + bar.getAttribute("width");
+        document.querySelector("svg [data-story]").dispatchEvent(new Event("click"));
+        const life = document.getElementById("story").textContent.replace(/\\s+/g, " ")
+          + " PINNED " + (document.getElementById("readout").textContent !== read);
         const wide = document.documentElement.scrollWidth > document.documentElement.clientWidth;
         document.title = "READ " + read + " NOTE "
           + document.querySelector(".picture-note").textContent + " MOVED " + moved
-          + " WIDE " + wide + " END";
+          + " LIFE " + life + " WIDE " + wide + " END";
         </script>
         """;
     String text =
@@ -72,9 +75,9 @@ final class ReportInChromiumIT {
     var title = Pattern.compile("<title>READ (.*) END</title>").matcher(said);
     assertThat(title.find()).as(said).isTrue();
     assertThat(title.group(1))
-        .contains("at 21.", "send ", "fault kill n0", "leader n1")
+        .contains("at 21.", "send ", "fault kill n0", "master n1")
         .contains("#20 process 4: read 42")
-        .contains("MOVED true")
+        .contains("MOVED true", "PINNED true", "acknowledged message m-17-8201 at offset 1404")
         .contains("WIDE false");
   }
 

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Templates;
 
@@ -42,8 +41,8 @@ final class ReportPageTest {
     assertThat(page)
         .contains(
             switch (verdict) {
-              case PASS -> "The promise held";
-              case FAIL -> "A promise was broken";
+              case PASS -> "acknowledged messages was lost</h1>";
+              case FAIL -> "acknowledged messages were lost</h1>";
               case UNKNOWN -> "This run proves nothing";
             })
         .contains(sample.results().reason().replace("'", "&#39;").replace(">", "&gt;"));
@@ -53,14 +52,18 @@ final class ReportPageTest {
   void shouldShowRatesLatenciesFaultsRolesOutagesAndAnomalies() throws Exception {
     String page = page(SampleRun.of(Verdict.FAIL).write(scratch.resolve("run")));
     assertThat(page)
-        .contains("send per second", "send latency", "Who led when", "leader \u00b7 term 2")
-        .containsSubsequence("seconds into the run", "Lost messages", "<b>send per second")
+        .contains("send per second", "send latency", "Who led when", "master \u00b7 term 2")
+        .containsSubsequence(
+            "</h1>",
+            "fault: kill",
+            "Who led when",
+            "class=\"mark\"",
+            "<b>send per second",
+            "class=\"tiles\"")
         .contains("Outages per queue", "whole cluster", "class=\"outage\"")
-        .contains("Writes after each fault", "Lost messages", "acknowledged, lost later")
+        .contains("writes resumed after", "acknowledged message m-17-8201 at offset 1404")
         .containsPattern("20[^<]* to 21[^<]*: acknowledged, lost later")
         .contains("Latency by percentile", "during faults", "99.99 %")
-        .containsPattern(
-            "(?s)id=\"after\".*<th scope=\"row\">kill leader</th>.*class=\"number\">\\d+ ms<")
         .contains("process 4711 is gone, exit code 137")
         .contains("was acknowledged at offset 1404", "[1404,&quot;m-17-8201&quot;]")
         .contains("class=\"operation failing\"", "Never came back")
@@ -76,14 +79,6 @@ final class ReportPageTest {
     assertThat(page(run))
         .contains("href=\"./results.json\"", "href=\"./history.jsonl\"", "href=\"./nodes/\"")
         .doesNotContain("latency.hlog", "id=\"logs\"");
-  }
-
-  @Test
-  void shouldPutALossIntoTheHeadlineEvenWhereItIsPermitted() {
-    var counts = SampleRun.of(Verdict.FAIL).results().messages();
-    assertThat(RunPage.headline(Verdict.FAIL, counts))
-        .contains("broken: " + counts.lost() + " of ");
-    assertThat(RunPage.headline(Verdict.PASS, counts)).endsWith("lost, as the promise permits");
   }
 
   @Test
@@ -230,32 +225,21 @@ final class ReportPageTest {
             "now",
             1,
             List.of("kill"),
-            List.of(new MatrixReport.Row("single", "sync", List.of(cell))));
-    String page = Files.readString(matrix.write(scratch));
+            List.of(new MatrixReport.Row("reference", "single", "sync", "", List.of(cell))));
+    String page = Files.readString(matrix.write(scratch, Map.of()));
     assertThat(page.contains("99 % of sends within")).isEqualTo(told);
     assertThat(page).contains("longest outage 100");
   }
 
   @Test
   void shouldDrawAMatrix() throws Exception {
-    String page = Files.readString(SampleMatrix.matrix().write(scratch));
+    String page = Files.readString(SampleMatrix.matrix().write(scratch, Map.of()));
     assertThat(page)
-        .contains("Promises were broken", "7 of 10 runs lost", "1 never came back")
-        .contains("messages lost, as documented", "no loss seen", "inconclusive", "power-loss:all");
+        .contains("cases broke a promise", "7 of 10 runs lost", "1 never came back")
+        .contains("messages lost, as documented", "may lose", "inconclusive", "power-loss:all");
     // Nothing that was lost is green.
-    assertThat(page).contains("<div class=\"loss\"><b>messages lost");
-  }
-
-  @Test
-  void shouldNameUnreadableMessagesInTheHeadline() {
-    assertThat(
-            RunPage.headline(
-                Verdict.PASS, MessageCounts.of(Map.of("acknowledged", 9L, "unreadable", 2L))))
-        .startsWith("2 of 9 acknowledged messages unreadable");
-    assertThat(
-            RunPage.headline(
-                Verdict.FAIL,
-                MessageCounts.of(Map.of("acknowledged", 9L, "unreadable", 2L, "lost", 1L))))
-        .endsWith("3 of 9 acknowledged messages lost or unreadable");
+    assertThat(page)
+        .containsPattern("<td class=\"loss\"><button[^>]*>lost ")
+        .doesNotContainPattern("<td class=\"good\"><button[^>]*>lost");
   }
 }

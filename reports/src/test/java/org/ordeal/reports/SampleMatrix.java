@@ -22,7 +22,7 @@ final class SampleMatrix {
           boolean may = flush.equals("async") && fault.startsWith("power-loss");
           cells.add(cell(topology, fault, may));
         }
-        rows.add(new Row(topology, flush, cells));
+        rows.add(new Row("rocketmq:5.1.0", topology, flush, "default", cells));
       }
     }
     return new MatrixReport(

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.ordeal.history.Verdict;
 
 /** Writes sample pages and pictures of them into a directory, for people to look at. */
@@ -28,7 +29,7 @@ final class ScreenshotGallery {
       }
     }
     shoot(directory, StoreIndex.write(directory.resolve("store")), "index", 1400, 500, false);
-    Path matrix = SampleMatrix.matrix().write(directory);
+    Path matrix = SampleMatrix.matrix().write(directory, Map.of());
     shoot(directory, matrix, "matrix-wide", 1400, 1000, false);
     shoot(directory, matrix, "matrix-phone-dark", 500, 900, true);
   }

@@ -1,8 +1,14 @@
 package org.ordeal.faults.network;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeSet;
 
 /**
  * Everything that one node says to another.
@@ -24,5 +30,23 @@ record DirectedLink(String from, String to) {
       }
     }
     return ways;
+  }
+
+  /** Says what cutting these ways did: "separated n0 from n1, n2" or "dropped all that ...". */
+  static String words(Set<DirectedLink> ways) {
+    boolean mutual =
+        ways.stream().allMatch(way -> ways.contains(new DirectedLink(way.to, way.from)));
+    Map<String, Set<String>> deaf = new LinkedHashMap<>();
+    for (DirectedLink way : ways) {
+      if (!mutual || !deaf.getOrDefault(way.to, Set.of()).contains(way.from)) {
+        deaf.computeIfAbsent(way.from, _ -> new TreeSet<>()).add(way.to);
+      }
+    }
+    Map<Set<String>, List<String>> sides = new LinkedHashMap<>();
+    deaf.forEach((from, to) -> sides.computeIfAbsent(to, _ -> new ArrayList<>()).add(from));
+    StringJoiner words = new StringJoiner(" and ", mutual ? "separated " : "dropped all that ", "");
+    String verb = mutual ? " from " : " sent to ";
+    sides.forEach((to, from) -> words.add(String.join(", ", from) + verb + String.join(", ", to)));
+    return words.toString();
   }
 }

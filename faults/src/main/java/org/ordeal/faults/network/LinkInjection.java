@@ -20,6 +20,7 @@ import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.WitnessedInjection;
+import org.ordeal.history.FaultRecord.Fact;
 
 /** One effect on some streams of some links. */
 final class LinkInjection extends WitnessedInjection {
@@ -72,6 +73,12 @@ final class LinkInjection extends WitnessedInjection {
     LinkInjection injection = new LinkInjection(environment, order, effect, streams);
     injection.apply();
     return injection;
+  }
+
+  /** Notes who is cut from whom, for the verdict's sentence. */
+  LinkInjection cutting(String clause) {
+    log.add("network", clause, Fact.CUT);
+    return this;
   }
 
   private void apply() throws FaultException, InterruptedException {

@@ -53,7 +53,7 @@ public final class PartitionFault extends DescribedFault {
         "partition",
         "separates brokers of a group from each other, in one of several shapes",
         FaultTraits.of(Trait.CUTS_NETWORK, Trait.SILENCES)
-            .worded("A partition ({target}) separated {nodes} from other nodes {during}."));
+            .worded("A partition ({target}) {during} {cut}."));
   }
 
   @Override
@@ -170,11 +170,10 @@ public final class PartitionFault extends DescribedFault {
         nodes = siteOf(nodes.getFirst(), members, random);
       }
     }
+    Set<DirectedLink> ways = ways(members, order.target(), nodes);
     return LinkInjection.onWays(
-        environment,
-        order.with(attributes, nodes),
-        new Effect.Silence(),
-        ways(members, order.target(), nodes));
+            environment, order.with(attributes, nodes), new Effect.Silence(), ways)
+        .cutting(DirectedLink.words(ways));
   }
 
   /** Draws the smaller site so that a broker is its first member. */

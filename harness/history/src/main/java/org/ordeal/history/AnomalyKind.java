@@ -17,47 +17,31 @@ public enum AnomalyKind {
   LOST(
       "lost",
       "An acknowledged message that no replica serves and no live log entry holds.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   UNREADABLE(
       "unreadable", "An acknowledged message that a live log entry holds and no replica serves."),
   TRUNCATED(
       "truncated",
       "A run of offsets that were acknowledged or read and that no replica serves any more.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   CONSUMED_THEN_LOST(
       "consumed-then-lost",
       "A message that a consumer received and that is absent or different in the end.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   INCONSISTENT_OFFSET(
-      "inconsistent-offset",
-      "Two values at one offset of one queue.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      "inconsistent-offset", "Two values at one offset of one queue.", LossCause.values()),
   NONMONOTONIC_OFFSET(
       "nonmonotonic-offset",
       "A message sent after another was acknowledged has the smaller offset.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   STALE_READ(
       "stale-read",
       "A read finds nothing at an offset that had been acknowledged or read before it began.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   END_OFFSET_REGRESSION(
       "end-offset-regression",
       "The end of a queue is smaller than one that was named earlier.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   OFFSET_GAP("offset-gap", "An offset below the end of a queue at which no replica has a message."),
   DIVERGENCE("divergence", "Two replicas serve different values at one offset after the drain."),
   DUPLICATE("duplicate", "One message at two offsets that the client sent once."),
@@ -70,35 +54,25 @@ public enum AnomalyKind {
   GROUP_OFFSET_REGRESSION(
       "group-offset-regression",
       "The committed offset of a group went back, or is one that nobody committed.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   NEVER_DELIVERED(
       "never-delivered",
       "An acknowledged message that no consumer of a settled group received.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   REDELIVERED(
       "redelivered",
       "A message that a group got again although it was finished, or still hidden by a pop.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   ORDER_VIOLATION("order-violation", "Messages of one sharding key delivered out of order."),
   DOUBLE_OWNERSHIP("double-ownership", "Two consumers hold one queue under orderly consumption."),
   COMMITTED_MISSING(
       "committed-missing",
       "A message of a committed transaction that is in no queue.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   NEVER_ASKED(
       "never-asked",
       "An acknowledged half message that nobody decided and the broker never asked about.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   UNCOMMITTED_VISIBLE(
       "uncommitted-visible", "A message that was read before its transaction was committed."),
   ROLLED_BACK_VISIBLE(
@@ -108,28 +82,20 @@ public enum AnomalyKind {
   NOT_LINEARIZABLE(
       "not-linearizable",
       "No order of the operations explains what was returned.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   VANISHED(
       "vanished",
       "A topic or consumer group that was created and never deleted, and that the leader does not"
           + " know.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   RESURRECTED(
       "resurrected",
       "A topic or consumer group that was deleted and that the leader knows again.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   TORN_BATCH(
       "torn-batch",
       "An acknowledged batch of which a queue has only a part, or not in one piece.",
-      LossCause.UNSYNCED,
-      LossCause.UNREPLICATED,
-      LossCause.DAMAGED),
+      LossCause.values()),
   UNSERVED_READS(
       "unserved-reads", "No replica of a group served reads for long while its master was down."),
   /** Looked for in every workload. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * One fault that was injected, and the evidence that it took.
@@ -43,6 +44,14 @@ public record FaultRecord(
     return evidence.stream().filter(one -> one.fact == fact).toList();
   }
 
+  /** Returns when it took effect. Nodes that it kills acknowledge until they are dead. */
+  public long effectNanos() {
+    List<Evidence> ends = seen(Fact.ENDED);
+    return ends.isEmpty() || traits.has(Trait.REBOOTS_WHEN_HEALED, Trait.ROLLS_BACK_FILES)
+        ? startNanos
+        : ends.get(0).timeNanos();
+  }
+
   /**
    * One observation that a fault was, or was no longer, in force.
    *
@@ -64,6 +73,9 @@ public record FaultRecord(
     /** The node's process was killed, and its end has been awaited. */
     @JsonProperty("ended")
     ENDED,
+    /** Links were cut; the observation is a clause, such as "separated n0 from n1 and n2". */
+    @JsonProperty("cut")
+    CUT,
     /** The node's disk lost unsynced data or names. */
     @JsonProperty("dropped-unsynced")
     DROPPED_UNSYNCED,

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param effects everything that the fault can do
  * @param wording template of the sentence that reports the fault, such as {@code "{nodes} {was}
- *     killed {at}."}; null for a general sentence. It may also have {@code {during}}, {@code
- *     {its}}, {@code {target}}, {@code {fault}} and the names of attributes in braces
+ *     killed {at}."}; null for a general sentence. It may also have {@code {cut}}, {@code
+ *     {during}}, {@code {its}}, {@code {target}}, {@code {fault}} and the names of attributes in
+ *     braces
  */
 public record FaultTraits(
     Set<Trait> effects, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String wording) {

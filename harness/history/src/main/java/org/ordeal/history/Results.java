@@ -147,8 +147,23 @@ public record Results(
      *
      * @param fromNanos invocation of the first operation that failed, or start of the wait
      * @param toNanos completion of the next that succeeded, or the end of the load
+     * @param unended whether nothing succeeded until the end of the load
      */
-    public record Window(long fromNanos, long toNanos) {}
+    public record Window(
+        long fromNanos,
+        long toNanos,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unended) {
+
+      /** Makes one that a success has ended. */
+      public Window(long fromNanos, long toNanos) {
+        this(fromNanos, toNanos, false);
+      }
+
+      /** Returns its length. */
+      public long nanos() {
+        return toNanos - fromNanos;
+      }
+    }
   }
 
   /**

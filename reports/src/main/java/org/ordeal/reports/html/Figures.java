@@ -11,9 +11,9 @@ import org.ordeal.history.Verdict;
 public final class Figures {
   private Figures() {}
 
-  /** A count with thin spaces between thousands. */
+  /** A count with commas between thousands. */
   public static String count(long value) {
-    return String.format(Locale.ROOT, "%,d", value).replace(',', '\u202f');
+    return String.format(Locale.ROOT, "%,d", value);
   }
 
   /** Lists counts in the order of their keys, such as {@code duplicated 2, lost 7}. */

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.RoleChanged;
-import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistoryReader;
@@ -35,8 +34,6 @@ public final class HistorySummary {
   private long endNanos;
   private @Nullable String problem;
 
-  private WritesAfterFaults writes = new WritesAfterFaults(List.of());
-
   private HistorySummary() {}
 
   /** Span of time in which a node had a role. */
@@ -50,14 +47,9 @@ public final class HistorySummary {
     return summary;
   }
 
-  /**
-   * Summarizes a history file; what could not be read is told by {@link #problem}.
-   *
-   * @param faults the faults of the run
-   */
-  public static HistorySummary read(Path file, List<FaultRecord> faults) {
+  /** Summarizes a history file; what could not be read is told by {@link #problem}. */
+  public static HistorySummary read(Path file) {
     HistorySummary summary = new HistorySummary();
-    summary.writes = new WritesAfterFaults(faults);
     try (HistoryReader reader = HistoryReader.open(file)) {
       while (reader.hasNext()) {
         summary.add(reader.next());
@@ -85,7 +77,6 @@ public final class HistorySummary {
       }
       return;
     }
-    writes.add(operation);
     if (operation.type() == OperationType.INVOKE) {
       if (operations == 0) {
         startNanos = operation.time();
@@ -134,11 +125,6 @@ public final class HistorySummary {
     if (spans.size() < MOST_SPANS) {
       spans.add(new RoleSpan(span.node(), span.group(), span.role(), span.term(), span.from(), to));
     }
-  }
-
-  /** Returns what each fault did to writes. */
-  public WritesAfterFaults writes() {
-    return writes;
   }
 
   /** Returns when the load began, in nanoseconds since the start of the run; 0 without load. */

@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.Unavailability;
@@ -81,19 +79,6 @@ public final class RunTimeline {
       ticks.put(BigDecimal.valueOf(at, 9).stripTrailingZeros().toPlainString(), share(at));
     }
     return ticks;
-  }
-
-  /** Returns the acknowledgements of those lost messages that anomalies show. */
-  public List<Operation> lost() {
-    return results.checks().values().stream()
-        .flatMap(check -> check.anomalies().stream())
-        .filter(anomaly -> anomaly.kind() == AnomalyKind.LOST)
-        .flatMap(
-            anomaly ->
-                anomaly.operations().stream()
-                    .filter(one -> !one.byNemesis() && one.type() == OperationType.OK)
-                    .limit(1))
-        .toList();
   }
 
   /** Returns when the lost messages of each failure were acknowledged. */

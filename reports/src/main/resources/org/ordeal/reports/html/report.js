@@ -48,7 +48,7 @@
     }
     const leaders = data.leaders.filter(s => s[0] <= seconds && seconds < s[1]).map(s => s[2]);
     if (data.leaders.length > 0) {
-      parts.push(["leader", leaders.length > 0 ? leaders.join(", ") : "none"]);
+      parts.push(["master", leaders.length > 0 ? leaders.join(", ") : "none"]);
     }
     const faults = data.faults.filter(s => s[0] <= seconds && seconds <= s[1]).map(s => s[2]);
     if (faults.length > 0) {
@@ -77,6 +77,24 @@
       }
     });
     area.addEventListener("focus", () => show(at));
+
+    // A click on an anomaly pins its moment, and tells its message's life under the marks.
+    const story = document.getElementById("story");
+    for (const link of document.querySelectorAll("[data-story]")) {
+      link.addEventListener("click", event => {
+        event.preventDefault();
+        const target = link.getAttribute("href");
+        const life = document.querySelector(target + " .life");
+        const pin = () => show(at = Number(life.dataset.at) / 1e9);
+        for (const mark of area.querySelectorAll("[data-story]")) {
+          mark.classList.toggle("chosen", mark.getAttribute("href") === target);
+        }
+        story.replaceChildren(life.cloneNode(true));
+        area.onpointerleave = pin;
+        pin();
+        story.scrollIntoView({block: area.contains(link) ? "nearest" : "center"});
+      });
+    }
   }
 
   for (const picture of document.querySelectorAll(".picture")) {

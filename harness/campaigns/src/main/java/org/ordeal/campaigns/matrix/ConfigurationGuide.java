@@ -1,8 +1,8 @@
 package org.ordeal.campaigns.matrix;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,8 +54,7 @@ public final class ConfigurationGuide {
    *
    * @param settings such as {@code default} or {@code hardened}
    */
-  private record Choice(String topology, String flush, String settings)
-      implements Comparable<Choice> {
+  record Choice(String topology, String flush, String settings) implements Comparable<Choice> {
     static Choice of(MatrixEntry entry) {
       return new Choice(
           entry.cell().topology().label(), entry.cell().flush().label(), entry.settings());
@@ -80,13 +79,7 @@ public final class ConfigurationGuide {
    * @throws UsageException if no run in it had a verdict
    */
   public static String of(MatrixDirectory directory) {
-    List<MatrixEntry> all = directory.allEntries();
-    List<MatrixEntry> ran = ran(all);
-    if (conclusive(ran).isEmpty()) {
-      throw new UsageException(
-          "%s has no run with a verdict: run 'ordeal matrix --dir %s' first."
-              .formatted(directory.path(), directory.path()));
-    }
+    Map<String, List<MatrixEntry>> systems = bySystem(directory);
     StringBuilder page =
         new StringBuilder(
             """
@@ -94,16 +87,34 @@ public final class ConfigurationGuide {
 
             What became of acknowledged messages, and what each configuration costs. A number is the most that one run lost. **Bold** is a broken promise; those of Apache RocketMQ are explained in the findings. Few runs without a loss prove little: the findings have failures of further runs and other workloads, so read them before you choose. See also [the terms](#terms).
             """);
-    Map<String, List<MatrixEntry>> systems =
-        all.stream()
-            .collect(Collectors.groupingBy(MatrixEntry::system, TreeMap::new, Collectors.toList()));
-    systems.values().stream()
-        .sorted(Comparator.comparingInt(entries -> -ran(entries).size())) // the best known first
-        .forEach(entries -> tables(page, entries.getFirst().system(), entries));
+    systems.forEach((system, entries) -> tables(page, system, entries));
     page.append(TERMS);
-    new TreeSet<>(ran.stream().map(ConfigurationGuide::build).toList())
+    new TreeSet<>(ran(directory.allEntries()).stream().map(ConfigurationGuide::build).toList())
         .forEach(configuration -> page.append("- ").append(configuration).append('\n'));
     return page.toString();
+  }
+
+  /** Returns the entries of each system, the best known first. */
+  static Map<String, List<MatrixEntry>> bySystem(MatrixDirectory directory) {
+    List<MatrixEntry> all = directory.allEntries();
+    if (conclusive(all).isEmpty()) {
+      throw new UsageException(
+          "%s has no run with a verdict: run 'ordeal matrix --dir %s' first."
+              .formatted(directory.path(), directory.path()));
+    }
+    Map<String, List<MatrixEntry>> systems = new LinkedHashMap<>();
+    all.stream()
+        .collect(Collectors.groupingBy(MatrixEntry::system, TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .sorted(Comparator.comparingInt(entries -> -ran(entries).size()))
+        .forEach(entries -> systems.put(entries.getFirst().system(), entries));
+    return systems;
+  }
+
+  static Map<Choice, List<MatrixEntry>> byChoice(List<MatrixEntry> entries) {
+    return entries.stream()
+        .collect(Collectors.groupingBy(Choice::of, TreeMap::new, Collectors.toList()));
   }
 
   /** Returns what measured a run, without the settings, which the tables name. */
@@ -120,12 +131,11 @@ public final class ConfigurationGuide {
     return entries.stream().filter(entry -> entry.verdict() != null).toList();
   }
 
-  /** Writes the tables of a system: overviews to choose by, and one with every cell. */
+  /** Writes the tables of a system; the grid of {@link MatrixSummary} has every cell. */
   private static void tables(StringBuilder page, String system, List<MatrixEntry> entries) {
-    Map<Choice, List<MatrixEntry>> choices =
-        entries.stream()
-            .collect(Collectors.groupingBy(Choice::of, TreeMap::new, Collectors.toList()));
-    Set<String> faults = byFault(ran(entries)).keySet();
+    Map<Choice, List<MatrixEntry>> choices = byChoice(entries);
+    Set<String> faults =
+        new TreeSet<>(ran(entries).stream().map(run -> run.cell().fault()).toList());
     // A fault disk is slower than a real one, so its runs would make their lines look worse.
     boolean plainDisks = ran(entries).stream().anyMatch(run -> !run.cell().needsFaultDisks());
     page.append("\n## ").append(system).append("\n\n");
@@ -138,20 +148,6 @@ public final class ConfigurationGuide {
       page.append("\n### ").append(system).append(", with further properties\n\n");
       overview(page, special, faults, plainDisks);
     }
-    page.append("\n### ").append(system).append(", fault by fault\n\n");
-    head(page, faults.stream().map(fault -> "`" + fault + "`").toList());
-    choices.forEach(
-        (choice, runs) ->
-            line(
-                page,
-                choice,
-                faults.stream().map(f -> cell(byFault(runs).getOrDefault(f, List.of()))).toList()));
-  }
-
-  private static Map<String, List<MatrixEntry>> byFault(List<MatrixEntry> runs) {
-    return runs.stream()
-        .collect(
-            Collectors.groupingBy(run -> run.cell().fault(), TreeMap::new, Collectors.toList()));
   }
 
   private static void overview(
@@ -193,76 +189,6 @@ public final class ConfigurationGuide {
         killed == null
             ? NOT_MEASURED
             : String.format(Locale.ROOT, "%.1f s", killed.outageMillis() / 1_000));
-  }
-
-  private static String cell(List<MatrixEntry> entries) {
-    List<MatrixEntry> runs = ran(entries);
-    if (runs.isEmpty()) {
-      return entries.isEmpty() ? NOT_MEASURED : "n/a";
-    }
-    List<MatrixEntry> conclusive = conclusive(runs);
-    List<String> phrases = new ArrayList<>();
-    if (!conclusive.isEmpty()) {
-      phrases.add(outcome(conclusive));
-      if (conclusive.stream().allMatch(run -> Boolean.FALSE.equals(run.failedOver()))) {
-        phrases.add("no fail-over");
-      }
-    }
-    if (conclusive.size() < runs.size()) {
-      phrases.add(runs.size() - conclusive.size() + " inconclusive");
-    }
-    return String.join("; ", phrases);
-  }
-
-  /** Returns the outcome for the messages, beginning with the worst result of any run. */
-  private static String outcome(Collection<MatrixEntry> runs) {
-    long losing = runs.stream().filter(run -> run.lost() > 0).count();
-    long gone = runs.stream().filter(run -> run.unrecovered() > 0).count();
-    List<MatrixEntry> broken =
-        runs.stream()
-            .filter(run -> run.verdict() == Verdict.FAIL && run.unrecovered() == 0)
-            .filter(run -> run.lost() == 0 || !run.keeps())
-            .toList();
-    long others = broken.stream().filter(run -> run.lost() == 0).count();
-    List<String> found = new ArrayList<>();
-    if (losing > 0) {
-      found.add(
-          String.format(
-              Locale.ROOT,
-              runs.stream().anyMatch(run -> run.lost() > 0 && run.keeps())
-                  ? "**lost %,d of %,d** in %s, against its promise"
-                  : "lost %,d of %,d in %s",
-              runs.stream().mapToLong(MatrixEntry::lost).sum(),
-              runs.stream().mapToLong(MatrixEntry::acknowledged).sum(),
-              share(losing, runs)));
-    }
-    long knownFollowerOnly =
-        runs.stream().mapToLong(MatrixEntry::knownFollowerOnly).max().orElse(0);
-    if (knownFollowerOnly > 0) {
-      found.add(String.format(Locale.ROOT, "up to %,d on a slave only", knownFollowerOnly));
-    }
-    if (gone > 0) {
-      found.add("**did not recover** in " + share(gone, runs));
-    }
-    if (others > 0) {
-      found.add("**another anomaly** in " + share(others, runs));
-    }
-    if (broken.size() > others) {
-      found.add("**more than is permitted** in " + share(broken.size() - others, runs));
-    }
-    return found.isEmpty()
-        ? "nothing lost in "
-            + count(runs.size(), "run")
-            + (runs.stream().allMatch(MatrixEntry::keeps) ? "" : " (may lose)")
-        : String.join("; ", found);
-  }
-
-  private static String share(long some, Collection<MatrixEntry> runs) {
-    return "%d of %d runs".formatted(some, runs.size());
-  }
-
-  private static String count(int number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   private static void head(StringBuilder page, List<String> titles) {

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Configuration;
@@ -36,37 +38,82 @@ public final class MatrixSummary {
   public static MatrixReport of(MatrixDirectory directory, String startedAt, double seconds) {
     MatrixPlan plan = directory.requirePlan();
     List<MatrixRun> planned = plan.share();
+    List<MatrixEntry> found = directory.entries(plan);
     Map<MatrixCell, List<MatrixEntry>> entries =
-        directory.entries(plan).stream().collect(Collectors.groupingBy(MatrixEntry::cell));
-    Set<String> faults = new LinkedHashSet<>();
-    MatrixCell.FAULTS.stream()
-        .filter(f -> planned.stream().anyMatch(run -> run.cell().fault().equals(f)))
-        .forEach(faults::add);
-    planned.forEach(run -> faults.add(run.cell().fault()));
+        found.stream().collect(Collectors.groupingBy(MatrixEntry::cell));
+    List<String> faults = ordered(planned.stream().map(run -> run.cell().fault()));
+    String settings = found.isEmpty() ? "" : found.getFirst().settings();
     List<Configuration> configurations =
         planned.stream()
             .map(run -> new Configuration(run.cell().topology(), run.cell().flush(), Map.of()))
             .distinct()
             .toList();
     List<MatrixReport.Row> rows = new ArrayList<>();
-    for (Configuration configuration : configurations) {
+    for (Configuration row : configurations) {
       List<Cell> cells = new ArrayList<>();
       for (String fault : faults) {
-        MatrixCell cell = new MatrixCell(configuration.topology(), configuration.flush(), fault);
+        MatrixCell cell = new MatrixCell(row.topology(), row.flush(), fault);
         long runs = planned.stream().filter(run -> run.cell().equals(cell)).count();
         cells.add(cell(runs, entries.getOrDefault(cell, List.of())));
       }
       rows.add(
           new MatrixReport.Row(
-              configuration.topology().label(), configuration.flush().label(), cells));
+              plan.system(), row.topology().label(), row.flush().label(), settings, cells));
     }
-    return new MatrixReport(
-        plan.system(),
-        "ordeal matrix --system " + plan.system(),
-        startedAt,
-        seconds,
-        List.copyOf(faults),
-        rows);
+    String command = "ordeal matrix --system " + plan.system();
+    return new MatrixReport(plan.system(), command, startedAt, seconds, faults, rows);
+  }
+
+  private static List<String> ordered(Stream<String> faults) {
+    List<String> all = faults.toList();
+    return Stream.concat(MatrixCell.FAULTS.stream().filter(all::contains), all.stream())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns a page with one grid over all entries of a directory, of whichever system, settings and
+   * build.
+   */
+  public static String grid(MatrixDirectory directory) throws IOException {
+    Map<String, List<MatrixEntry>> systems = ConfigurationGuide.bySystem(directory);
+    List<String> faults =
+        FaultColumn.of(
+                new TreeSet<>(directory.allEntries().stream().map(e -> e.cell().fault()).toList()))
+            .stream()
+            .flatMap(column -> column.faults().stream().sorted())
+            .toList();
+    List<MatrixReport.Row> rows = new ArrayList<>();
+    systems.forEach(
+        (system, entries) ->
+            ConfigurationGuide.byChoice(entries)
+                .forEach(
+                    (row, runs) -> {
+                      List<Cell> cells =
+                          faults.stream()
+                              .map(
+                                  fault ->
+                                      runs.stream()
+                                          .filter(run -> run.cell().fault().equals(fault))
+                                          .toList())
+                              .map(own -> cell(own.size(), own))
+                              .toList();
+                      rows.add(
+                          new MatrixReport.Row(
+                              system, row.topology(), row.flush(), row.settings(), cells));
+                    }));
+    return new MatrixReport(String.join(", ", systems.keySet()), "", "", 0, faults, rows)
+        .page(events(faults));
+  }
+
+  private static Map<String, String> events(List<String> faults) {
+    Map<String, String> events = new HashMap<>();
+    for (FaultColumn column : FaultColumn.of(Set.copyOf(faults))) {
+      if (!column.title().startsWith("`")) {
+        column.faults().forEach(fault -> events.put(fault, column.title()));
+      }
+    }
+    return events;
   }
 
   private static Cell cell(long planned, List<MatrixEntry> entries) {
@@ -90,7 +137,7 @@ public final class MatrixSummary {
       note = "%d of %d planned runs have not been carried out.".formatted(missing, planned);
     } else if (ran.isEmpty()) {
       outcome = Outcome.SKIPPED;
-      note = entries.isEmpty() ? "Not of this share." : entries.getFirst().reason();
+      note = entries.isEmpty() ? "Not measured here." : entries.getFirst().reason();
     } else if (inconclusive > 0) {
       outcome = Outcome.INCONCLUSIVE;
       MatrixEntry first =
@@ -103,6 +150,10 @@ public final class MatrixSummary {
     } else {
       outcome = Outcome.NOT_SHOWN;
       note = "A loss is permitted and none was seen: the harness was too weak here.";
+    }
+    long followerOnly = conclusive.stream().mapToLong(MatrixEntry::knownFollowerOnly).sum();
+    if (followerOnly > 0) {
+      note = "%d acknowledged messages are on a slave only. %s".formatted(followerOnly, note);
     }
     return new Cell(
         ran.isEmpty()
@@ -129,6 +180,6 @@ public final class MatrixSummary {
   public static void write(MatrixReport report, Path directory) throws IOException {
     Files.createDirectories(directory);
     Documents.write(directory.resolve("matrix.json"), report);
-    report.write(directory);
+    report.write(directory, events(report.faults()));
   }
 }

@@ -2,6 +2,7 @@ package org.ordeal.campaigns.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,12 +30,18 @@ class ConfigurationGuideTest {
 
     assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
         .contains(
-            "| topology | flush | settings | `kill:leader` | `power-loss` |",
-            "| dledger | sync | default | not measured"
-                + " | **lost 9 of 1,000** in 1 of 1 runs, against its promise; 1 inconclusive |",
-            "| single | sync | default | lost 7 of 2,000 in 1 of 2 runs | not measured |",
-            "| single | sync | hardened | nothing lost in 1 run |")
+            "| dledger | sync | default | not measured | **lost 9** (in part) |",
+            "| single | sync | default | lost 7 | not measured |",
+            "| single | sync | hardened | kept |")
         .endsWith("\n\n- ordeal 1\n- ordeal 2\n");
+    assertThat(grid())
+        .containsSubsequence(
+            "master killed", "dledger, sync", "\u2716 lost 9<", ">lost 7<", "hardened", ">kept<")
+        .contains("7 of 2,000 acknowledged messages were lost", "1 more proved nothing");
+  }
+
+  private String grid() {
+    return assertDoesNotThrow(() -> MatrixSummary.grid(new MatrixDirectory(directory)));
   }
 
   @Test
@@ -96,26 +103,22 @@ class ConfigurationGuideTest {
     put("default", Topology.CONTROLLER, "partition:leader", 1, Verdict.PASS, 0, true);
     put("default", Topology.SINGLE, "partition:leader", 1, null, 0, false);
     assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
-        .contains(
-            "| kept, no fail-over |",
-            "| nothing lost in 1 run; no fail-over |",
-            "| single | sync | default | n/a |");
+        .contains("| kept, no fail-over |", "| single | sync | default | n/a |");
 
     put("default", Topology.CONTROLLER, "partition:leader", 2, Verdict.PASS, 0, true);
     assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
-        .contains("| nothing lost in 2 runs |");
+        .contains("| controller | sync | default | kept |");
   }
 
   /** A configuration that may lose messages can break its promise all the same. */
   @Test
   void shouldTellABrokenPromiseBesideALossThatIsPermitted() {
     put("default settings", Topology.SINGLE, "power-loss", 1, Verdict.PASS, 7, false);
-    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
-        .doesNotContain("more than is permitted");
+    assertThat(ConfigurationGuide.of(new MatrixDirectory(directory))).doesNotContain("**anomaly**");
 
     put("default settings", Topology.SINGLE, "power-loss", 2, Verdict.FAIL, 5, false);
     assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
-        .contains("| lost 12 of 2,000 in 2 of 2 runs; **more than is permitted** in 1 of 2 runs |");
+        .contains("| lost 7, **anomaly** |");
   }
 
   @Test
@@ -123,7 +126,8 @@ class ConfigurationGuideTest {
     put("default", Topology.SYNC_MASTER, "disk-loss:leader", 1, Verdict.FAIL, 0, true);
     put("default", Topology.SYNC_MASTER, "disk-loss:leader", 2, Verdict.FAIL, 0, true);
     assertThat(ConfigurationGuide.of(new MatrixDirectory(directory)))
-        .contains("| 20 on a slave only, **anomaly** |", "| up to 20 on a slave only; ");
+        .contains("| 20 on a slave only, **anomaly** |");
+    assertThat(grid()).contains("30 acknowledged messages are on a slave only");
   }
 
   @Test

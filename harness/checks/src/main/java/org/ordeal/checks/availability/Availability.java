@@ -139,15 +139,15 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
         while (next < succeededInvoked.size() && succeededInvoked.get(next) <= failure) {
           next++;
         }
-        long closed = next < succeededInvoked.size() ? succeededEnded.get(next) : endOfLoad;
-        single.add(
-            new Unavailability.Window(failure, Math.max(failure, Math.min(closed, endOfLoad))));
+        boolean unended = next == succeededInvoked.size();
+        long closed = unended ? endOfLoad : Math.min(succeededEnded.get(next), endOfLoad);
+        single.add(new Unavailability.Window(failure, Math.max(failure, closed), unended));
       }
       List<Unavailability.Window> windows = joined(single);
       double longest = 0;
       double total = 0;
       for (Unavailability.Window window : windows) {
-        double millis = (window.toNanos() - window.fromNanos()) / 1e6;
+        double millis = window.nanos() / 1e6;
         longest = Math.max(longest, millis);
         total += millis;
       }
@@ -164,7 +164,9 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
       Unavailability.Window last = end < 0 ? null : windows.get(end);
       if (last != null && window.fromNanos() <= last.toNanos()) {
         long to = Math.max(window.toNanos(), last.toNanos());
-        windows.set(end, new Unavailability.Window(last.fromNanos(), to));
+        windows.set(
+            end,
+            new Unavailability.Window(last.fromNanos(), to, last.unended() || window.unended()));
       } else {
         windows.add(window);
       }

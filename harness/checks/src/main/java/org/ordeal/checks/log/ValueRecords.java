@@ -213,7 +213,10 @@ final class ValueRecords {
   /** The value with this number. */
   Object value(int number) {
     return switch (kind[number]) {
-      case NUMBERED -> (key[number] % WITH_DOT >>> 32) + (key[number] < WITH_DOT ? "#" : ".") + (int) key[number];
+      case NUMBERED ->
+          (key[number] % WITH_DOT >>> 32)
+              + (key[number] < WITH_DOT ? "#" : ".")
+              + (int) key[number];
       case WHOLE -> key[number];
       default -> others.get((int) key[number]);
     };

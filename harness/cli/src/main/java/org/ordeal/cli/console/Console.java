@@ -1,6 +1,7 @@
 package org.ordeal.cli.console;
 
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +15,8 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.store.Documents;
+import org.ordeal.reports.Headline;
+import org.ordeal.reports.WritesAfterFault;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
@@ -95,28 +98,26 @@ public final class Console implements Output {
           "The run was interrupted before it was complete; its results so far are kept (exit code %d)."
               .formatted(outcome.exitCode().number()));
     }
-    verdict(results.verdict(), results.reason());
+    List<Headline> headlines = Headline.all(results);
+    verdict(results.verdict(), headlines.getFirst().line());
+    headlines.stream().skip(1).forEach(other -> lines.println("also: " + other.line()));
+    lines.printf("%n%s%n", results.reason());
     results.notes().forEach(note -> lines.println("note: " + note.sentence()));
-    MessageCounts messages = results.messages();
-    lines.println("acknowledged %d of %d".formatted(messages.acknowledged(), messages.attempted()));
+    lines.println(sends(results.messages()));
     results.obligations().lines().forEach(line -> lines.println("  " + line));
     if (results.followerOnly() > 0) {
-      lines.println("of the partly served, the leader lacks %d".formatted(results.followerOnly()));
+      lines.println("  %d messages are on a slave only".formatted(results.followerOnly()));
     }
-    lines.println(
-        "duplicated %d, recovered %d, failed %d, indeterminate %d"
-            .formatted(
-                messages.duplicated(),
-                messages.recovered(),
-                messages.failed(),
-                messages.indeterminate()));
-    lines.println(
-        "faults %d, with evidence %d"
-            .formatted(
-                results.faults().size(), results.faults().stream().filter(f -> f.took()).count()));
+    List<WritesAfterFault> writes = WritesAfterFault.of(results);
     for (FaultProof proof : results.proven()) {
+      WritesAfterFault after = writes.get(proof.number());
+      lines.printf(
+          "fault %d, %s: %s%n",
+          proof.number() + 1,
+          proof.fault(),
+          colour.name(proof.verdict()) + (after.words().isEmpty() ? "" : "; " + after.words()));
       if (!results.reason().contains(proof.sentence())) {
-        lines.println("  %s: %s".formatted(colour.name(proof.verdict()), proof.sentence()));
+        lines.println("  " + proof.sentence());
       }
     }
     boolean report = java.nio.file.Files.exists(outcome.directory().report());
@@ -129,6 +130,16 @@ public final class Console implements Output {
       out.println(Documents.text(results));
     }
     return outcome.exitCode();
+  }
+
+  /** Says how the sends ended. A refused send is no failure of the run, and must not read so. */
+  private static String sends(MessageCounts sends) {
+    long unclear = sends.indeterminate() + sends.weaker();
+    return "%d sends: %d acknowledged".formatted(sends.attempted(), sends.acknowledged())
+        + (sends.failed() == 0 ? "" : ", %d refused".formatted(sends.failed()))
+        + (unclear == 0 ? "" : ", %d without a clear answer".formatted(unclear))
+        + (sends.failed() + unclear == 0 ? "" : " (only an acknowledgement is a promise)")
+        + (sends.duplicated() == 0 ? "" : "; %d stored twice".formatted(sends.duplicated()));
   }
 
   /** Returns the signal that Ctrl-C gives within {@link #interruptible}. */

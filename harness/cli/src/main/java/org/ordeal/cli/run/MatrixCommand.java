@@ -1,6 +1,7 @@
 package org.ordeal.cli.run;
 
 import com.sun.management.OperatingSystemMXBean;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
 import org.ordeal.campaigns.matrix.MatrixSession;
 import org.ordeal.campaigns.matrix.MatrixSettings;
+import org.ordeal.campaigns.matrix.MatrixSummary;
 import org.ordeal.campaigns.matrix.MatrixTrials;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
@@ -165,21 +167,22 @@ public final class MatrixCommand extends Subcommand {
       names = "--page",
       paramLabel = "FILE",
       description =
-          "Run nothing: write a page (Markdown) that compares all configurations measured in --store,"
-              + " for people who must choose one.")
+          "Run nothing: compare all configurations measured in --store, as tables (FILE.md) or as a coloured grid (FILE.html).")
   private @Nullable Path page;
 
   @Option(names = "--json", description = "Print matrix.json to standard output at the end.")
   private boolean json;
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     Path directory = store.directory(MATRIX);
     Console console = Console.of(spec, json);
     MatrixSession session =
         new MatrixSession(console, new MatrixDirectory(directory), json, Instant.now());
     if (page != null) {
-      Documents.saveText(page, ConfigurationGuide.of(new MatrixDirectory(directory)));
+      MatrixDirectory all = new MatrixDirectory(directory);
+      boolean grid = page.toString().endsWith(".html");
+      Documents.saveText(page, grid ? MatrixSummary.grid(all) : ConfigurationGuide.of(all));
       return ExitCode.PASS.number();
     }
     if (!merge.isEmpty()) {

@@ -25,7 +25,15 @@ final class FaultWords {
   /** Returns the same sentence with other words for the nodes. */
   static String sentence(FaultRecord fault, List<String> nodes) {
     String wording = Objects.requireNonNullElse(fault.traits().wording(), GENERAL);
-    return fill(wording.replace("{nodes}", names(nodes)), fault);
+    String cut = "separated {nodes} from other nodes";
+    for (FaultRecord.Evidence seen : fault.seen(FaultRecord.Fact.CUT)) {
+      cut = seen.observation();
+      for (int i = 0; i < nodes.size(); i++) {
+        String name = "\\b" + Pattern.quote(fault.nodes().get(i)) + "\\b";
+        cut = cut.replaceFirst(name, Matcher.quoteReplacement(nodes.get(i)));
+      }
+    }
+    return fill(wording.replace("{cut}", cut).replace("{nodes}", names(nodes)), fault);
   }
 
   private static String fill(String template, FaultRecord fault) {
@@ -40,7 +48,7 @@ final class FaultWords {
       case "nodes" -> names(fault.nodes());
       case "was" -> one ? "was" : "were";
       case "its" -> one ? "its" : "their";
-      case "at" -> "at " + seconds(effectNanos(fault));
+      case "at" -> "at " + seconds(fault.effectNanos());
       case "during" -> during(fault);
       case "fault" -> fault.fault();
       case "target" -> fault.target().toString();
@@ -61,14 +69,6 @@ final class FaultWords {
             ? "{nodes} {was} down"
             : "{nodes} {was} under {fault}",
         fault);
-  }
-
-  /** Returns when its nodes were dead, if it kills: they acknowledge until then. */
-  private static long effectNanos(FaultRecord fault) {
-    List<FaultRecord.Evidence> ends = fault.seen(FaultRecord.Fact.ENDED);
-    return ends.isEmpty() || fault.traits().has(Trait.REBOOTS_WHEN_HEALED, Trait.ROLLS_BACK_FILES)
-        ? fault.startNanos()
-        : ends.getFirst().timeNanos();
   }
 
   private static String during(FaultRecord fault) {

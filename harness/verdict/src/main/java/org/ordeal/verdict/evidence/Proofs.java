@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
@@ -246,7 +247,11 @@ public final class Proofs {
                 ? "still served"
                 : "on all %d replicas".formatted(groupSizes.getFirst());
     List<String> parts = new ArrayList<>();
-    for (Count count : obligations.counts()) {
+    // A workload with many kinds of acknowledgement would fill lines with what went well.
+    Predicate<Count> other = one -> one.state() == State.MET && one.kind() != Obligations.Kind.SEND;
+    Obligations others = obligations.only(other);
+    boolean summed = others.counts().size() > 2;
+    for (Count count : obligations.only(one -> !summed || !other.test(one)).counts()) {
       String some = count.kind().words(count.count()) + (count.count() == 1 ? " is " : " are ");
       switch (count.state()) {
         case MET ->
@@ -259,6 +264,9 @@ public final class Proofs {
             parts.add("%s%s (%s)".formatted(some, count.state().label(), count.reason()));
         case EXPIRED, UNTESTED -> {}
       }
+    }
+    if (summed) {
+      parts.add(others.opened() + " other acknowledgements held");
     }
     return (parts.isEmpty() ? "nothing was seen to hold" : FaultWords.names(parts)) + ".";
   }
@@ -323,15 +331,18 @@ public final class Proofs {
     if (!proven.isEmpty() && proven.size() <= 2 && all.count(State.WAIVED) == 0) {
       return String.join(" ", proven.stream().map(FaultProof::sentence).toList());
     }
-    long proving = proven.stream().filter(proof -> proof.verdict() == Verdict.PASS).count();
+    long idle = proven.stream().filter(proof -> proof.verdict() != Verdict.PASS).count();
+    long changes = proven.stream().filter(FaultProof::leaderChanged).count();
     String under =
         proven.isEmpty()
             ? "With no fault"
-            : "After %s (%d with messages at risk, %d with a change of leader)"
+            : "After %s%s%s"
                 .formatted(
                     proven.size() == 1 ? "1 fault" : proven.size() + " faults",
-                    proving,
-                    proven.stream().filter(FaultProof::leaderChanged).count());
+                    idle == 0 ? "" : " (%d of which tested nothing)".formatted(idle),
+                    changes == 0
+                        ? ""
+                        : " and %d change%s of master".formatted(changes, changes == 1 ? "" : "s"));
     return under + ", " + outcome(all, service.roles.sizes(service.roles.groups.values()));
   }
 }

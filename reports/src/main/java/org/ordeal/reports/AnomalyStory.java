@@ -1,0 +1,72 @@
+package org.ordeal.reports;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.BrokerRole;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.Operation;
+import org.ordeal.reports.timeline.HistorySummary.RoleSpan;
+
+/**
+ * An anomaly as a page tells it: its moment, and the life of its message.
+ *
+ * @param number its place on the page, from 1
+ * @param faults of the run
+ * @param roles of the run
+ */
+record AnomalyStory(int number, Anomaly anomaly, List<FaultRecord> faults, List<RoleSpan> roles) {
+
+  /** Faults and elections that are told: a message may outlive hundreds. */
+  private static final int MOST_EVENTS = 6;
+
+  /**
+   * One thing that happened.
+   *
+   * @param type {@code operation}, {@code fault} or {@code leader}
+   * @param what the operation, the fault or the role
+   */
+  record Step(long nanos, String type, Object what) {}
+
+  public AnomalyKind kind() {
+    return anomaly.kind();
+  }
+
+  /** Returns when it showed, or when its missing message was acknowledged; -1 if not known. */
+  public long nanos() {
+    return AnomalyMoment.acknowledgement(anomaly)
+        .or(() -> anomaly.operations().stream().max(Comparator.comparingLong(Operation::time)))
+        .map(Operation::time)
+        .orElse(-1L);
+  }
+
+  /** Returns its operations, with the faults and elections between them, in order of time. */
+  public List<Step> life() {
+    List<Step> life = new ArrayList<>();
+    anomaly.operations().stream()
+        .filter(one -> !one.byNemesis())
+        .forEach(one -> life.add(new Step(one.time(), "operation", one)));
+    long from = life.stream().mapToLong(Step::nanos).min().orElse(nanos());
+    // A missing message lives on until the last read finds it gone.
+    long to = AnomalyMoment.acknowledgement(anomaly).isPresent() ? Long.MAX_VALUE : nanos();
+    List<Step> events = new ArrayList<>();
+    faults.stream()
+        .filter(fault -> Optional.ofNullable(fault.endNanos()).orElse(from) >= from)
+        .forEach(fault -> events.add(new Step(fault.effectNanos(), "fault", fault)));
+    long first = events.stream().mapToLong(Step::nanos).reduce(from, Math::min);
+    roles.stream()
+        .filter(span -> span.role() == BrokerRole.LEADER && span.from() > first)
+        .forEach(span -> events.add(new Step(span.from(), "leader", span)));
+    Comparator<Step> byTime = Comparator.comparingLong(Step::nanos);
+    events.stream()
+        .filter(one -> one.nanos <= to)
+        .sorted(byTime)
+        .limit(MOST_EVENTS)
+        .forEach(life::add);
+    life.sort(byTime);
+    return life;
+  }
+}

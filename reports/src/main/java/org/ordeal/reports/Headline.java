@@ -1,0 +1,114 @@
+package org.ordeal.reports;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ResourceBundle;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.reports.html.Figures;
+
+/**
+ * The result of a run for a reader who does not know Ordeal; the same on the console and on pages.
+ * The words for each anomaly are in {@code headlines.properties}.
+ *
+ * @param what what happened, and how often; without a full stop
+ * @param who a sentence that says who is affected; empty where nobody is
+ */
+public record Headline(String what, String who) {
+
+  private static final ResourceBundle WORDS =
+      ResourceBundle.getBundle("org.ordeal.reports.headlines");
+
+  /** Returns the main headline of a run. */
+  public static Headline of(Results results) {
+    return all(results).getFirst();
+  }
+
+  /** Returns a headline for each kind of failure, missing messages first; at least one. */
+  public static List<Headline> all(Results results) {
+    return switch (results.verdict()) {
+      case PASS -> List.of(ofPass(results));
+      case FAIL -> ofFailures(results);
+      case UNKNOWN -> List.of(new Headline("This run proves nothing", ""));
+    };
+  }
+
+  static Headline of(AnomalyKind kind, long count, long acknowledged) {
+    String[] parts =
+        WORDS
+            .getString(kind.id())
+            .replace(" of {all}", acknowledged < count ? "" : " of " + Figures.count(acknowledged))
+            .replace("{n}", Figures.count(count))
+            .replaceAll("\\[(.*?)/(.*?)]", count == 1 ? "$1" : "$2")
+            .split(" \\| ", 2);
+    return new Headline(parts[0], parts[1]);
+  }
+
+  private static List<Headline> ofFailures(Results results) {
+    // A failure is named after its worst anomaly; the others follow from that one.
+    Map<AnomalyKind, Long> counts = new LinkedHashMap<>();
+    for (Failure failure : results.failures()) {
+      if (!failure.anomalies().isEmpty()) {
+        AnomalyKind worst = Collections.min(failure.anomalies().keySet());
+        counts.merge(worst, failure.anomalies().getOrDefault(worst, 0L), Long::sum);
+      }
+    }
+    List<Headline> all = new ArrayList<>();
+    counts.forEach((kind, count) -> all.add(of(kind, count, results.messages().acknowledged())));
+    if (!results.unrecovered().isEmpty()) {
+      all.add(
+          new Headline(
+              String.join(", ", results.unrecovered()) + " did not recover after the faults ended",
+              "Until an operator steps in, clients have fewer replicas, or no service at all."));
+    }
+    return all.isEmpty() ? List.of(new Headline("A check failed", "")) : all;
+  }
+
+  /** A permitted loss is the news of a run that passed. */
+  private static Headline ofPass(Results results) {
+    MessageCounts messages = results.messages();
+    long all = messages.acknowledged();
+    if (messages.lost() > 0) {
+      return of(AnomalyKind.LOST, messages.lost(), all).permitted();
+    }
+    if (messages.unreadable() > 0) {
+      return of(AnomalyKind.UNREADABLE, messages.unreadable(), all).permitted();
+    }
+    if (results.followerOnly() > 0) {
+      return new Headline(
+          "The master lacks %s of %s acknowledged messages"
+              .formatted(Figures.count(results.followerOnly()), Figures.count(all)),
+          "Only a slave has them, so consumers of the master never get them.");
+    }
+    return results.obligations().counts().stream()
+        .filter(count -> count.state() == State.WAIVED)
+        .flatMap(
+            count ->
+                AnomalyKind.named(count.reason())
+                    .map(kind -> of(kind, count.count(), all))
+                    .stream())
+        .findFirst()
+        .map(Headline::permitted)
+        .orElse(
+            new Headline(
+                all > 0 && messages.served() == all
+                    ? "None of %s acknowledged messages was lost".formatted(Figures.count(all))
+                    : "No promise was broken",
+                ""));
+  }
+
+  private Headline permitted() {
+    return new Headline(what + ", as these settings permit", who);
+  }
+
+  /** Returns both parts as one line. */
+  public String line() {
+    return (what + ". " + who).strip();
+  }
+}

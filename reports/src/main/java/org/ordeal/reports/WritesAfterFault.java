@@ -1,0 +1,90 @@
+package org.ordeal.reports;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.Results;
+import org.ordeal.history.Results.Unavailability;
+import org.ordeal.history.Results.Unavailability.Window;
+import org.ordeal.reports.html.Figures;
+
+/**
+ * The longest outage of writes that a fault caused. Times count from the fault's effect: a broker
+ * that is about to be killed still acknowledges.
+ *
+ * @param resumed false if the cluster took no write until the load ended
+ * @param nanos time in which no queue took writes; 0 if writes went on
+ * @param words such as "writes resumed after 9.1 s"; empty where the run measured no writes
+ */
+public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, String words) {
+
+  private static final long SECOND = 1_000_000_000L;
+
+  /** A shorter window is one refused send among others that succeed. */
+  private static final long LEAST_OUTAGE = SECOND / 10;
+
+  /** Time after the healing in which an outage still counts as the fault's. */
+  private static final long AFTERMATH = 15 * SECOND;
+
+  /** Returns an entry for each of {@link Results#faults()}, in their order. */
+  public static List<WritesAfterFault> of(Results results) {
+    return of(results.faults(), results.unavailability());
+  }
+
+  static List<WritesAfterFault> of(List<FaultRecord> faults, List<Unavailability> outages) {
+    return faults.stream().map(fault -> of(fault, until(fault, faults), outages)).toList();
+  }
+
+  private static long until(FaultRecord fault, List<FaultRecord> faults) {
+    long end = Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE - AFTERMATH);
+    return faults.stream()
+        .mapToLong(FaultRecord::startNanos)
+        .filter(next -> next >= end && next > fault.startNanos())
+        .reduce(end + AFTERMATH, Math::min);
+  }
+
+  private static WritesAfterFault of(FaultRecord fault, long until, List<Unavailability> outages) {
+    long effect = fault.effectNanos();
+    Window whole = longest(outages.stream().filter(one -> one.key().equals("*")), effect, until);
+    long nanos = whole.nanos();
+    String words;
+    if (whole.unended()) {
+      words = "writes did not resume in the remaining " + time(nanos) + " of the load";
+    } else if (nanos == 0) {
+      words = outages.isEmpty() ? "" : "writes went on";
+    } else if (whole.fromNanos() - effect > SECOND) {
+      words =
+          "writes went on for %s, then stopped for %s"
+              .formatted(time(whole.fromNanos() - effect), time(nanos));
+    } else {
+      nanos = whole.toNanos() - effect;
+      words = "writes resumed after " + time(nanos);
+    }
+    // A single queue is written less often, so its windows are always a little longer.
+    Window queue = longest(outages.stream(), effect, until);
+    if (queue.nanos() > nanos + 2 * SECOND) {
+      words +=
+          queue.unended()
+              ? ", but some queues took no more writes"
+              : ", but some queues took none for " + time(queue.nanos());
+    }
+    return new WritesAfterFault(fault, !whole.unended(), nanos, words);
+  }
+
+  /** Returns the longest window that begins before one time, without its part before another. */
+  private static Window longest(Stream<Unavailability> outages, long from, long until) {
+    return outages
+        .flatMap(one -> one.windows().stream())
+        .filter(one -> one.fromNanos() < until)
+        .map(one -> new Window(Math.max(from, one.fromNanos()), one.toNanos(), one.unended()))
+        .filter(one -> one.nanos() >= LEAST_OUTAGE)
+        .max(Comparator.comparing(Window::unended).thenComparing(Window::nanos))
+        .orElse(new Window(from, from));
+  }
+
+  private static String time(long nanos) {
+    return Figures.brief(Math.round(nanos / 1e8) / 10.0) + " s";
+  }
+}

@@ -1,0 +1,90 @@
+package org.ordeal.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Verdict;
+
+final class HeadlineTest {
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldHaveShortWordsForEveryAnomaly(AnomalyKind kind) {
+    for (long count : List.of(1L, 1_280L)) {
+      Headline headline = Headline.of(kind, count, 3_307);
+      assertThat(headline.what()).matches("[A-Z1][^\\[\\]{}|/]{15,75}[^. ]");
+      assertThat(headline.who()).matches("[A-Z][^\\[\\]{}|/]{20,110}\\.");
+    }
+  }
+
+  @Test
+  void shouldAddUpLossesAndLeaveOutWhatFollowsFromThem() {
+    Results results =
+        results(
+            Verdict.FAIL,
+            Map.of("lost", 128L),
+            Obligations.NONE,
+            new Failure("", Map.of(AnomalyKind.TRUNCATED, 4L, AnomalyKind.LOST, 100L)),
+            new Failure("", Map.of(AnomalyKind.LOST, 28L)),
+            new Failure("", Map.of(AnomalyKind.DIVERGENCE, 1L)),
+            new Failure("", Map.of(), List.of("n1")));
+    assertThat(Headline.all(results))
+        .extracting(Headline::what)
+        .containsExactly(
+            "128 of 3,307 acknowledged messages were lost",
+            "Replicas have different messages at 1 offset",
+            "n1 did not recover after the faults ended");
+  }
+
+  @Test
+  void shouldTellWhatAPassPermitted() {
+    assertThat(pass(Map.of("lost", 1L), Obligations.NONE))
+        .isEqualTo("1 of 3,307 acknowledged messages was lost, as these settings permit");
+    assertThat(pass(Map.of("unreadable", 2L), Obligations.NONE)).contains("cannot be read");
+    var waived =
+        new Obligations.Count(
+            Obligations.Kind.OFFSET_COMMIT, Obligations.State.WAIVED, "group-offset-regression", 2);
+    assertThat(pass(Map.of(), new Obligations(List.of(waived))))
+        .isEqualTo("A consumer group lost its committed offset 2 times, as these settings permit");
+  }
+
+  @Test
+  void shouldSayThatNothingWasLostOnlyIfEveryMessageWasSeen() {
+    assertThat(pass(Map.of(), Obligations.NONE)).startsWith("None of 3,307");
+    assertThat(pass(Map.of("undecided", 1L), Obligations.NONE)).isEqualTo("No promise was broken");
+  }
+
+  private static String pass(Map<String, Long> counts, Obligations obligations) {
+    return Headline.of(results(Verdict.PASS, counts, obligations)).what();
+  }
+
+  private static Results results(
+      Verdict verdict, Map<String, Long> counts, Obligations obligations, Failure... failures) {
+    Map<String, Long> all = new HashMap<>(counts);
+    all.put("acknowledged", 3_307L);
+    return new Results(
+        verdict,
+        verdict.exitCode(),
+        "",
+        MessageCounts.of(all),
+        obligations,
+        List.of(),
+        List.of(failures).stream().flatMap(failure -> failure.unrecovered().stream()).toList(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        List.of(failures),
+        List.of(),
+        List.of());
+  }
+}

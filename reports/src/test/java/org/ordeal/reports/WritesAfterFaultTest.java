@@ -1,0 +1,56 @@
+package org.ordeal.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
+import org.ordeal.history.Results.Unavailability;
+import org.ordeal.history.Results.Unavailability.Window;
+
+final class WritesAfterFaultTest {
+  private static final long MILLI = 1_000_000;
+
+  /** The first kill begins at 10 s and takes effect at 10.4 s; the next begins at 30 s. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          * | 10300 | 27700 | false | writes resumed after 17.3 s
+          * | 10500 | 10540 | false | writes went on
+          * |  2000 | 10200 | false | writes went on
+          * | 30100 | 39000 | false | writes went on
+          * | 20400 | 22400 | false | writes went on for 10 s, then stopped for 2 s
+          * | 10400 | 50400 | true  | writes did not resume in the remaining 40 s of the load
+          q | 10400 | 19400 | false | writes went on, but some queues took none for 9 s
+          """)
+  void shouldCountFromTheEffect(String key, long from, long to, boolean unended, String words) {
+    Window window = new Window(from * MILLI, to * MILLI, unended);
+    WritesAfterFault after =
+        WritesAfterFault.of(
+                List.of(kill(10_000), kill(30_000)),
+                List.of(new Unavailability(key, 0, 0, List.of(window))))
+            .getFirst();
+    assertThat(after.words()).isEqualTo(words);
+    assertThat(after.resumed()).isEqualTo(!unended);
+  }
+
+  private static FaultRecord kill(long at) {
+    return new FaultRecord(
+        "kill",
+        OlderFaults.traits("kill", Map.of()),
+        FaultTarget.LEADER,
+        List.of("n0"),
+        Map.of(),
+        at * MILLI,
+        (at + 8_000) * MILLI,
+        true,
+        List.of(new Evidence((at + 400) * MILLI, "n0", "gone", FaultRecord.Fact.ENDED)));
+  }
+}
