@@ -1,7 +1,6 @@
 package org.ordeal.reports;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,17 +49,21 @@ public record Headline(String what, String who) {
     return new Headline(parts[0], parts[1]);
   }
 
-  private static List<Headline> ofFailures(Results results) {
-    // A failure is named after its worst anomaly; the others follow from that one.
+  /** Returns the worst anomaly of each failure with its count; the others follow from that one. */
+  static Map<AnomalyKind, Long> causes(Results results) {
     Map<AnomalyKind, Long> counts = new LinkedHashMap<>();
     for (Failure failure : results.failures()) {
-      if (!failure.anomalies().isEmpty()) {
-        AnomalyKind worst = Collections.min(failure.anomalies().keySet());
-        counts.merge(worst, failure.anomalies().getOrDefault(worst, 0L), Long::sum);
-      }
+      failure.anomalies().entrySet().stream()
+          .min(Map.Entry.comparingByKey())
+          .ifPresent(worst -> counts.merge(worst.getKey(), worst.getValue(), Long::sum));
     }
+    return counts;
+  }
+
+  private static List<Headline> ofFailures(Results results) {
     List<Headline> all = new ArrayList<>();
-    counts.forEach((kind, count) -> all.add(of(kind, count, results.messages().acknowledged())));
+    causes(results)
+        .forEach((kind, count) -> all.add(of(kind, count, results.messages().acknowledged())));
     if (!results.unrecovered().isEmpty()) {
       all.add(
           new Headline(

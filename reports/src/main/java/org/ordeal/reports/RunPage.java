@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Figures;
@@ -120,6 +121,11 @@ record RunPage(RunFiles run, HistorySummary history) {
                         new AnomalyStory(
                             stories.size() + 1, one, run.results().faults(), history.roles())));
     return stories;
+  }
+
+  /** Returns whether the timeline marks an anomaly: it has a headline, or is a permitted loss. */
+  public boolean marks(AnomalyKind kind) {
+    return kind == AnomalyKind.LOST || Headline.causes(run.results()).containsKey(kind);
   }
 
   /** Returns the value of a send or a read in words, such as "message 3#17 at offset 5". */

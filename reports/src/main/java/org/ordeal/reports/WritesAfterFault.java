@@ -80,7 +80,7 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
         .filter(one -> one.fromNanos() < until)
         .map(one -> new Window(Math.max(from, one.fromNanos()), one.toNanos(), one.unended()))
         .filter(one -> one.nanos() >= LEAST_OUTAGE)
-        .max(Comparator.comparing(Window::unended).thenComparing(Window::nanos))
+        .max(Comparator.comparing(Window::unended).thenComparingLong(Window::nanos))
         .orElse(new Window(from, from));
   }
 

@@ -18,7 +18,7 @@ import org.ordeal.reports.html.Figures;
 public record Chart(List<Curve> curves, List<Level> levels) {
 
   /** Share of the height that is kept free above the highest value. */
-  private static final double HEADROOM = 0.08;
+  private static final double HEADROOM = 0.15;
 
   /** A point, as shares of the width and of the scale. */
   record Point(double x, double share) {}

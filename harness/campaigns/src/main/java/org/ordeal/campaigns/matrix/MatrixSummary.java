@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,11 @@ public final class MatrixSummary {
     Map<String, List<MatrixEntry>> systems = ConfigurationGuide.bySystem(directory);
     List<String> faults =
         FaultColumn.of(
-                new TreeSet<>(directory.allEntries().stream().map(e -> e.cell().fault()).toList()))
+                new TreeSet<>(
+                    directory.allEntries().stream()
+                        .filter(e -> e.verdict() != null)
+                        .map(e -> e.cell().fault())
+                        .toList()))
             .stream()
             .flatMap(column -> column.faults().stream().sorted())
             .toList();
@@ -102,6 +107,7 @@ public final class MatrixSummary {
                           new MatrixReport.Row(
                               system, row.topology(), row.flush(), row.settings(), cells));
                     }));
+    rows.sort(Comparator.comparing(row -> row.settings().contains("=")));
     return new MatrixReport(String.join(", ", systems.keySet()), "", "", 0, faults, rows)
         .page(events(faults));
   }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.Hit;
@@ -236,9 +237,7 @@ public final class Proofs {
     }
   }
 
-  /**
-   * Says how obligations ended: "412 messages are on all 3 replicas; 12 messages: waived (lost)."
-   */
+  /** Says how obligations ended: "412 messages are on all 3 replicas and 12 messages are lost." */
   private static String outcome(Obligations obligations, List<Integer> groupSizes) {
     String stored =
         groupSizes.size() > 1
@@ -261,7 +260,12 @@ public final class Proofs {
                         ? count.reason()
                         : count.kind().isMessage() ? stored : "kept"));
         case WAIVED, BROKEN ->
-            parts.add("%s%s (%s)".formatted(some, count.state().label(), count.reason()));
+            parts.add(
+                some
+                    + (count.reason().equals(AnomalyKind.LOST.id())
+                        ? "lost"
+                        : "hit by " + count.reason())
+                    + (count.state() == State.WAIVED ? " (as permitted)" : ""));
         case EXPIRED, UNTESTED -> {}
       }
     }
