@@ -186,7 +186,7 @@ final class RunFindings {
       notes.add(
           new Note(
               Note.Kind.LOAD_SHORT,
-              "%d operations were never begun, because they were overdue beyond the bound: the load fell short of its rate by these."
+              "%d operations were skipped because they had waited too long to begin. The load was lower than asked for."
                   .formatted(skippedBefore + skipped)));
     }
   }
