@@ -31,5 +31,9 @@ record RunHeading(
   RunHeading {
     command = List.copyOf(command);
     machine = Map.copyOf(machine);
+    if (details.get("audit") instanceof Map<?, ?> audit && Map.of().equals(audit.get("groups"))) {
+      topology = "unknown topology"; // an endpoint shows no broker
+      flush = "unknown";
+    }
   }
 }

@@ -199,7 +199,7 @@ final class ApplicationProgram implements ClientProgram {
         // Groups read the other queues.
         readers.keySet().removeIf(follower -> !MessageType.of(follower).isHeld());
       }
-      if (features.contains(Feature.FIFO)) {
+      if (features.contains(Feature.FIFO) && !environment.config().speaksGrpc()) {
         readers.put(
             "locks", new LockRivals(environment, queues.get(lanes(MessageType.FIFO)[0]))::run);
       }

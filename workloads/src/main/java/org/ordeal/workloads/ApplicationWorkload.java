@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.workloads.application.ClassicLibrary;
+import org.ordeal.workloads.application.GrpcEndpoint;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.control.Layout;
@@ -153,7 +154,15 @@ public final class ApplicationWorkload extends DescribedWorkload {
   }
 
   @Override
+  public boolean speaksGrpc() {
+    return name().equals(NAME) || features.stream().allMatch(Feature::worksWithGrpc);
+  }
+
+  @Override
   public ClientProgram program(ClientEnvironment environment) {
-    return new ApplicationProgram(environment, features, ClassicLibrary::new);
+    return new ApplicationProgram(
+        environment,
+        features,
+        environment.config().speaksGrpc() ? GrpcEndpoint::ofNode : ClassicLibrary::new);
   }
 }

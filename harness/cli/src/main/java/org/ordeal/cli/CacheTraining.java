@@ -95,7 +95,8 @@ public final class CacheTraining {
       throws IOException, InterruptedException {
     long origin = System.nanoTime();
     ClientConfig config =
-        ClientConfig.ofNode(0, "c0", List.of(nameServer), directory, origin, LOOPBACK + ":0");
+        ClientConfig.ofNode(
+            0, "c0", List.of(nameServer), directory, origin, LOOPBACK + ":0", List.of());
     Layout layout = Layout.of("training", 1, List.of("g0"), 1);
     try (ClientNode _ =
             ClientNode.start(

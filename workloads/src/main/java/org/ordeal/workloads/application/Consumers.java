@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.common.KeyBuilder;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.jspecify.annotations.Nullable;
@@ -186,7 +187,7 @@ public final class Consumers implements AutoCloseable {
     List<Object> held = List.of(message.offset(), message.value());
     process.invoke(DeliveryOperations.CONSUME, subscription.key(message.place()), null, held);
     int fate = Filter.draw(message.value(), 3, 30);
-    if (subscription.kind() == Subscription.Kind.ORDERLY) {
+    if (subscription.kind().isOrderly()) {
       // A queue that changes its owner too early is then in two hands for long enough to be seen.
       LockSupport.parkNanos(Duration.ofMillis(fate == 2 ? 200 : 1).toNanos());
     }
@@ -262,6 +263,8 @@ public final class Consumers implements AutoCloseable {
                 .messages()) {
           String value = WholeMessage.read(message);
           String topic = message.getProperty(MessageConst.PROPERTY_RETRY_TOPIC);
+          // That of a pop names the group's retry topic.
+          topic = topic == null ? null : KeyBuilder.parseNormalTopic(topic, subscription.group());
           if ((topic == null || subscription.topics().contains(topic)) && seen.add(value)) {
             process.invoke(DeliveryOperations.DEAD_LETTER, subscription.group(), null, value);
             process.ok(null, value);

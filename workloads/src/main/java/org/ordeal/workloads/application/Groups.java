@@ -11,6 +11,8 @@ import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.common.message.MessageRequestMode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.subscription.CustomizedRetryPolicy;
+import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.MessageType;
@@ -27,6 +29,7 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
   private static final long FIRST_RETRY_MILLIS = 10_000;
 
   private static final long INVISIBLE_MILLIS = 3_000;
+  private static final int MOST_RETRIES = 10_000;
   private static final long REQUEST_MILLIS = 5_000;
 
   /** Returns the subscription of each feature that has a group. */
@@ -42,18 +45,21 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
     Filter popped = features.contains(Feature.TAG_FILTERS) ? Filter.TAGS : Filter.ALL;
     int retries = features.contains(Feature.RETRIES) ? 1 : Subscription.ENDLESS;
     String group = feature.group();
+    // The push consumer of the gRPC client always pops.
+    Kind push = environment.config().speaksGrpc() ? Kind.PUSH_POP : Kind.PUSH;
+    Kind orderly = environment.config().speaksGrpc() ? Kind.ORDERLY_POP : Kind.ORDERLY;
     return switch (feature) {
       case PUSH ->
-          new Subscription(group, Kind.PUSH, all, Filter.ALL, false, retries, FIRST_RETRY_MILLIS);
+          new Subscription(group, push, all, Filter.ALL, false, retries, FIRST_RETRY_MILLIS);
       case POP ->
           new Subscription(
               group, Kind.POP, all, popped, false, Subscription.ENDLESS, INVISIBLE_MILLIS);
-      case FIFO -> plain(feature, Kind.ORDERLY, topics(MessageType.FIFO), Filter.ALL);
-      case TAG_FILTERS -> plain(feature, Kind.PUSH, all, Filter.TAGS);
-      case SQL_FILTERS -> plain(feature, Kind.PUSH, normal, Filter.SQL);
+      case FIFO -> plain(feature, orderly, topics(MessageType.FIFO), Filter.ALL);
+      case TAG_FILTERS -> plain(feature, push, all, Filter.TAGS);
+      case SQL_FILTERS -> plain(feature, push, normal, Filter.SQL);
       case LITE_PULL -> plain(feature, Kind.LITE_PULL, normal, Filter.ALL);
       case PUSH_POP -> plain(feature, Kind.PUSH_POP, normal, Filter.ALL);
-      case REBALANCING, START_AT_END, RESETS -> plain(feature, Kind.PUSH, normal, Filter.ALL);
+      case REBALANCING, START_AT_END, RESETS -> plain(feature, push, normal, Filter.ALL);
       case SENDS, BATCHES, DELAY_LEVELS, TIMERS, TRANSACTIONS, RETRIES, INVISIBLE_TIME, CHURN ->
           null;
     };
@@ -77,7 +83,7 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
 
   /** Returns whether the listeners of a group fail on some messages. */
   boolean fails(Subscription subscription) {
-    return subscription.kind() == Kind.ORDERLY
+    return subscription.kind().isOrderly()
         || subscription.retries() != Subscription.ENDLESS
         || (subscription.kind() == Kind.PUSH_POP && features.contains(Feature.RETRIES));
   }
@@ -96,6 +102,10 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
               .createTopic(
                   master(brokers), deadLetters(subscription, brokers).topic(), 1, REQUEST_MILLIS);
         }
+        if (environment.config().speaksGrpc()) {
+          setUpForProxies(subscription, brokers);
+          continue;
+        }
         for (String topic :
             subscription.kind() == Kind.PUSH_POP ? subscription.topics() : List.<String>of()) {
           requests()
@@ -108,6 +118,26 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
                   REQUEST_MILLIS);
         }
       }
+    }
+  }
+
+  /** A gRPC client cannot choose its order, its retries or where it starts: the brokers say. */
+  private void setUpForProxies(Subscription subscription, String brokers) throws Exception {
+    SubscriptionGroupConfig config = new SubscriptionGroupConfig();
+    config.setGroupName(subscription.group());
+    config.setConsumeMessageOrderly(subscription.kind().isOrderly());
+    config.setRetryMaxTimes(Math.min(subscription.retries(), MOST_RETRIES));
+    // A message becomes a dead letter when it is popped after its last delay, so that is short.
+    long[] delays = {
+      Math.max(subscription.retryMillis(), subscription.kind().isOrderly() ? 100 : 1_000), 1_000
+    };
+    config.getGroupRetryPolicy().setCustomizedRetryPolicy(new CustomizedRetryPolicy(delays));
+    environment.wire().createGroup(master(brokers), config, REQUEST_MILLIS);
+    for (String topic : subscription.fromEnd() ? List.<String>of() : subscription.topics()) {
+      Layout.Queue queue = new Layout.Queue(topic, brokers, 0);
+      environment
+          .wire()
+          .updateConsumerOffset(master(brokers), subscription.group(), queue, 0, REQUEST_MILLIS);
     }
   }
 

@@ -178,6 +178,12 @@ public final class BrokerWire implements AutoCloseable {
       throws RemotingException, MQBrokerException, InterruptedException {
     SubscriptionGroupConfig config = new SubscriptionGroupConfig();
     config.setGroupName(group);
+    createGroup(address, config, timeoutMillis);
+  }
+
+  /** Does the same with settings other than the defaults. */
+  public void createGroup(String address, SubscriptionGroupConfig config, long timeoutMillis)
+      throws RemotingException, MQBrokerException, InterruptedException {
     RemotingCommand request =
         RemotingCommand.createRequestCommand(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null);
     request.setBody(RemotingSerializable.encode(config));

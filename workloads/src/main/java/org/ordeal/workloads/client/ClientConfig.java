@@ -19,6 +19,8 @@ import java.util.List;
  * @param originNanos {@link System#nanoTime()} of the harness at the start of the run; the clock is
  *     one for all processes of a machine
  * @param controlAddress {@code host:port} to listen on for the harness; port 0 picks a free one
+ * @param proxies {@code host:port} of the proxies that its load goes through, the preferred one
+ *     first
  */
 public record ClientConfig(
     @JsonProperty(required = true) String name,
@@ -27,15 +29,22 @@ public record ClientConfig(
     @JsonProperty(required = true) int firstProcess,
     @JsonProperty(required = true) int endProcess,
     @JsonProperty(required = true) long originNanos,
-    @JsonProperty(required = true) String controlAddress) {
+    @JsonProperty(required = true) String controlAddress,
+    List<String> proxies) {
 
   public ClientConfig {
+    proxies = List.copyOf(proxies);
     nameServers = List.copyOf(nameServers);
     if (firstProcess < 0 || endProcess <= firstProcess) {
       throw new IllegalArgumentException(
           "Client node %s was given the process numbers from %d to %d, which is no range."
               .formatted(name, firstProcess, endProcess));
     }
+  }
+
+  /** Returns whether the load uses the gRPC client. */
+  public boolean speaksGrpc() {
+    return !proxies.isEmpty();
   }
 
   /** First process number of warm-ups, whose values must not be taken for those of the load. */
@@ -57,7 +66,8 @@ public record ClientConfig(
       List<String> nameServers,
       Path directory,
       long originNanos,
-      String controlAddress) {
+      String controlAddress,
+      List<String> proxies) {
     return new ClientConfig(
         name,
         nameServers,
@@ -65,7 +75,8 @@ public record ClientConfig(
         Math.multiplyExact(number, PROCESSES_PER_NODE),
         Math.multiplyExact(number + 1, PROCESSES_PER_NODE),
         originNanos,
-        controlAddress);
+        controlAddress,
+        proxies);
   }
 
   /**

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * <p>A warm-up is a closed load instead: each process begins its next operation when its last one
  * has ended, so that what ends in a second is what the system carries.
  */
-final class LoadGenerator {
+public final class LoadGenerator {
 
   /** Bound on the delay with which an operation may begin. */
   static final long OVERDUE_MILLIS = 10_000;
@@ -68,7 +68,8 @@ final class LoadGenerator {
   }
 
   /** Starts a load at its rate. */
-  static LoadGenerator start(Recorder recorder, Request.Load load, ClientProgram.Traffic traffic) {
+  public static LoadGenerator start(
+      Recorder recorder, Request.Load load, ClientProgram.Traffic traffic) {
     return start(new LoadGenerator(recorder, load, traffic, false));
   }
 
@@ -191,7 +192,7 @@ final class LoadGenerator {
   }
 
   /** Returns how far the load is. */
-  Reply.Progress progress() {
+  public Reply.Progress progress() {
     long ended = tally.ok() + tally.failed() + tally.indeterminate();
     long attempted = tally.attempted();
     return new Reply.Progress(
@@ -211,7 +212,7 @@ final class LoadGenerator {
    *
    * @param graceMillis how long to wait; what has not ended then stays open
    */
-  Reply.Progress stop(long graceMillis) throws InterruptedException {
+  public Reply.Progress stop(long graceMillis) throws InterruptedException {
     stopped = true;
     LockSupport.unpark(pacer);
     pacer.join();
@@ -230,7 +231,7 @@ final class LoadGenerator {
   }
 
   /** Stops at once and frees what the traffic holds. */
-  void end() throws InterruptedException {
+  public void end() throws InterruptedException {
     stop(0);
     workers.forEach(Thread::interrupt);
     traffic.close();

@@ -1,6 +1,9 @@
 package org.ordeal.workloads.client;
 
+import java.net.ConnectException;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.SendStatus;
@@ -54,6 +57,22 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * only before sending (no route, no such broker, message refused by the client's own validation) on
  * the path that this harness uses, a synchronous send to a given queue; one with a cause is judged
  * by its cause.
+ *
+ * <p><b>The gRPC client</b> (5.1.0) makes one attempt if told so: the proxy's settings replace its
+ * back-off only ({@code inheritBackoff}), and gRPC's own retries are off. The proxy sends once
+ * ({@code ProducerProcessor}) and translates the answer ({@code SendMessageActivity}, {@code
+ * ResponseBuilder}); the remark of the reference broker passes through it.
+ *
+ * <table>
+ * <caption>Codes of the proxy</caption>
+ * <tr><td>40000 to 49999</td><td>not stored: validation, access control, no route or no writable
+ *     queue; 42900 is SYSTEM_BUSY, or the proxy's full queue</td></tr>
+ * <tr><td>50002, 50401, 50402</td><td>weaker: the three statuses above</td></tr>
+ * <tr><td>any other</td><td>indeterminate: 50001 stands for most codes of a broker, 50400 for a
+ *     time-out behind the proxy</td></tr>
+ * </table>
+ *
+ * <p>Without a code, only a refused connection is certain: the call never had a stream.
  */
 public final class Outcomes {
 
@@ -72,6 +91,8 @@ public final class Outcomes {
 
   private static final Map<Integer, String> INDETERMINATE_NAMES =
       Map.of(1, "SYSTEM_ERROR", 14, "SERVICE_NOT_AVAILABLE");
+
+  private static final Pattern PROXY_ANSWER = Pattern.compile("response-code=(\\d{5})\\] ?(.*)");
 
   private static final String NOT_STORED = "[NOT_STORED]";
   private static final String OUTCOME_UNKNOWN = "[OUTCOME_UNKNOWN]";
@@ -97,6 +118,31 @@ public final class Outcomes {
       case MQClientException e -> ofClient(e);
       default -> new Outcome(Kind.INDETERMINATE, text(failure));
     };
+  }
+
+  /** Returns the outcome that an exception from a send of the gRPC client proves. */
+  public static Outcome ofGrpc(Throwable failure) {
+    Matcher answer = PROXY_ANSWER.matcher(String.valueOf(failure.getMessage()));
+    if (!answer.find()) {
+      Throwable cause = failure.getCause();
+      return cause != null
+          ? ofGrpc(cause)
+          : new Outcome(
+              failure instanceof ConnectException ? Kind.FAILED : Kind.INDETERMINATE,
+              text(failure));
+    }
+    int code = Integer.parseInt(answer.group(1));
+    String remark = answer.group(2);
+    Kind kind =
+        switch (code) {
+          case 50_002, 50_401, 50_402 -> Kind.WEAKER;
+          default ->
+              remark.startsWith(NOT_STORED)
+                      || (code / 10_000 == 4 && !remark.startsWith(OUTCOME_UNKNOWN))
+                  ? Kind.FAILED
+                  : Kind.INDETERMINATE;
+        };
+    return new Outcome(kind, shorten(code + " " + remark));
   }
 
   /** Ends an operation that threw: with {@code fail} if it had no effect, else {@code info}. */
@@ -141,7 +187,8 @@ public final class Outcomes {
 
   /** An exception in one short line. */
   public static String text(Throwable failure) {
-    return shorten(failure.getClass().getSimpleName() + ": " + failure.getMessage());
+    String message = String.valueOf(failure.getMessage()).replaceFirst("request-id=\\S+ ", "");
+    return shorten(failure.getClass().getSimpleName() + ": " + message);
   }
 
   private static String shorten(String text) {

@@ -134,9 +134,11 @@ public record WholeMessage(String value, int bytes) {
       wrong.add("body (%s)".formatted(digest(body)));
     }
     // Apache's broker drops the flag of a half message that it asks the producer about
-    // (TransactionalMessageBridge.renewHalfMessageInner).
-    boolean asked = found.containsKey(MessageConst.PROPERTY_TRANSACTION_CHECK_TIMES);
-    if (message.getFlag() != sent.flag() && !(asked && message.getFlag() == 0)) {
+    // (TransactionalMessageBridge.renewHalfMessageInner). gRPC has no flag; a proxy adds the host.
+    boolean dropped =
+        found.containsKey(MessageConst.PROPERTY_TRANSACTION_CHECK_TIMES)
+            || found.containsKey(MessageConst.PROPERTY_BORN_HOST);
+    if (message.getFlag() != sent.flag() && !(dropped && message.getFlag() == 0)) {
       wrong.add("flag");
     }
     Map<String, String> properties = sent.properties();

@@ -147,7 +147,8 @@ class ControlTest {
   @Test
   void shouldReadTheConfigurationThatItWrote(@TempDir Path directory) throws IOException {
     ClientConfig config =
-        ClientConfig.ofNode(1, "c1", List.of("ns0:9876"), directory, 17, "127.0.0.1:0");
+        ClientConfig.ofNode(
+            1, "c1", List.of("ns0:9876"), directory, 17, "127.0.0.1:0", List.of("p0:8081"));
     new ObjectMapper().writeValue(directory.resolve("c1.json").toFile(), config);
 
     assertThat(ClientConfig.read(directory.resolve("c1.json"))).isEqualTo(config);

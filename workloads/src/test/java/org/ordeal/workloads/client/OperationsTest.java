@@ -169,7 +169,7 @@ class OperationsTest {
   private ClientEnvironment environment(Recorder recorder) {
     ClientConfig config =
         new ClientConfig(
-            "c0", List.of("127.0.0.1:1"), directory.toString(), 0, 10, 0, "127.0.0.1:1");
+            "c0", List.of("127.0.0.1:1"), directory.toString(), 0, 10, 0, "127.0.0.1:1", List.of());
     String address = "127.0.0.1:" + server.localListenPort();
     return new ClientEnvironment(config, recorder, null, wire, group -> address);
   }

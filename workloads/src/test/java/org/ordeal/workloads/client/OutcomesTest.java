@@ -2,6 +2,7 @@ package org.ordeal.workloads.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.ConnectException;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.SendStatus;
@@ -12,11 +13,37 @@ import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.workloads.client.Outcome.Kind;
 
 class OutcomesTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "40300, no writable queue, FAILED",
+    "42900, busy, FAILED",
+    "42900, [OUTCOME_UNKNOWN] busy, INDETERMINATE",
+    "50001, [NOT_STORED] no leader, FAILED",
+    "50001, response-code=40000] of somebody else, INDETERMINATE",
+    "50400, time-out, INDETERMINATE",
+    "50002, no slave, WEAKER",
+    "50401, not flushed, WEAKER",
+    "50402, not copied, WEAKER"
+  })
+  void shouldKnowWhatTheCodesOfAProxyProve(int code, String remark, Kind kind) {
+    String message = "[request-id=7, response-code=%d] %s".formatted(code, remark);
+    assertThat(Outcomes.ofGrpc(new Exception(message)).kind()).isEqualTo(kind);
+  }
+
+  @Test
+  void shouldTrustOnlyARefusedConnectionAmongTheErrorsOfGrpc() {
+    assertThat(Outcomes.ofGrpc(new Exception("UNAVAILABLE", new ConnectException())).kind())
+        .isEqualTo(Kind.FAILED);
+    assertThat(Outcomes.ofGrpc(new Exception("UNAVAILABLE", new Exception("reset"))).kind())
+        .isEqualTo(Kind.INDETERMINATE);
+  }
 
   @Test
   void shouldAcknowledgeOnlySendOk() {

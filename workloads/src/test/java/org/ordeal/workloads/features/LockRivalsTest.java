@@ -96,7 +96,8 @@ class LockRivalsTest {
     bodies.addAll(List.of(answers));
     String address = "127.0.0.1:" + server.localListenPort();
     ClientConfig config =
-        new ClientConfig("c0", List.of(address), directory.toString(), 0, 10, 0, address);
+        new ClientConfig(
+            "c0", List.of(address), directory.toString(), 0, 10, 0, address, List.of());
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime());
         ExecutorService owners = Executors.newSingleThreadExecutor()) {
       LockRivals rivals =

@@ -98,6 +98,7 @@ final class DeliveryRules {
   private boolean isOwed(Message message) {
     if ((group.joins.isEmpty() && !subscription.group().isEmpty())
         || !model.messages.offers(message)
+        || group.spent.contains(message)
         || !subscription.wants(message.value, message.send.key())) {
       return false;
     }
@@ -177,7 +178,7 @@ final class DeliveryRules {
         boolean shown =
             switch (feature) {
               case REBALANCING -> group.leaves > 0;
-              case FIFO -> model.leases.asked();
+              case FIFO -> subscription.kind() == Kind.ORDERLY_POP || model.leases.asked();
               case RESETS -> counted("replayed") > 0;
               default -> true;
             };
@@ -211,9 +212,8 @@ final class DeliveryRules {
 
   /** A message must come until the group has finished it, and once more after a reset. */
   private void complete(Message message, @Nullable Delivery delivery, DeliveryHistory history) {
-    boolean passedOver =
-        subscription.kind() == Kind.ORDERLY
-            && message.offset < furthest.getOrDefault(message.queue, -1L);
+    long reached = furthest.getOrDefault(message.queue, -1L);
+    boolean passedOver = subscription.kind().isOrderly() && message.offset < reached;
     if (!history.whole() || !(model.settled || passedOver)) {
       return;
     }
@@ -308,6 +308,7 @@ final class DeliveryRules {
         delivery.steps.stream().filter(s -> !s.ok() && s.nanos() < dead.time()).toList();
     long last = failures.isEmpty() ? dead.time() : failures.get(failures.size() - 1).nanos();
     if (failures.size() <= subscription.retries()
+        && !model.mayHaveSpent(group, message, dead.time())
         && (failures.isEmpty() || isCalm(failures.get(0).nanos(), dead.time()))) {
       report(
           AnomalyKind.UNEXPECTED,
@@ -329,7 +330,7 @@ final class DeliveryRules {
   /** An orderly group gets a message only when it is done with the one before. */
   private void order(Message message, Delivery delivery) {
     Message before = message.before;
-    if (subscription.kind() != Kind.ORDERLY || before == null) {
+    if (!subscription.kind().isOrderly() || before == null) {
       return;
     }
     Step first = delivery.steps.get(0);

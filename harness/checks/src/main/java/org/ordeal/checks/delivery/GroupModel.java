@@ -112,6 +112,9 @@ final class GroupModel {
     /** By queue: the consumption that ended last. */
     final Map<String, Step> lastConsumed = new HashMap<>();
 
+    /** Dead letters that no listener got: see {@link #mayHaveSpent}. */
+    final List<Message> spent = new ArrayList<>();
+
     long leaves;
 
     Group(Subscription subscription) {
@@ -268,12 +271,13 @@ final class GroupModel {
 
   private void ofGroup(Group group, Step step) {
     if (step.is(DeliveryOperations.DEAD_LETTER)) {
-      Delivery delivery = delivery(group, step.ended.value());
-      if (delivery == null) {
-        unexpected(
-            step.ended,
-            String.valueOf(step.ended.value()),
-            "is a dead letter of a group that never had it");
+      String value = String.valueOf(step.ended.value());
+      Message message = messages.get(value);
+      Delivery delivery = group.deliveries.get(message);
+      if (delivery == null && message != null && mayHaveSpent(group, message, now)) {
+        group.spent.add(message);
+      } else if (delivery == null) {
+        unexpected(step.ended, value, "is a dead letter of a group that never had it");
       } else if (delivery.deadLetter == null) {
         delivery.deadLetter = step.ended;
         delivery.finished = true;
@@ -290,6 +294,11 @@ final class GroupModel {
     }
   }
 
+  /** Returns whether a fault may have used up attempts: a pop counts even if its answer is lost. */
+  boolean mayHaveSpent(Group group, Message message, long until) {
+    return group.subscription.kind() == Kind.PUSH_POP && faults.within(message.send.time(), until);
+  }
+
   private void consumed(Step step) {
     messages.seen(step.begun, step.begun.value());
     Group group = group(step.begun);
@@ -300,9 +309,10 @@ final class GroupModel {
     delivery.finished |= step.ok();
     // One that never gives its message back was killed, which proves nothing.
     Step other = group.lastConsumed.put(String.valueOf(step.begun.key()), step);
-    if (group.subscription.kind() == Kind.ORDERLY
-        && other != null
-        && other.endedAt > step.begunAt) {
+    Kind kind = group.subscription.kind();
+    // A pop hides its queue for a time only, which a fault can outlast while the member goes on.
+    boolean lapsed = kind == Kind.ORDERLY_POP && faults.within(now - 60 * SECOND, now);
+    if (kind.isOrderly() && !lapsed && other != null && other.endedAt > step.begunAt) {
       anomalies.add(
           AnomalyKind.DOUBLE_OWNERSHIP,
           step.begun.key(),

@@ -66,7 +66,7 @@ public class GroupsCheck extends DescribedCheck {
       super(
           Feature.FIFO.check(),
           "Each queue has one consumer at a time, and all acknowledged messages of a sharding key are delivered in order.",
-          EnumSet.of(Kind.ORDERLY));
+          EnumSet.of(Kind.ORDERLY, Kind.ORDERLY_POP));
     }
   }
 
@@ -76,7 +76,7 @@ public class GroupsCheck extends DescribedCheck {
     this(
         Feature.PUSH.check(),
         "Each group gets what it has subscribed to, soon, and again only after a failure, a fault or a rebalancing.",
-        EnumSet.complementOf(EnumSet.of(Kind.POP, Kind.ORDERLY)));
+        EnumSet.of(Kind.PUSH, Kind.PUSH_POP, Kind.LITE_PULL));
   }
 
   private GroupsCheck(String name, String description, Set<Kind> kinds) {

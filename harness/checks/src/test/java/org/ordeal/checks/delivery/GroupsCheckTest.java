@@ -92,7 +92,12 @@ class GroupsCheckTest {
 
   private CheckResult settled() {
     at(300).on(QUEUE).done("settle", null, null).drained(queue.toArray(String[]::new));
-    return script.check(group.kind() == Kind.POP ? new GroupsCheck.Pops() : new GroupsCheck());
+    return script.check(
+        switch (group.kind()) {
+          case POP -> new GroupsCheck.Pops();
+          case ORDERLY_POP -> new GroupsCheck.Ordered();
+          default -> new GroupsCheck();
+        });
   }
 
   /** Asserts one kind of anomaly; a pass for null. */
@@ -104,6 +109,46 @@ class GroupsCheckTest {
     assertThat(result.anomalies())
         .extracting(Anomaly::kind)
         .allMatch(kind -> kind.id().equals(anomaly));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PUSH_POP, true,", "PUSH_POP, false, unexpected", "PUSH, true, unexpected"})
+  void shouldLetOnlyAFaultUseUpTheAttemptsOfAPop(Kind kind, boolean fault, String anomaly) {
+    join(kind, Filter.ALL, false, 1);
+    send(1, "a", "b");
+    consume(1.5, "b");
+    if (fault) {
+      kill(2, 3);
+    }
+    bury(30, "a");
+    if (anomaly != null) {
+      consume(31, "a");
+    }
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30,", "200, double-ownership"})
+  void shouldLetTheHoldOfAnOrderlyPopLapseOnlyNearAFault(int second, String anomaly) {
+    join(Kind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
+    kill(2, 3);
+    send(second, "a");
+    change(second, "join");
+    List<Object> held = List.of(-1L, "a");
+    at(second + 1).on(group.key(QUEUE)).invoke(1, "consume", held).invoke(2, "consume", held);
+    script.ok(1, held).ok(2, held);
+    assertFinds(anomaly);
+  }
+
+  @Test
+  void shouldWantTheOrderOfAnOrderlyPopWhateverFailed() {
+    join(Kind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
+    queue.addAll(List.of("a", "b"));
+    at(1).on(QUEUE).invoke(3, "send", "a").ok(3, List.of(0L, "a"));
+    script.invoke(3, "send", "b").ok(3, List.of(1L, "b"));
+    kill(2, 3);
+    consume(4, "b", "a");
+    assertFinds("order-violation");
   }
 
   @ParameterizedTest

@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
       "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 30m",
       "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 5m --during 'kubectl delete pod"
           + " broker-0'",
+      "  ordeal audit --endpoint rocketmq-proxy:8081 --topic audit --group audit --tls",
       "  ordeal audit resume store/latest"
     },
     subcommands = AuditResumeCommand.class)
@@ -38,6 +39,13 @@ public final class AuditCommand extends Subcommand {
   private static final Duration LEAST_TIME = Duration.ofSeconds(5);
 
   @Mixin private AuditTarget where;
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "HOST:PORT",
+      description =
+          "A gRPC endpoint in place of --namesrv, as of a proxy or a cloud service. Needs --topic and --group, which must exist.")
+  private @Nullable String endpoint;
 
   @Option(
       names = "--time",
@@ -84,9 +92,16 @@ public final class AuditCommand extends Subcommand {
   @Override
   public Integer call() {
     AuditRequest.Target target = where.target(System.getenv());
-    if (target.nameServers().isEmpty()) {
+    String door = endpoint;
+    if (door != null) {
+      AuditTarget.checkAddress("--endpoint", "rocketmq-proxy:8081", door);
+      if (!target.nameServers().isEmpty() || target.cluster() != null || faultLog != null) {
+        throw new UsageException(
+            "--endpoint shows no brokers, so it cannot be combined with --namesrv, --cluster or --fault-log.");
+      }
+    } else if (target.nameServers().isEmpty()) {
       throw new UsageException(
-          "--namesrv names the cluster to audit, such as --namesrv HOST:9876.");
+          "--namesrv names the cluster to audit, such as --namesrv HOST:9876; or give --endpoint HOST:8081.");
     }
     if (rate < 1 || rate > MOST_RATE) {
       throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MOST_RATE, rate));
@@ -110,6 +125,11 @@ public final class AuditCommand extends Subcommand {
     Console console = Console.of(spec, json);
     return console.interruptible(
         "The audit was interrupted.",
-        () -> console.outcome(Audits.audit(request, console.progress(), console.interruption())));
+        () ->
+            console.outcome(
+                door == null
+                    ? Audits.audit(request, console.progress(), console.interruption())
+                    : Audits.throughEndpoint(
+                        door, request, console.progress(), console.interruption())));
   }
 }

@@ -76,14 +76,15 @@ final class AuditTarget {
    * @throws UsageException where an address is invalid, or only one key of an account is given
    */
   AuditRequest.Target target(Map<String, String> environment) {
-    for (String address : nameServers) {
-      if (!ADDRESS.matcher(address).matches()) {
-        throw new UsageException(
-            "--namesrv takes HOST:PORT, such as rocketmq-namesrv:9876, not '%s'."
-                .formatted(address));
-      }
-    }
+    nameServers.forEach(address -> checkAddress("--namesrv", "rocketmq-namesrv:9876", address));
     return new AuditRequest.Target(nameServers, cluster, tls, credentials(environment));
+  }
+
+  static void checkAddress(String option, String example, String address) {
+    if (!ADDRESS.matcher(address).matches()) {
+      throw new UsageException(
+          "%s takes HOST:PORT, such as %s, not '%s'.".formatted(option, example, address));
+    }
   }
 
   private static @Nullable Credentials credentials(Map<String, String> environment) {

@@ -86,11 +86,12 @@ record Likeness(
     }
     caveats.addAll(otherSizes(files, size.nameServers));
     if (files.features().contains(Deployment.Feature.PROXY)) {
-      size.proxies = grpc && !given.hasMatchedOption("--proxies") ? 1 : size.proxies;
+      size.proxies =
+          grpc && size.groups == 1 && !given.hasMatchedOption("--proxies") ? 1 : size.proxies;
       caveats.add(
           size.proxies == 0
               ? "Your proxy is left out: clients dial the brokers here, with the remoting protocol. Nothing is shown of the proxy or of gRPC clients."
-              : "Your proxies' number, mode and settings are not taken over: here %d run%s in cluster mode (--proxies)."
+              : "Your proxies' number, mode and settings are not taken over: here %d run%s in cluster mode (--proxies), changed in one call. Without that change, a proxy drops the questions about open transactions of each broker whose brokerIP1 is a host name."
                   .formatted(size.proxies, size.proxies == 1 ? "s" : ""));
     }
     caveats.addAll(AdoptedProperties.assumptions(files));

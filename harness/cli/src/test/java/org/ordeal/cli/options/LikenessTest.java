@@ -106,7 +106,7 @@ class LikenessTest {
     "sh mqbroker --enable-proxy, sh mqadmin, true",
     "sh mqbroker,                sh mqadmin -n mqproxy:9876, false",
   })
-  void shouldNoteThatAProxyIsLeftOut(String broker, String other, boolean noted)
+  void shouldRunAProxyOrNoteThatItIsLeftOut(String broker, String other, boolean noted)
       throws IOException {
     Files.writeString(
         directory.resolve("compose.yaml"),
@@ -121,8 +121,11 @@ class LikenessTest {
             command: %s
         """
             .formatted(broker, other));
-    assertThat(notes(plan("pop"), Map.of()))
+    assertThat(notes(plan("batch"), Map.of()))
         .filteredOn(note -> note.startsWith("Your proxy is left out"))
+        .hasSize(noted ? 1 : 0);
+    assertThat(notes(plan("pop"), Map.of()))
+        .filteredOn(note -> note.contains("here 1 runs in cluster mode"))
         .hasSize(noted ? 1 : 0);
   }
 

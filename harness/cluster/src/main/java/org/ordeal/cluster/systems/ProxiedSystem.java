@@ -78,9 +78,10 @@ public final class ProxiedSystem implements SystemUnderTest {
     }
     return new ProxiedSystem(
         system,
-        system instanceof ApacheSystem build && build.hasJar("rocketmq-proxy-")
-            ? build.jars()
-            : new RocketmqProvider().proxyFor(system.name(), progress));
+        ProxyPatch.before(
+            system instanceof ApacheSystem build && build.hasJar("rocketmq-proxy-")
+                ? build.jars()
+                : new RocketmqProvider().proxyFor(system.name(), progress)));
   }
 
   @Override

@@ -14,6 +14,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.workloads.application.GrpcEndpoint;
 
 /** {@code rocketmq:<version>}: a release of Apache RocketMQ from Maven Central. */
 public final class RocketmqProvider implements SystemProvider {
@@ -83,6 +84,25 @@ public final class RocketmqProvider implements SystemProvider {
   List<Path> proxyFor(String system, Consumer<String> progress) {
     String release = system.startsWith(nameOf("")) ? system.substring(nameOf("").length()) : NEWEST;
     return jars(release, List.of("proxy"), progress);
+  }
+
+  /**
+   * Returns the jar of Apache's gRPC client, which has all that it needs inside.
+   *
+   * @param progress takes a line for each download
+   * @throws EnvironmentException if it cannot be fetched
+   */
+  public static Path grpcClient(Consumer<String> progress) {
+    try {
+      return new RocketmqProvider()
+          .jars(GrpcEndpoint.CLIENT_VERSION, List.of("client-java"), progress)
+          .getFirst();
+    } catch (UsageException | EnvironmentException e) {
+      throw new EnvironmentException(
+          "Apache's gRPC client (%srocketmq-client-java:%s) is not in the local Maven repository and could not be fetched."
+              .formatted(GROUP, GrpcEndpoint.CLIENT_VERSION),
+          e);
+    }
   }
 
   private List<Path> jars(String version, List<String> modules, Consumer<String> progress) {

@@ -65,6 +65,14 @@ public enum Feature {
     return this == TIMERS || this == POP || this == INVISIBLE_TIME || this == PUSH_POP;
   }
 
+  /** Returns whether Apache's gRPC client has it, or it needs no client but an operator. */
+  public boolean worksWithGrpc() {
+    return switch (this) {
+      case BATCHES, DELAY_LEVELS, LITE_PULL, PUSH_POP, RESETS -> false;
+      default -> true;
+    };
+  }
+
   /** Returns the name of the consumer group that stands for it. */
   public String group() {
     return "ordeal-" + label();

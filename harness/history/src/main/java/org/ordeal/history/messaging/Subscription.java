@@ -33,10 +33,17 @@ public record Subscription(
     PUSH_POP,
     /** A listener that gets the messages of a queue one after the other. */
     ORDERLY,
+    /** The same with pops: the broker hides the queue while a member has messages of it. */
+    ORDERLY_POP,
     /** The application polls, and the client commits offsets. */
     LITE_PULL,
     /** The application pops, and acknowledges each message. */
-    POP
+    POP;
+
+    /** Returns whether the messages of a queue must come in order. */
+    public boolean isOrderly() {
+      return this == ORDERLY || this == ORDERLY_POP;
+    }
   }
 
   /** Filters, over the tag and the rank that follow from each message's value. */

@@ -237,7 +237,7 @@ public final class Audit {
           store(faults);
         }
         Duration elapsed = Duration.ofNanos(clock.nanos() - start);
-        tick(elapsed, now);
+        tick(progress, elapsed, load.time(), now, !watch.quiet());
         boolean quiet = watch.quiet();
         // Some of the acknowledgements at the first quiet look are from before it.
         settledAt = quiet && wasQuiet ? settledAt : now.acknowledged();
@@ -276,15 +276,20 @@ public final class Audit {
     run.write(description.info(Promises.required(request.require(), documented), stored));
   }
 
-  private void tick(Duration elapsed, Reply.Progress now) {
+  static void tick(
+      Progress progress,
+      Duration elapsed,
+      Duration planned,
+      Reply.Progress now,
+      boolean disturbed) {
     double seconds = elapsed.toMillis() / 1e3;
     progress.tick(
         seconds,
-        Math.max(seconds, request.load().time().toMillis() / 1e3),
+        Math.max(seconds, planned.toMillis() / 1e3),
         now.attempted(),
         now.ok(),
         now.attempted() / Math.max(1, seconds),
-        watch.quiet() ? "" : "cluster disturbed");
+        disturbed ? "cluster disturbed" : "");
   }
 
   private void drain(AuditClient client) throws IOException, InterruptedException {

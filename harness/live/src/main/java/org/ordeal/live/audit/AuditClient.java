@@ -62,7 +62,14 @@ record AuditClient(Function<Request, Reply> node, Closeable end) implements Auto
       ClientNode node =
           ClientNode.start(
               new ClientConfig(
-                  NAME, servers, home, first, first + PROCESSES, originNanos, "127.0.0.1:0"),
+                  NAME,
+                  servers,
+                  home,
+                  first,
+                  first + PROCESSES,
+                  originNanos,
+                  "127.0.0.1:0",
+                  List.of()),
               (_, environment) -> (load, random) -> new Sends(environment, load, random),
               access);
       return new AuditClient(node::handle, node::close);
@@ -95,18 +102,21 @@ record AuditClient(Function<Request, Reply> node, Closeable end) implements Auto
    */
   void start(Layout layout, AuditRequest.Load load, String mark)
       throws IOException, InterruptedException {
-    ask(
-        new Request.Load(
-            WORKLOAD,
-            layout,
-            mark.hashCode(),
-            load.ratePerSecond(),
-            PROCESSES_PER_QUEUE,
-            0,
-            load.time().plus(load.recovery()).toMillis(),
-            SEND_TIMEOUT_MILLIS,
-            Map.of(MARK, mark)),
-        Reply.Done.class);
+    ask(order(layout, load, mark), Reply.Done.class);
+  }
+
+  /** Returns the load of an audit, at its longest. */
+  static Request.Load order(Layout layout, AuditRequest.Load load, String mark) {
+    return new Request.Load(
+        WORKLOAD,
+        layout,
+        mark.hashCode(),
+        load.ratePerSecond(),
+        PROCESSES_PER_QUEUE,
+        0,
+        load.time().plus(load.recovery()).toMillis(),
+        SEND_TIMEOUT_MILLIS,
+        Map.of(MARK, mark));
   }
 
   /** Reads every queue to its end from each node, into the operation log. */

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.Promise;
@@ -86,26 +87,11 @@ record AuditDescription(
       groups.put(group, new AuditInfo.Group(brokers, promise.reserved(group).toHours()));
     }
     List<String> nameServers = request.target().nameServers();
-    AuditRequest.Load load = request.load();
-    return new RunInfo(
-        RunInfo.Origin.here(request.command(), Instant.ofEpochMilli(startMillis)),
-        new RunSpec(
-            system(cluster),
-            new RunSpec.Cluster(
-                promise.weakest().topology(),
-                promise.weakest().flush(),
-                null,
-                groups.size(),
-                nameServers.size(),
-                AuditInfo.RUNTIME,
-                Map.of()),
-            new RunSpec.Load("durability", load.time(), load.ratePerSecond(), 1, LoadShape.DEFAULT),
-            new RunSpec.Faults(List.of(), null, load.recovery()),
-            request.require(),
-            0),
-        "",
+    return info(
+        request,
+        startMillis,
         promise.system(),
-        RunInfo.Setup.of(settings(promise.weakest())),
+        promise.weakest(),
         RunInfo.Criteria.of(known, CHECKS),
         new AuditInfo(
             cluster,
@@ -115,5 +101,37 @@ record AuditDescription(
             groups,
             LivePromise.atRiskBefore(known, faults),
             null));
+  }
+
+  /** Returns the document of any audit. */
+  static RunInfo info(
+      AuditRequest request,
+      long startMillis,
+      SystemTraits system,
+      Configuration weakest,
+      RunInfo.Criteria criteria,
+      AuditInfo audit) {
+    AuditRequest.Load load = request.load();
+    return new RunInfo(
+        RunInfo.Origin.here(request.command(), Instant.ofEpochMilli(startMillis)),
+        new RunSpec(
+            system(audit.cluster()),
+            new RunSpec.Cluster(
+                weakest.topology(),
+                weakest.flush(),
+                null,
+                audit.groups().size(),
+                audit.nameServers().size(),
+                AuditInfo.RUNTIME,
+                Map.of()),
+            new RunSpec.Load("durability", load.time(), load.ratePerSecond(), 1, LoadShape.DEFAULT),
+            new RunSpec.Faults(List.of(), null, load.recovery()),
+            request.require(),
+            0),
+        "",
+        system,
+        RunInfo.Setup.of(settings(weakest)),
+        criteria,
+        audit);
   }
 }

@@ -1,6 +1,9 @@
 package org.ordeal.live.audit;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
@@ -8,12 +11,48 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.workloads.application.ClientLibrary.Decision;
+import org.ordeal.workloads.application.GrpcEndpoint;
+import org.ordeal.workloads.application.Receivers;
 import org.ordeal.workloads.client.BrokerWire;
 
 /** Runs audits of clusters that speak RocketMQ's protocol. */
 public final class Audits {
 
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+
   private Audits() {}
+
+  /**
+   * Audits a cluster through a gRPC endpoint alone.
+   *
+   * @param endpoint {@code host:port}
+   * @param request its target gives TLS and the account
+   * @throws UsageException where the request does not fit such an audit
+   * @throws org.ordeal.model.failure.EnvironmentException where no message goes through at first
+   */
+  public static RunOutcome throughEndpoint(
+      String endpoint, AuditRequest request, Progress progress, Interruption interruption) {
+    if (request.load().topic() == null || request.load().group() == null) {
+      throw new UsageException(
+          "Nothing can be created through an endpoint: create a topic of type NORMAL and a consumer group that nobody else uses, and name them with --topic and --group.");
+    }
+    if (request.load().recovery().compareTo(Receivers.QUIET) < 0) {
+      throw new UsageException(
+          "--recovery must be at least %d s with --endpoint: a message that has not come in that time counts as lost."
+              .formatted(Receivers.QUIET.toSeconds()));
+    }
+    Path jar = RocketmqProvider.grpcClient(progress::say);
+    GrpcEndpoint door =
+        new GrpcEndpoint(
+            endpoint, request.target().tls(), request.target().credentials(), REQUEST_TIMEOUT);
+    return new EndpointAudit(request, endpoint, progress, interruption)
+        .execute(
+            (layout, directory) -> {
+              System.setProperty("rocketmq.log.root", directory.toString()); // else in the home
+              return door.open(jar.toUri().toURL(), layout, _ -> Decision.UNKNOWN);
+            });
+  }
 
   /**
    * Audits a cluster, from its first message to the verdict.

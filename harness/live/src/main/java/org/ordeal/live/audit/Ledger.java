@@ -59,6 +59,11 @@ record Ledger(
       throw new UsageException(
           "%s is no audit: its run.json names no topic.".formatted(run.path()));
     }
+    if (audit.groups().isEmpty()) {
+      throw new UsageException(
+          "%s went through an endpoint, where a group gets each message once: it cannot be resumed."
+              .formatted(run.path()));
+    }
     return new Ledger(run, info, audit, lost(run), atRiskBefore(run, info, audit));
   }
 

@@ -24,6 +24,10 @@ public final class ClientFleet implements Fleet {
 
   private static final Duration DIAL = Duration.ofSeconds(2);
   private static final Duration ANSWER = Duration.ofSeconds(10);
+
+  /** A load starts its producers first, and a gRPC client loads thousands of classes. */
+  private static final Duration LOAD_ANSWER = Duration.ofSeconds(30);
+
   private static final Duration PROGRESS_ANSWER = Duration.ofSeconds(2);
   private static final long SEND_TIMEOUT_MILLIS = 3_000;
   private static final Reply.Progress NOTHING = new Reply.Progress(false, 0, 0, 0, 0, 0, 0, 0, 0);
@@ -127,7 +131,7 @@ public final class ClientFleet implements Fleet {
         control.ask(
             new Request.WarmUp(share(client, load, load.startNanos(), load.durationMillis())),
             Reply.Done.class,
-            ANSWER);
+            LOAD_ANSWER);
       }
     }
   }
@@ -141,7 +145,7 @@ public final class ClientFleet implements Fleet {
       return;
     }
     control.ask(
-        share(client, load, Math.max(now, load.startNanos()), left), Reply.Done.class, ANSWER);
+        share(client, load, Math.max(now, load.startNanos()), left), Reply.Done.class, LOAD_ANSWER);
   }
 
   /** Returns one client node's share of a load. */

@@ -2,14 +2,17 @@ package org.ordeal.runner.load;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClientPrograms;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.store.Documents;
@@ -22,8 +25,10 @@ import org.ordeal.workloads.client.ClientConfig;
  * @param system whose NameServers the client nodes dial
  * @param spec the cluster
  * @param originNanos {@link System#nanoTime} at the start of the run
+ * @param libraries jars behind the harness's own
  */
-public record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long originNanos)
+public record ClientLaunch(
+    SystemUnderTest system, ClusterSpec spec, long originNanos, List<Path> libraries)
     implements ClientPrograms {
 
   public static final String FILE = "client.json";
@@ -45,12 +50,26 @@ public record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long origin
    */
   private static final int FEW_PROCESSORS = 4;
 
+  /** Returns the program, after it has fetched the gRPC client if the cluster has proxies. */
+  public static ClientLaunch of(
+      SystemUnderTest system, ClusterSpec spec, long originNanos, Consumer<String> progress) {
+    return new ClientLaunch(
+        system,
+        spec,
+        originNanos,
+        spec.proxies() == 0 ? List.of() : List.of(RocketmqProvider.grpcClient(progress)));
+  }
+
   @Override
   public NodeProgram program(PlannedNode client, Addresses addresses) {
     List<String> nameServers =
-        spec.members(NodeKind.NAMESERVER).stream()
-            .map(server -> server.name() + ":" + addresses.seen(client, server, listenPort(server)))
-            .toList();
+        dialled(client, NodeKind.NAMESERVER, Port.Protocol.REMOTING, addresses);
+    List<String> proxies =
+        new ArrayList<>(dialled(client, NodeKind.PROXY, Port.Protocol.GRPC, addresses));
+    // A gRPC client takes the first that answers.
+    Collections.rotate(proxies, -NodeKind.CLIENT.number(client.name()));
+    List<Path> classPath = new ArrayList<>(NodeProgram.ownClassPath());
+    classPath.addAll(libraries);
     Path directory = addresses.directory(client);
     ClientConfig config =
         ClientConfig.ofNode(
@@ -59,10 +78,11 @@ public record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long origin
             nameServers,
             directory,
             originNanos,
-            addresses.bindAddress(client) + ":0");
+            addresses.bindAddress(client) + ":0",
+            proxies);
     return new NodeProgram(
         ClientMain.class.getName(),
-        NodeProgram.ownClassPath(),
+        classPath,
         flags(directory),
         List.of("-c", directory.resolve(FILE).toString()),
         Map.of(),
@@ -81,9 +101,16 @@ public record ClientLaunch(SystemUnderTest system, ClusterSpec spec, long origin
     return flags;
   }
 
-  private Port listenPort(PlannedNode server) {
+  private List<String> dialled(
+      PlannedNode client, NodeKind kind, Port.Protocol protocol, Addresses addresses) {
+    return spec.members(kind).stream()
+        .map(server -> server.name() + ":" + addresses.seen(client, server, port(server, protocol)))
+        .toList();
+  }
+
+  private Port port(PlannedNode server, Port.Protocol protocol) {
     return system.ports(spec, server).stream()
-        .filter(port -> port.protocol() == Port.Protocol.REMOTING)
+        .filter(port -> port.protocol() == protocol)
         .findFirst()
         .orElseThrow(
             () ->

@@ -65,6 +65,9 @@ public record RunPlan(
   /** A bound on what is asked of the clients; the recorder keeps up with a tenth of it. */
   private static final int MOST_RATE = 1_000_000;
 
+  /** Load before the first fault, in which replicas copy the settings of gRPC clients' groups. */
+  private static final long PROXIES_CALM_MILLIS = 15_000;
+
   private static final Duration LONGEST = Duration.ofDays(7);
   private static final Duration LEAST_RECOVERY = Duration.ofSeconds(1);
 
@@ -88,10 +91,8 @@ public record RunPlan(
                         request.load().workload(),
                         workloads.stream().map(Workload::name).toList()));
     ClusterSpec spec = spec(request, workload, Map.of());
-    if (spec.proxies() > 0 && !workload.speaksGrpc()) {
-      throw new ImpossibleException(
-          "The workload %s cannot go through a proxy: drop --proxies, or bring your own gRPC client to 'ordeal cluster up --proxies 1'."
-              .formatted(workload.name()));
+    if (spec.proxies() > 0) {
+      checkProxies(request, workload, workloads);
     }
     GivenProperties.check(
         request.cluster().properties(),
@@ -127,8 +128,9 @@ public record RunPlan(
             && Systems.traits(request.system()).lineage() == SystemTraits.Lineage.REFERENCE)) {
       offers.remove(FaultRequirement.COMMANDS); // other systems take only some of them
     }
-    Planner planner =
-        new Planner(catalogue, spec.members(), offers, workload.beforeFaults().toMillis());
+    long calm =
+        Math.max(workload.beforeFaults().toMillis(), spec.proxies() > 0 ? PROXIES_CALM_MILLIS : 0);
+    Planner planner = new Planner(catalogue, spec.members(), offers, calm);
     Configuration configuration =
         new Configuration(request.cluster().topology(), request.cluster().flush(), settings(spec));
     Schedule schedule;
@@ -152,6 +154,23 @@ public record RunPlan(
         Promises.required(request.requirement(), documented),
         rate(request.load(), workload),
         FaultNeeds.of(schedule, catalogue));
+  }
+
+  private static void checkProxies(RunSpec request, Workload workload, List<Workload> all) {
+    if (!workload.speaksGrpc()) {
+      throw new ImpossibleException(
+          "The workload %s cannot go through a proxy: drop --proxies, or choose one of %s."
+              .formatted(
+                  workload.name(),
+                  String.join(
+                      ", ",
+                      all.stream().filter(Workload::speaksGrpc).map(Workload::name).toList())));
+    }
+    if (request.cluster().groups() > 1
+        || Objects.requireNonNullElse(request.load().shape().queues(), 1) > 1) {
+      throw new ImpossibleException(
+          "A proxy does not tell to which queue it has sent a message, so each topic has one queue in one broker group: drop --groups and --queues. --topics gives more queues.");
+    }
   }
 
   private static double rate(RunSpec.Load load, Workload workload) {
@@ -215,7 +234,9 @@ public record RunPlan(
             topicPrefix,
             Objects.requireNonNullElse(shape.topics(), workload.defaults().topics()),
             groups,
-            Objects.requireNonNullElse(shape.queues(), workload.defaults().queues())));
+            spec.proxies() > 0
+                ? 1
+                : Objects.requireNonNullElse(shape.queues(), workload.defaults().queues())));
   }
 
   /**

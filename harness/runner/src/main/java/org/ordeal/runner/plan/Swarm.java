@@ -47,6 +47,10 @@ final class Swarm {
       Feature feature = named(wish.replaceFirst("^[+-]", ""));
       if (wish.startsWith("-")) {
         on.removeIf(other -> other == feature || other.base() == feature);
+      } else if (request.cluster().proxies() > 0 && !feature.worksWithGrpc()) {
+        throw new UsageException(
+            "The gRPC client has no %s: drop that feature, or --proxies."
+                .formatted(feature.label()));
       } else {
         on.addAll(EnumSet.of(feature, feature.base()));
       }
@@ -72,7 +76,11 @@ final class Swarm {
         !unknown
             && !system.release().startsWith("4.")
             && !"false".equals(given.get("timerWheelEnable"));
-    return (feature.needsTimers() && !timers)
+    boolean grpc = request.cluster().proxies() > 0;
+    // The push consumers of the gRPC client pop.
+    boolean pops = grpc && feature.check().equals(Feature.PUSH.check());
+    return ((feature.needsTimers() || pops) && !timers)
+        || (grpc && !feature.worksWithGrpc())
         || (feature == Feature.SQL_FILTERS && unknown)
         || ApplicationWorkload.needs(feature).entrySet().stream()
             .anyMatch(

@@ -217,7 +217,7 @@ public final class Run {
     return new ClusterRuntime.Launch(
         context.system(),
         plan.spec(),
-        new ClientLaunch(context.system(), plan.spec(), clock.originNanos()),
+        ClientLaunch.of(context.system(), plan.spec(), clock.originNanos(), progress::say),
         run.path(),
         clock.originNanos(),
         new Provisions(

@@ -52,6 +52,16 @@ class SwarmTest {
   }
 
   @Test
+  void shouldLeaveOutWhatTheGrpcClientLacks() {
+    RunSpec.Cluster proxied = ALL.cluster().withProxies(1);
+    assertThat(chosen(ALL.withCluster(proxied)).features())
+        .contains("fifo", "timers", "transactions", "push", "pop")
+        .doesNotContain("batches", "delay-levels", "lite-pull", "resets");
+    assertThatThrownBy(() -> chosen(wishing("application", "+batches").withCluster(proxied)))
+        .hasMessageContaining("The gRPC client has no batches");
+  }
+
+  @Test
   void shouldFollowTheUserAndTellTheClients() {
     Workload few = chosen(wishing("application", "retries,timers"));
     assertThat(few.features()).containsExactly("sends", "timers", "push", "retries");

@@ -54,7 +54,7 @@ class FailureAnalysisTest {
         new ClusterRuntime.Launch(
             world.system(),
             spec,
-            new ClientLaunch(world.system(), spec, 0),
+            new ClientLaunch(world.system(), spec, 0, List.of()),
             directory,
             0,
             Provisions.NONE,

@@ -1,0 +1,160 @@
+package org.ordeal.live.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.messaging.Subscription;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.workloads.application.ClientLibrary;
+import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.WholeMessage;
+import org.ordeal.workloads.control.Layout;
+
+class EndpointAuditTest {
+
+  @TempDir private Path store;
+
+  private final Service service = new Service();
+
+  private RunOutcome audit() {
+    AuditRequest request =
+        new AuditRequest(
+            List.of("ordeal", "audit"),
+            new AuditRequest.Target(List.of(), null, false, null),
+            new AuditRequest.Load("t", "g", Duration.ofMillis(600), 400, Duration.ofSeconds(4)),
+            new AuditRequest.Breaker(null, null),
+            Requirement.DOCUMENTED,
+            store);
+    return new EndpointAudit(request, "proxy:8081", Progress.silent(), new Interruption())
+        .execute((_, _) -> service);
+  }
+
+  private Results assertVerdict(Verdict verdict) {
+    Results results = audit().results();
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
+    return results;
+  }
+
+  @Test
+  void shouldPassIfAllMessagesComeAfterADisturbance() throws IOException {
+    service.refused = 5;
+    RunOutcome outcome = audit();
+    assertThat(outcome.results().verdict()).as(outcome.results().reason()).isEqualTo(Verdict.PASS);
+    assertThat(Files.readString(outcome.directory().file("report.html")))
+        .contains("unknown topology");
+    assertThatThrownBy(() -> Ledger.open(outcome.directory()))
+        .hasMessageContaining("cannot be resumed");
+  }
+
+  @Test
+  void shouldFailIfOneNeverComes() {
+    service.lost = 7;
+    assertThat(assertVerdict(Verdict.FAIL).messages().lost()).isOne();
+  }
+
+  @Test
+  void shouldNotCallItLostWhileReceivingFails() {
+    service.refused = 5;
+    service.unreadable = true;
+    assertThat(assertVerdict(Verdict.UNKNOWN).reason()).contains("no route");
+  }
+
+  @Test
+  void shouldProveNothingWithoutADisturbance() {
+    assertThat(assertVerdict(Verdict.UNKNOWN).reason()).contains("No send failed");
+  }
+
+  @Test
+  void shouldSayWhyNoMessageGoesThrough() {
+    service.closed = true;
+    assertThatThrownBy(this::audit)
+        .isInstanceOf(EnvironmentException.class)
+        .hasMessageContaining("40100 no account");
+  }
+
+  /** One queue in memory. Sends are numbered from 1, without the probes. */
+  private static final class Service implements ClientLibrary {
+    private final BlockingQueue<Popped> queue = new LinkedBlockingQueue<>();
+    private final AtomicLong sends = new AtomicLong();
+    long refused = -1;
+    long lost = -1;
+    boolean unreadable;
+    boolean closed;
+
+    @Override
+    public Sender.Sent send(Layout.Queue to, List<WholeMessage> messages) {
+      String value = messages.getFirst().value();
+      long number = value.contains("probe") ? 0 : sends.incrementAndGet();
+      if (closed || number == refused) {
+        return new Sender.Sent(new Outcome(Outcome.Kind.FAILED, "40100 no account"), null, null);
+      }
+      if (number != lost) {
+        queue.add(new Stored(new Received("t", "t", -1, value, 0)));
+      }
+      return new Sender.Sent(new Outcome(Outcome.Kind.ACKNOWLEDGED, "OK"), number, null);
+    }
+
+    @Override
+    public List<Popped> pop(Subscription all, String topic, String brokers, long hiddenMillis)
+        throws IOException {
+      if (unreadable && sends.get() > 0) {
+        throw new IOException("no route");
+      }
+      List<Popped> some = new ArrayList<>();
+      queue.drainTo(some, 16);
+      return some;
+    }
+
+    @Override
+    public Sender.Sent sendLater(Layout.Queue to, WholeMessage message, long millis, int level) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Outcome transact(String topic, WholeMessage message, Supplier<Decision> local) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public AutoCloseable join(Subscription all, String client, Predicate<Received> listener) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private record Stored(ClientLibrary.Received message) implements ClientLibrary.Popped {
+    @Override
+    public @Nullable String node() {
+      return null;
+    }
+
+    @Override
+    public void acknowledge() {}
+
+    @Override
+    public void hide(long millis) {}
+  }
+}
