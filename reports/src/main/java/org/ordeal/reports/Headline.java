@@ -70,7 +70,15 @@ public record Headline(String what, String who) {
               String.join(", ", results.unrecovered()) + " did not recover after the faults ended",
               "Until an operator steps in, clients have fewer replicas, or no service at all."));
     }
-    return all.isEmpty() ? List.of(new Headline("A check failed", "")) : all;
+    if (all.isEmpty()) {
+      all.add(new Headline("A check failed", ""));
+    }
+    if (results.messages().lost() > 0
+        && !causes(results).containsKey(AnomalyKind.LOST)
+        && results.obligations().count(State.WAIVED) > 0) {
+      all.add(ofPass(results));
+    }
+    return all;
   }
 
   /** A permitted loss is the news of a run that passed. */

@@ -12,10 +12,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Operation;
+import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.timeline.HistorySummary;
@@ -73,6 +75,17 @@ record RunPage(RunFiles run, HistorySummary history) {
 
   public List<Headline> headlines() {
     return Headline.all(run.results());
+  }
+
+  public boolean isNew() {
+    return run.results().failures().stream().anyMatch(failure -> failure.known() == null);
+  }
+
+  public List<KnownDefect> known() {
+    return run.results().failures().stream()
+        .flatMap(failure -> Stream.ofNullable(failure.known()))
+        .distinct()
+        .toList();
   }
 
   public List<WritesAfterFault> writes() {

@@ -57,6 +57,10 @@ public final class StoreIndex {
       return results == null ? null : results.verdict();
     }
 
+    public String headline() {
+      return results == null ? "" : Headline.of(results).what();
+    }
+
     /** Returns whether the process that carries it out is still there. */
     public boolean goesOn() {
       try {

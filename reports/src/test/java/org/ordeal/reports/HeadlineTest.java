@@ -47,6 +47,17 @@ final class HeadlineTest {
   }
 
   @Test
+  void shouldTellAPermittedLossAfterTheFailure() {
+    Obligations waived = Obligations.of(Obligations.Kind.SEND, Obligations.State.WAIVED, 5);
+    Failure failure = new Failure("", Map.of(AnomalyKind.DIVERGENCE, 1L));
+    assertThat(Headline.all(results(Verdict.FAIL, Map.of("lost", 5L), waived, failure)))
+        .extracting(Headline::what)
+        .containsExactly(
+            "Replicas have different messages at 1 offset",
+            "5 of 3,307 acknowledged messages were lost, as these settings permit");
+  }
+
+  @Test
   void shouldTellWhatAPassPermitted() {
     assertThat(pass(Map.of("lost", 1L), Obligations.NONE))
         .isEqualTo("1 of 3,307 acknowledged messages was lost, as these settings permit");

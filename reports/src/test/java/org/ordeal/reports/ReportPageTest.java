@@ -3,6 +3,8 @@ package org.ordeal.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Templates;
 
@@ -67,7 +70,10 @@ final class ReportPageTest {
         .contains("process 4711 is gone, exit code 137")
         .contains("was acknowledged at offset 1404", "[1404,&quot;m-17-8201&quot;]")
         .contains("class=\"operation failing\"", "Never came back")
-        .contains("Just before, one of these was the case", "the log has 43 entries; of the open")
+        .contains(
+            "matches no known finding",
+            "Just before, one of these was the case",
+            "the log has 43 entries; of the open")
         .doesNotContain("could not be read");
   }
 
@@ -79,6 +85,19 @@ final class ReportPageTest {
     assertThat(page(run))
         .contains("href=\"./results.json\"", "href=\"./history.jsonl\"", "href=\"./nodes/\"")
         .doesNotContain("latency.hlog", "id=\"logs\"");
+  }
+
+  @Test
+  void shouldSayWhatToDoAboutAKnownDefect() throws Exception {
+    Path run = new SampleRun(Verdict.FAIL, 5, 60, "").write(scratch.resolve("run"));
+    Path file = run.resolve("results.json");
+    JsonNode results = RunFiles.JSON.readTree(file.toFile());
+    var known = new KnownDefect("two-masters", "It has two masters", "Upgrade.", Map.of());
+    results.get("failures").forEach(one -> ((ObjectNode) one).putPOJO("known", known));
+    RunFiles.JSON.writeValue(file.toFile(), results);
+    assertThat(page(run))
+        .containsSubsequence("It has two masters", "two-masters", "Upgrade.", "</header>")
+        .doesNotContain("matches no known finding");
   }
 
   @Test

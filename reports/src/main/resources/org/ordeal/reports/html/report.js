@@ -28,6 +28,14 @@
       line.setAttribute("x2", share * 100 + "%");
     }
     const parts = [["at", seconds.toFixed(2) + " s"]];
+    const leaders = data.leaders.filter(s => s[0] <= seconds && seconds < s[1]).map(s => s[2]);
+    if (data.leaders.length > 0) {
+      parts.push(["master", leaders.length > 0 ? leaders.join(", ") : "none"]);
+    }
+    const faults = data.faults.filter(s => s[0] <= seconds && seconds <= s[1]).map(s => s[2]);
+    if (faults.length > 0) {
+      parts.push(["fault", faults.join("; ")]);
+    }
     const bin = Math.floor((seconds - data.start) / data.bin);
     for (const [kind, rates] of Object.entries(data.rates)) {
       if (bin < rates.ok.length) {
@@ -45,14 +53,6 @@
       if (best !== null) {
         parts.push([kind + " 50 % / 99 % / max", best[1] + " / " + best[2] + " / " + best[3]]);
       }
-    }
-    const leaders = data.leaders.filter(s => s[0] <= seconds && seconds < s[1]).map(s => s[2]);
-    if (data.leaders.length > 0) {
-      parts.push(["master", leaders.length > 0 ? leaders.join(", ") : "none"]);
-    }
-    const faults = data.faults.filter(s => s[0] <= seconds && seconds <= s[1]).map(s => s[2]);
-    if (faults.length > 0) {
-      parts.push(["fault", faults.join("; ")]);
     }
     say(readout, parts);
   }

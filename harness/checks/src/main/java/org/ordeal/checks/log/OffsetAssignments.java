@@ -88,7 +88,7 @@ record OffsetAssignments(
             position,
             Map.of("offset", offset, "first", values.value(first), "second", values.value(second)),
             () ->
-                "Offset %d held %s according to one operation, and %s according to another."
+                "Offset %d was used for message %s and for message %s."
                     .formatted(offset, values.value(first), values.value(second)),
             List.of(values.sentAt[first], firstAt, values.sentAt[second], position)));
   }

@@ -101,6 +101,7 @@ public final class Console implements Output {
     List<Headline> headlines = Headline.all(results);
     verdict(results.verdict(), headlines.getFirst().line());
     headlines.stream().skip(1).forEach(other -> lines.println("also: " + other.line()));
+    results.recognition().forEach(lines::println);
     lines.printf("%n%s%n", results.reason());
     results.notes().forEach(note -> lines.println("note: " + note.sentence()));
     lines.println(sends(results.messages()));
