@@ -32,15 +32,26 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
   /** The command lines that have taken the place of those of version 1. */
   private static final Map<String, String> FORMER =
       Map.of(
-          "ordeal serve", "ordeal show",
-          "ordeal report", "ordeal show RUN --rewrite",
-          "ordeal replay", "ordeal reproduce RUN --once",
-          "ordeal reproduce --time", "ordeal reproduce --budget",
-          "ordeal list", "ordeal help TOPIC",
-          "ordeal smoke", "ordeal test",
-          "ordeal compare", "ordeal gate --baseline",
-          "ordeal detect", "ordeal dev detect",
-          "ordeal images", "ordeal dev images");
+          "ordeal serve",
+          "ordeal show",
+          "ordeal report",
+          "ordeal show RUN --rewrite",
+          "ordeal replay",
+          "ordeal reproduce RUN --once",
+          "ordeal reproduce --time",
+          "ordeal reproduce --budget",
+          "ordeal list",
+          "ordeal help TOPIC",
+          "ordeal smoke",
+          "ordeal test",
+          "ordeal compare",
+          "ordeal gate --baseline",
+          "ordeal conformance --record",
+          "ordeal dev record",
+          "ordeal detect",
+          "ordeal dev detect",
+          "ordeal images",
+          "ordeal dev images");
 
   private final PrintWriter err;
   private final List<String> arguments;

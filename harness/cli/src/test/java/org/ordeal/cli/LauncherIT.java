@@ -38,7 +38,7 @@ class LauncherIT {
    */
   private Ended ordeal(String javaOptions, Path user) throws IOException, InterruptedException {
     ProcessBuilder builder =
-        new ProcessBuilder("bash", home.resolve("ordeal").toString(), "list")
+        new ProcessBuilder("bash", home.resolve("ordeal").toString(), "help")
             .redirectErrorStream(true);
     builder.environment().put("LC_ALL", "POSIX");
     builder.environment().put("ORDEAL_BUILD", "never");

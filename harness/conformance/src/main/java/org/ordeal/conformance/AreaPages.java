@@ -40,7 +40,7 @@ final class AreaPages {
 
   private static String index(List<Area> areas) {
     StringBuilder page = new StringBuilder("# RocketMQ's protocol, as brokers answer it\n\n");
-    page.append("<!-- Written by 'ordeal conformance --pages'. -->\n\n");
+    page.append("<!-- Written by 'ordeal dev protocol'. -->\n\n");
     page.append(
         "Each page says what the protocol demands, which cases of `ordeal conformance` show it, and"
             + " where Apache RocketMQ "
@@ -65,7 +65,7 @@ final class AreaPages {
   static String page(Area area, RecordedAnswers recorded, Map<String, String> chosen) {
     StringBuilder page = new StringBuilder();
     page.append("# ").append(area.title()).append("\n\n");
-    page.append("<!-- Written by 'ordeal conformance --pages'. -->\n\n");
+    page.append("<!-- Written by 'ordeal dev protocol'. -->\n\n");
     page.append(area.demands()).append("\n\n## Cases\n\n");
     page.append(
         "`ordeal conformance --area %s` runs these %d cases. The last column has the code of each answer, for %s and %s where they differ, and in brackets the number of messages in it.\n\n"

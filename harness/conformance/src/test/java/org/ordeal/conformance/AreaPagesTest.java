@@ -15,7 +15,7 @@ class AreaPagesTest {
     for (Map.Entry<String, String> page : ConformanceSuite.pages().entrySet()) {
       Path file = Path.of("../../docs/developers/protocol").resolve(page.getKey());
       assertThat(Files.readString(file))
-          .as("%s is out of date: ordeal conformance --pages docs/developers/protocol", file)
+          .as("%s is out of date: ordeal dev protocol docs/developers/protocol", file)
           .isEqualTo(page.getValue());
     }
   }

@@ -10,11 +10,14 @@ import org.ordeal.cli.PluginCommand;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
+import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -70,19 +73,14 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
               + " ${DEFAULT-VALUE}.")
   private int seeds;
 
-  @Option(
-      names = "--dir",
-      paramLabel = "DIR",
-      defaultValue = "store/detection",
-      description = "Where results and runs go. Default: ${DEFAULT-VALUE}.")
-  private Path directory;
+  @Mixin private StoreOption store;
 
   @Override
   public Integer call() {
     if (seeds < 1 || !time.isPositive()) {
       throw new UsageException("--seeds must be at least 1, and --time more than 0.");
     }
-    if (spec.commandLine().getParseResult().hasMatchedOption(blind ? "--seeds" : "--time")) {
+    if (given(blind ? "--seeds" : "--time")) {
       throw new UsageException(
           "--blind is limited by --time, and a directed benchmark by --seeds.");
     }
@@ -98,6 +96,7 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
   }
 
   private ExitCode run(List<Subject> subjects, Console console) {
+    Path directory = store.directory(RunDirectory.DETECTION);
     Benchmark benchmark =
         new Benchmark(
             directory,

@@ -61,6 +61,21 @@ class MatrixTrialsTest {
   @TempDir private Path directory;
 
   @Test
+  void shouldKeepTheSizeOfTheUsersClusterApartFromOthers() {
+    MatrixCell cell = new MatrixCell(Topology.DLEDGER, Flush.SYNC, "kill:leader");
+    MatrixSettings like = new MatrixSettings(false, Map.of(), List.of(Path.of("conf")));
+    RunSpec usual = RunSpec.of("durability");
+    MatrixTrials three =
+        new MatrixTrials(usual.withCluster(usual.cluster().withNodes(3)), like, directory);
+    MatrixTrials five =
+        new MatrixTrials(usual.withCluster(usual.cluster().withNodes(5)), like, directory);
+
+    assertThat(five.plan(cell, 1).spec().nodes()).isEqualTo(5);
+    assertThat(five.configuration(new NoSystem(), "1", "a"))
+        .isNotEqualTo(three.configuration(new NoSystem(), "1", "a"));
+  }
+
+  @Test
   void shouldMeasureAgainWhatAnotherBuildOfTheHarnessMeasured() throws Exception {
     List<String> harnesses = List.of("a".repeat(64), "b".repeat(64), "a".repeat(64));
     List<String> ran = new ArrayList<>();

@@ -9,11 +9,11 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
@@ -29,6 +29,7 @@ import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.workloads.control.HostPort;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ordeal conformance}. */
@@ -46,11 +47,7 @@ import picocli.CommandLine.Option;
       "  ordeal conformance --namesrv 10.0.0.5:9876 --area sending,pulling",
       "  ordeal conformance --system 'exec:./my-broker --quiet'"
     })
-public final class ConformanceCommand extends Subcommand {
-
-  private static final int PASSES = 3;
-  private static final List<String> ORACLES =
-      List.of("rocketmq:5.1.0", "rocketmq:5.5.0", "rocketmq:5.5.1");
+public sealed class ConformanceCommand extends Subcommand permits RecordCommand {
 
   @Option(
       names = "--system",
@@ -97,42 +94,15 @@ public final class ConformanceCommand extends Subcommand {
   @Option(names = "--json", description = "Print one JSON object for each case, one a line.")
   boolean json;
 
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Where the report goes. Default: ${DEFAULT-VALUE}.")
-  Path store;
-
-  @Option(
-      names = "--record",
-      paramLabel = "DIR",
-      description =
-          "Record the answers of Apache RocketMQ 5.1.0, 5.5.0 and 5.5.1, or of --system, into this directory.")
-  @Nullable Path record;
-
-  @Option(
-      names = "--pages",
-      paramLabel = "DIR",
-      description = "Write the pages of the documentation into this directory, and no more.")
-  @Nullable Path pages;
+  @Mixin private StoreOption store;
 
   /** An action on a broker. */
-  private interface Work<T> {
+  interface Work<T> {
     T with(Target target) throws InterruptedException;
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    Path folder = pages;
-    if (folder != null) {
-      ConformanceSuite.pages()
-          .forEach((name, text) -> Documents.saveText(folder.resolve(name), text));
-      return ExitCode.PASS.number();
-    }
-    if (record != null) {
-      return record(record);
-    }
     ConformanceSuite suite = suite();
     Instant begun = Instant.now();
     Path directory = directory(begun);
@@ -153,49 +123,21 @@ public final class ConformanceCommand extends Subcommand {
     return ExitCode.of(report.verdict()).number();
   }
 
-  private Path directory(Instant begun) {
+  Path directory(Instant begun) {
     return store
-        .resolve("conformance")
+        .directory("conformance")
         .resolve(begun.truncatedTo(ChronoUnit.MILLIS).toString().replaceAll("[-:Z]", ""));
   }
 
-  private ConformanceSuite suite() {
+  ConformanceSuite suite() {
     if (!areas.isEmpty() && !cases.isEmpty()) {
       throw new UsageException("--area and --case cannot be combined.");
     }
     return cases.isEmpty() ? ConformanceSuite.of(areas) : ConformanceSuite.ofCases(cases);
   }
 
-  private int record(Path directory) throws InterruptedException {
-    if (!cases.isEmpty()) {
-      throw new UsageException(
-          "--record and --case cannot be combined: a file has the answers of a whole area.");
-    }
-    ConformanceSuite suite = suite();
-    PrintWriter err = err();
-    List<String> problems = new ArrayList<>();
-    for (String name : system == null ? ORACLES : List.of(system)) {
-      String release = Systems.traits(name).release();
-      problems.addAll(
-          on(
-              name,
-              directory(Instant.now()),
-              target -> {
-                try {
-                  return suite.record(
-                      target, release.isEmpty() ? name : release, PASSES, directory, err::println);
-                } catch (IOException e) {
-                  throw new EnvironmentException(
-                      "The answers could not be written to %s: %s.".formatted(directory, e), e);
-                }
-              }));
-    }
-    problems.forEach(err::println);
-    return (problems.isEmpty() ? ExitCode.PASS : ExitCode.INCONCLUSIVE).number();
-  }
-
   /** Applies an action to the broker behind {@code --namesrv}, or to a newly started broker. */
-  private <T> T on(String name, Path directory, Work<T> work) throws InterruptedException {
+  <T> T on(String name, Path directory, Work<T> work) throws InterruptedException {
     if (nameServer != null) {
       if (!properties.isEmpty()) {
         throw new UsageException("--property is for a broker that is started, not for --namesrv.");

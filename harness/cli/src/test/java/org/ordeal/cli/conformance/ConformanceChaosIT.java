@@ -70,11 +70,14 @@ public class ConformanceChaosIT {
   void shouldRecordTheCommittedAnswersAgainUnderAnotherClusterName() throws IOException {
     Path answers = Files.createDirectory(directory.resolve("answers"));
     CommandRun run =
-        conformance(
-            "rocketmq:5.5.0",
+        CommandRun.of(
+            "dev",
+            "record",
+            "--system=rocketmq:5.5.0",
+            "--store=" + directory,
             "--area=topics,reply",
             "--property=brokerClusterName=Other",
-            "--record=" + answers);
+            answers.toString());
 
     assertThat(run.code()).as(run.output()).isZero();
     for (String area : List.of("topics", "reply")) {
