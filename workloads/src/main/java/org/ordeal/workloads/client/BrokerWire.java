@@ -43,6 +43,7 @@ import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.UpdateConsumerOffsetRequestHeader;
+import org.apache.rocketmq.remoting.protocol.header.namesrv.DeleteTopicFromNamesrvRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.namesrv.GetRouteInfoRequestHeader;
 import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
@@ -196,6 +197,14 @@ public final class BrokerWire implements AutoCloseable {
     DeleteTopicRequestHeader header = new DeleteTopicRequestHeader();
     header.setTopic(topic);
     invoke(address, RequestCode.DELETE_TOPIC_IN_BROKER, header, timeoutMillis);
+  }
+
+  /** Deletes the route of a topic on one NameServer. */
+  public void deleteRoute(String nameServer, String topic, long timeoutMillis)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    DeleteTopicFromNamesrvRequestHeader header = new DeleteTopicFromNamesrvRequestHeader();
+    header.setTopic(topic);
+    invoke(nameServer, RequestCode.DELETE_TOPIC_IN_NAMESRV, header, timeoutMillis);
   }
 
   /** Deletes a consumer group on one broker. */

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
       "  ordeal audit --endpoint rocketmq-proxy:8081 --topic audit --group audit --tls",
       "  ordeal audit resume store/latest"
     },
-    subcommands = AuditResumeCommand.class)
+    subcommands = {AuditResumeCommand.class, AuditCanaryCommand.class})
 public final class AuditCommand extends Subcommand {
 
   private static final int MOST_RATE = 10_000;
@@ -103,12 +103,7 @@ public final class AuditCommand extends Subcommand {
       throw new UsageException(
           "--namesrv names the cluster to audit, such as --namesrv HOST:9876; or give --endpoint HOST:8081.");
     }
-    if (rate < 1 || rate > MOST_RATE) {
-      throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MOST_RATE, rate));
-    }
-    if (time.compareTo(LEAST_TIME) < 0) {
-      throw new UsageException("--time must be at least %d s.".formatted(LEAST_TIME.toSeconds()));
-    }
+    checkLoad(rate, "--time", time);
     Path log = faultLog;
     if (log != null && !Files.isWritable(log.toAbsolutePath().getParent())) {
       throw new UsageException("There is no folder for the log of faults %s.".formatted(log));
@@ -131,5 +126,15 @@ public final class AuditCommand extends Subcommand {
                     ? Audits.audit(request, console.progress(), console.interruption())
                     : Audits.throughEndpoint(
                         door, request, console.progress(), console.interruption())));
+  }
+
+  static void checkLoad(int rate, String option, Duration time) {
+    if (rate < 1 || rate > MOST_RATE) {
+      throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MOST_RATE, rate));
+    }
+    if (time.compareTo(LEAST_TIME) < 0) {
+      throw new UsageException(
+          "%s must be at least %d s.".formatted(option, LEAST_TIME.toSeconds()));
+    }
   }
 }

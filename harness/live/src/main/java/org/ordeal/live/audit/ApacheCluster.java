@@ -294,6 +294,22 @@ final class ApacheCluster implements LiveCluster {
     }
   }
 
+  /** Deletes a topic of an audit on the masters, and its route. */
+  void deleteTopic(String topic) throws IOException, InterruptedException {
+    try {
+      for (Broker broker : look(topic).brokers()) {
+        if (broker.leads()) {
+          wire.deleteTopic(broker.address(), topic, CHANGE_MILLIS);
+        }
+      }
+      for (String server : nameServers) {
+        wire.deleteRoute(server, topic, CHANGE_MILLIS);
+      }
+    } catch (RemotingException | MQBrokerException e) {
+      throw refusal("The cluster " + name, "delete the topic " + topic, e);
+    }
+  }
+
   private static IOException refusal(String member, String what, Exception cause) {
     return new IOException("%s did not %s: %s.".formatted(member, what, text(cause)), cause);
   }

@@ -1,0 +1,167 @@
+package org.ordeal.live.audit;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.store.FileTree;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.RunOutcome;
+
+/**
+ * An audit that goes on for days: one audit after the other, each with a topic, a run directory and
+ * a verdict of its own. Only the results and directories of the newest periods stay. For one use,
+ * by one thread.
+ */
+public final class Canary {
+
+  /** The result of a period. */
+  public enum Outcome {
+    /** Something happened to the cluster, and no promise was broken. */
+    PASS,
+    /** Nothing happened to the cluster, and every message was read back. */
+    QUIET,
+    /** The messages could not be sent, or not be read back. */
+    UNKNOWN,
+    FAIL;
+
+    static Outcome of(Results results) {
+      // An audit without a fault always has the doubt that nothing happened; it must be the only.
+      boolean quiet =
+          results.faults().isEmpty()
+              && results.doubts().size() == 1
+              && results.doubts().getFirst().kind() == Doubt.Kind.NOTHING_AT_STAKE
+              && results.messages().undecided() == 0
+              && results.messages().lost() == 0;
+      return switch (results.verdict()) {
+        case PASS -> PASS;
+        case FAIL -> FAIL;
+        case UNKNOWN -> quiet ? QUIET : UNKNOWN;
+      };
+    }
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The cluster, as a canary uses it. */
+  interface Periods {
+    /**
+     * Audits it for one period.
+     *
+     * @throws EnvironmentException where it does not work
+     */
+    RunOutcome audit(Progress progress) throws InterruptedException;
+
+    /** Deletes the topic of a period. */
+    void release(RunOutcome period) throws IOException, InterruptedException;
+  }
+
+  /** The result of all periods. */
+  public record Summary(Verdict verdict, String sentence) {}
+
+  /** Run directories that stay of each outcome, so that quiet days push out no failure. */
+  static final int KEPT = 24;
+
+  private static final Duration RETRY = Duration.ofSeconds(10);
+
+  private final Periods periods;
+  private final CanaryMetrics metrics;
+  private final Progress progress;
+  private final Interruption interruption;
+  private final RunClock clock;
+  private final Map<Outcome, Deque<RunOutcome>> kept = new EnumMap<>(Outcome.class);
+
+  Canary(
+      Periods periods,
+      CanaryMetrics metrics,
+      Progress progress,
+      Interruption interruption,
+      RunClock clock) {
+    this.periods = periods;
+    this.metrics = metrics;
+    this.progress = progress;
+    this.interruption = interruption;
+    this.clock = clock;
+  }
+
+  /**
+   * Begins periods until the time is over, or the user asks to stop.
+   *
+   * @throws EnvironmentException where the first period cannot begin; later ones are unknown then
+   */
+  Summary run(Duration time) {
+    long begun = clock.nanos();
+    try {
+      for (long n = 1; !interruption.asked() && clock.nanos() - begun < time.toNanos(); n++) {
+        period(n);
+      }
+    } catch (InterruptedException asked) {
+      // The periods so far have their verdicts.
+    }
+    long passed = metrics.periods(Outcome.PASS);
+    long unknown = metrics.periods(Outcome.UNKNOWN);
+    long failed = metrics.periods(Outcome.FAIL);
+    return new Summary(
+        failed > 0 ? Verdict.FAIL : unknown > 0 || passed == 0 ? Verdict.UNKNOWN : Verdict.PASS,
+        "Periods: %d failed, %d unknown, %d passed, and %d in which nothing happened to the cluster."
+            .formatted(failed, unknown, passed, metrics.periods(Outcome.QUIET)));
+  }
+
+  private void period(long number) throws InterruptedException {
+    RunOutcome period;
+    try {
+      period = periods.audit(metrics.progress());
+    } catch (EnvironmentException broken) {
+      if (number == 1) {
+        throw broken;
+      }
+      metrics.ended(Outcome.UNKNOWN, 0);
+      progress.proved("period %d unknown: %s".formatted(number, broken.getMessage()));
+      clock.sleep(RETRY);
+      return;
+    }
+    Results results = period.results();
+    Outcome outcome = Outcome.of(results);
+    metrics.ended(outcome, results.messages().lost() + results.messages().unreadable());
+    progress.proved(
+        "period %d %s: %s (%s)"
+            .formatted(
+                number,
+                outcome.label(),
+                outcome == Outcome.QUIET
+                    ? "All %d messages were read back.".formatted(results.messages().acknowledged())
+                    : results.reason(),
+                period.directory().path()));
+    keep(outcome, period);
+  }
+
+  /** The topic of a failed or unknown period stays as long as its directory, to be read again. */
+  private void keep(Outcome outcome, RunOutcome period) throws InterruptedException {
+    boolean settled = outcome == Outcome.PASS || outcome == Outcome.QUIET;
+    Deque<RunOutcome> same = kept.computeIfAbsent(outcome, _ -> new ArrayDeque<>());
+    same.add(period);
+    RunOutcome oldest = same.size() > KEPT ? same.remove() : null;
+    RunOutcome released = settled ? period : oldest;
+    try {
+      if (released != null) {
+        periods.release(released);
+      }
+    } catch (IOException | EnvironmentException refused) {
+      progress.say("A topic of the audit stays: " + refused.getMessage());
+    }
+    if (oldest != null) {
+      FileTree.discard(oldest.directory().path());
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package org.ordeal.live.audit;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.live.audit.Canary.Outcome;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.run.Progress;
+
+/** The counters of a {@link Canary}, in the text format of Prometheus. Thread-safe. */
+final class CanaryMetrics {
+
+  private final RunClock clock;
+  private final Progress console;
+  private final Map<Outcome, Long> periods = new EnumMap<>(Outcome.class);
+  private long acknowledged;
+  private long acknowledgedInPeriod;
+  private long missing;
+  private long lastWriteNanos;
+
+  /** The first acknowledgement since the last period that was read back; null for none. */
+  private @Nullable Long unconfirmedNanos;
+
+  CanaryMetrics(RunClock clock, Progress console) {
+    this.clock = clock;
+    this.console = console;
+    this.lastWriteNanos = clock.nanos();
+  }
+
+  /** Returns the listener for a period, which counts and passes on only the events. */
+  Progress progress() {
+    return new Progress() {
+      @Override
+      public void phase(String phase) {}
+
+      @Override
+      public void say(String line) {
+        console.say(line);
+      }
+
+      @Override
+      public void tick(double seconds, double total, long sent, long ok, double rate, String why) {
+        count(ok);
+      }
+    };
+  }
+
+  private synchronized void count(long inPeriod) {
+    if (inPeriod > acknowledgedInPeriod) {
+      acknowledged += inPeriod - acknowledgedInPeriod;
+      acknowledgedInPeriod = inPeriod;
+      lastWriteNanos = clock.nanos();
+      unconfirmedNanos = unconfirmedNanos == null ? lastWriteNanos : unconfirmedNanos;
+    }
+  }
+
+  /** Counts a period, and the acknowledged messages that no broker served at its end. */
+  synchronized void ended(Outcome outcome, long missingMessages) {
+    periods.merge(outcome, 1L, Long::sum);
+    missing += missingMessages;
+    acknowledgedInPeriod = 0;
+    if (outcome != Outcome.UNKNOWN) {
+      unconfirmedNanos = null;
+    }
+  }
+
+  synchronized long periods(Outcome outcome) {
+    return periods.getOrDefault(outcome, 0L);
+  }
+
+  synchronized String text() {
+    long now = clock.nanos();
+    StringBuilder text =
+        new StringBuilder(
+            """
+            # HELP ordeal_acknowledged_total Messages that were acknowledged.
+            # TYPE ordeal_acknowledged_total counter
+            ordeal_acknowledged_total %s
+            # HELP ordeal_missing_total Acknowledged messages that no broker served.
+            # TYPE ordeal_missing_total counter
+            ordeal_missing_total %s
+            # HELP ordeal_unconfirmed_age_seconds Age of the oldest message not yet read back.
+            # TYPE ordeal_unconfirmed_age_seconds gauge
+            ordeal_unconfirmed_age_seconds %s
+            # HELP ordeal_without_writes_seconds Time since the last acknowledgement.
+            # TYPE ordeal_without_writes_seconds gauge
+            ordeal_without_writes_seconds %s
+            # HELP ordeal_periods_total Periods that have ended.
+            # TYPE ordeal_periods_total counter
+            """
+                .formatted(
+                    acknowledged,
+                    missing,
+                    unconfirmedNanos == null ? 0 : (now - unconfirmedNanos) / 1_000_000_000,
+                    (now - lastWriteNanos) / 1_000_000_000));
+    for (Outcome outcome : Outcome.values()) {
+      text.append("ordeal_periods_total{outcome=\"" + outcome.label() + "\"} " + periods(outcome));
+      text.append('\n');
+    }
+    return text.toString();
+  }
+
+  /** Serves {@code /metrics} until the result is closed. The page has no names and no secrets. */
+  Closeable serve(InetSocketAddress address) throws IOException {
+    HttpServer server = HttpServer.create(address, 0);
+    server.createContext(
+        "/metrics",
+        exchange -> {
+          try (exchange) {
+            byte[] body = text().getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+          }
+        });
+    server.start();
+    return () -> server.stop(0);
+  }
+}
