@@ -1,0 +1,98 @@
+package org.ordeal.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.cluster.systems.ReferenceProvider;
+import picocli.CommandLine.ParameterException;
+
+/** The pages for users: their commands, their length and their translations. */
+class DocumentationTest {
+
+  private static final Path HOME = ReferenceProvider.home();
+  private static final Pattern COMMAND = Pattern.compile("(?m)^(?:\\./)?ordeal ([a-z][^#|>\\n]*)");
+  private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\S+");
+
+  /** Returns the written pages; the reference is generated from the code. */
+  static List<Path> pages() throws IOException {
+    try (Stream<Path> files = Files.walk(HOME.resolve("docs"))) {
+      return Stream.concat(Stream.of(HOME.resolve("README.md")), files)
+          .map(HOME::relativize)
+          .filter(file -> file.toString().endsWith(".md") && !file.toString().endsWith(".zh.md"))
+          .filter(file -> !file.startsWith("docs/developers") && !file.startsWith("docs/reference"))
+          .toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("pages")
+  void shouldShowOnlyCommandsAndOptionsThatExist(Path page) throws IOException {
+    COMMAND
+        .matcher(Files.readString(HOME.resolve(page)).replace("\\\n", " "))
+        .results()
+        .forEach(
+            line ->
+                assertThatCode(() -> parse(line.group(1)))
+                    .as(line.group())
+                    .doesNotThrowAnyException());
+  }
+
+  @Test
+  void shouldNoticeAnOptionThatDoesNotExist() {
+    assertThatThrownBy(() -> parse("run --no-such-option")).isInstanceOf(ParameterException.class);
+  }
+
+  @Test
+  void shouldStayShort() throws IOException {
+    int words = 0;
+    for (Path page : pages()) {
+      words += words(page);
+    }
+    assertThat(words(Path.of("README.md"))).isLessThanOrEqualTo(600);
+    assertThat(words).as("leaves 5,000 of 20,000 words to the reference").isLessThan(15_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "README",
+        "docs/index",
+        "docs/choosing",
+      })
+  void shouldHaveTranslatedThePresentText(String page) throws IOException {
+    CRC32 sum = new CRC32();
+    sum.update(Files.readString(HOME.resolve(page + ".md")).getBytes(UTF_8));
+    String mark = "<!-- Translation of the English page with the CRC-32 %08x. -->";
+    assertThat(Files.readAllLines(HOME.resolve(page + ".zh.md")).getLast())
+        .as("%s.md has changed: update %s.zh.md, and then its last line", page, page)
+        .isEqualTo(mark.formatted(sum.getValue()));
+  }
+
+  private static int words(Path page) throws IOException {
+    return Files.readString(HOME.resolve(page)).strip().split("\\s+").length;
+  }
+
+  private static void parse(String line) {
+    List<String> words = new ArrayList<>();
+    WORD.matcher(line).results().forEach(w -> words.add(w.group().replaceAll("^['\"]|['\"]$", "")));
+    String[] arguments = words.toArray(String[]::new);
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    Main.commandLine(nowhere, nowhere, arguments).parseArgs(arguments);
+  }
+}
