@@ -285,7 +285,7 @@ class BadInputTest {
   void shouldNeedAStoreThatCanBeWritten() throws IOException {
     Path file = Files.writeString(store.resolve("file"), "");
     int code =
-        ordeal("run", "durability", "--time", "5s", "--store", file.resolve("deep").toString());
+        ordeal("run", "durability", "--faults=none", "--store", file.resolve("deep").toString());
     assumeThat(err.toString()).doesNotContain("reference broker is not built");
     assertThat(code).isEqualTo(75);
     assertThat(err.toString()).contains("cannot be written").contains("--store");

@@ -78,10 +78,11 @@ class DocumentationTest {
   void shouldHaveTranslatedThePresentText(String page) throws IOException {
     CRC32 sum = new CRC32();
     sum.update(Files.readString(HOME.resolve(page + ".md")).getBytes(UTF_8));
-    String mark = "<!-- Translation of the English page with the CRC-32 %08x. -->";
     assertThat(Files.readAllLines(HOME.resolve(page + ".zh.md")).getLast())
         .as("%s.md has changed: update %s.zh.md, and then its last line", page, page)
-        .isEqualTo(mark.formatted(sum.getValue()));
+        .isEqualTo(
+            "<!-- Translation of the English page with the CRC-32 %08x. -->"
+                .formatted(sum.getValue()));
   }
 
   private static int words(Path page) throws IOException {

@@ -62,7 +62,7 @@ class EndedHarnessIT {
       Path schedule = Files.writeString(directory.resolve("schedule.json"), POWER_LOSS);
       words.addAll(List.of("--schedule", schedule.toString()));
     } else {
-      words.addAll(List.of("--time", "10m"));
+      words.addAll(List.of("--faults", "none", "--time", "10m"));
     }
     begin(words, "[load]");
     assertThat(nodes()).hasSize(3);

@@ -31,7 +31,7 @@ record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
         ? List.of("conformance")
         : step == 3
             ? List.of("explore", "--seed", "1")
-            : List.of("run", "--faults=mixed", "--seed", String.valueOf(Math.max(1, step - 2)));
+            : List.of("run", "--seed", String.valueOf(Math.max(1, step - 2)));
   }
 
   @Override

@@ -42,10 +42,9 @@ public final class RunOptions {
       names = "--faults",
       paramLabel = "FAULT",
       split = ",",
-      defaultValue = "none",
       description =
-          "Faults to inject, each as NAME[:TARGET][@ATTRIBUTE=VALUE], such as kill:master,power-loss:all@keep=0.5; see 'ordeal help faults'. Or mixed, for patterns that are known to break brokers. Default: ${DEFAULT-VALUE}.")
-  List<String> faults;
+          "Faults to inject, each as NAME[:TARGET][@ATTRIBUTE=VALUE], such as kill:master,power-loss:all@keep=0.5; see 'ordeal help faults'. Or none; or mixed, which draws from all that a sound cluster must survive. Default: mixed.")
+  @Nullable List<String> faults;
 
   @Option(
       names = "--upgrade-to",
@@ -138,16 +137,18 @@ public final class RunOptions {
    */
   public RunSpec request(String workload, @Nullable Long seed) {
     Schedule given = schedule == null ? null : ScheduleFile.read(schedule);
-    if (faults.isEmpty()) {
+    List<String> named = faults != null ? faults : List.of(given == null ? "mixed" : "none");
+    if (named.isEmpty()) {
       throw new UsageException("--faults is empty; write --faults none for a run without faults.");
     }
-    List<FaultRequest> requests = upgrading(FaultRequest.parse(faults));
+    List<FaultRequest> requests = upgrading(FaultRequest.parse(named));
     if (given != null && !requests.isEmpty()) {
       throw new UsageException(
           "--schedule and --faults cannot be combined: the schedule already names the faults.");
     }
     if (rounds != null
         && (exact
+            || faults == null
             || requests.isEmpty()
             || spec.commandLine().getParseResult().hasMatchedOption("--time"))) {
       throw new UsageException(

@@ -18,6 +18,7 @@ class DyingBrokerIT {
             "--topology=single",
             "--nameservers=1",
             "--clients=1",
+            "--faults=none",
             "--time=5s",
             "--property=mappedFileSizeCommitLog=plenty",
             "--store=" + store);

@@ -2,11 +2,11 @@ package org.ordeal.live.audit;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
-import org.ordeal.cluster.systems.RocketmqProvider;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;

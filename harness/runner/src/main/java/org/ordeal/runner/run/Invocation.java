@@ -23,6 +23,7 @@ public record Invocation(List<String> command, Path store) {
   public static Invocation of(RunSpec spec, Path store) {
     List<String> words = words(spec);
     spec.faults().requests().forEach(fault -> option(words, "--faults", fault));
+    option(words, "--faults", spec.faults().requests().isEmpty() ? "none" : null);
     option(words, "--time", spec.load().time().toMillis() + "ms");
     option(words, "--seed", spec.seed());
     new TreeMap<>(spec.cluster().properties())
