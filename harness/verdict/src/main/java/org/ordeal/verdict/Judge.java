@@ -191,7 +191,9 @@ public final class Judge {
         .failure(behind, !doubts.isEmpty() || info.audit() != null)
         .ifPresent(failure -> found.put(failure.check(), failure));
     // Each reason for doubt would cause the later ones too.
-    if (doubts.isEmpty()) {
+    // Behind an endpoint, nobody knows when no fault was in force; that audit has its own floor.
+    boolean unseen = info.audit() != null && info.audit().throughEndpoint();
+    if (doubts.isEmpty() && !unseen) {
       doubts.addAll(service.doubts(floor, checks.names().contains(CONSUMPTION)));
     }
     List<Doubt> ofFaults = List.of();
@@ -229,7 +231,7 @@ public final class Judge {
     return results(
         judgement,
         judgement.verdict() == Verdict.PASS
-            ? proofs.summary(proven, accounts.obligations())
+            ? proofs.summary(proven, accounts.obligations(), unseen)
             : String.join(" ", unrouted.values()),
         messages,
         accounts.obligations(),

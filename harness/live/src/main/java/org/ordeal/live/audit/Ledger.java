@@ -59,7 +59,7 @@ record Ledger(
       throw new UsageException(
           "%s is no audit: its run.json names no topic.".formatted(run.path()));
     }
-    if (audit.groups().isEmpty()) {
+    if (audit.throughEndpoint()) {
       throw new UsageException(
           "%s went through an endpoint, where a group gets each message once: it cannot be resumed."
               .formatted(run.path()));

@@ -35,6 +35,9 @@ class EndpointAuditTest {
 
   @TempDir private Path store;
 
+  /** Also the time for which a missing message is awaited. */
+  private int recoverySeconds = 60;
+
   private final Service service = new Service();
 
   private RunOutcome audit() {
@@ -42,7 +45,8 @@ class EndpointAuditTest {
         new AuditRequest(
             List.of("ordeal", "audit"),
             new AuditRequest.Target(List.of(), null, false, null),
-            new AuditRequest.Load("t", "g", Duration.ofMillis(600), 400, Duration.ofSeconds(4)),
+            new AuditRequest.Load(
+                "t", "g", Duration.ofMillis(600), 400, Duration.ofSeconds(recoverySeconds)),
             new AuditRequest.Breaker(null, null),
             Requirement.DOCUMENTED,
             store);
@@ -58,7 +62,7 @@ class EndpointAuditTest {
 
   @Test
   void shouldPassIfAllMessagesComeAfterADisturbance() throws IOException {
-    service.refused = 5;
+    service.refused = 400; // most of all sends
     RunOutcome outcome = audit();
     assertThat(outcome.results().verdict()).as(outcome.results().reason()).isEqualTo(Verdict.PASS);
     assertThat(Files.readString(outcome.directory().file("report.html")))
@@ -70,6 +74,7 @@ class EndpointAuditTest {
   @Test
   void shouldFailIfOneNeverComes() {
     service.lost = 7;
+    recoverySeconds = 5;
     assertThat(assertVerdict(Verdict.FAIL).messages().lost()).isOne();
   }
 
@@ -77,6 +82,7 @@ class EndpointAuditTest {
   void shouldNotCallItLostWhileReceivingFails() {
     service.refused = 5;
     service.unreadable = true;
+    recoverySeconds = 5;
     assertThat(assertVerdict(Verdict.UNKNOWN).reason()).contains("no route");
   }
 
@@ -106,7 +112,7 @@ class EndpointAuditTest {
     public Sender.Sent send(Layout.Queue to, List<WholeMessage> messages) {
       String value = messages.getFirst().value();
       long number = value.contains("probe") ? 0 : sends.incrementAndGet();
-      if (closed || number == refused) {
+      if (closed || (number > 0 && number <= refused)) {
         return new Sender.Sent(new Outcome(Outcome.Kind.FAILED, "40100 no account"), null, null);
       }
       if (number != lost) {

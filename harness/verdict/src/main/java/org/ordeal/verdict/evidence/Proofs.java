@@ -330,8 +330,12 @@ public final class Proofs {
     return proofs;
   }
 
-  /** Says what a run that passed has proven, fault by fault if that is short. */
-  public String summary(List<FaultProof> proven, Obligations all) {
+  /**
+   * Says what a run that passed has proven, fault by fault if that is short.
+   *
+   * @param unseen whether failed sends were the only sign of faults
+   */
+  public String summary(List<FaultProof> proven, Obligations all, boolean unseen) {
     if (!proven.isEmpty() && proven.size() <= 2 && all.count(State.WAIVED) == 0) {
       return String.join(" ", proven.stream().map(FaultProof::sentence).toList());
     }
@@ -339,7 +343,7 @@ public final class Proofs {
     long changes = proven.stream().filter(FaultProof::leaderChanged).count();
     String under =
         proven.isEmpty()
-            ? "With no fault"
+            ? (unseen ? "After a time in which sends failed" : "With no fault")
             : "After %s%s%s"
                 .formatted(
                     proven.size() == 1 ? "1 fault" : proven.size() + " faults",
