@@ -14,13 +14,18 @@ import org.ordeal.reports.html.Templates;
  * Result of a comparison with Apache RocketMQ. Written as {@code conformance.json}.
  *
  * @param system the system that was compared
+ * @param build digest of the build; empty if it is not known, or had other than its default settings
  * @param startedAt wall-clock time of its start, ISO 8601
  * @param seconds how long it took
  * @param cases all cases, in order
  */
-public record ConformanceReport(String system, String startedAt, double seconds, List<Case> cases) {
+public record ConformanceReport(String system, String build, String startedAt, double seconds, List<Case> cases) {
+
+  /** The name of the document. */
+  public static final String FILE = "conformance.json";
 
   public ConformanceReport {
+    build = build == null ? "" : build; // absent before version 2
     cases = List.copyOf(cases);
   }
 
@@ -80,6 +85,33 @@ public record ConformanceReport(String system, String startedAt, double seconds,
       return text.toString();
     }
 
+    /**
+     * Returns whether an earlier result of this case has every difference of this one, with the same
+     * values. An unsteady result does not cover a steady difference.
+     */
+    public boolean differsAs(Case before) {
+      Comparison old = before.comparison;
+      return id().equals(before.id())
+          && !passed()
+          && outcome() != Outcome.UNRECORDED
+          && (old.outcome() == Outcome.DIFFERENT || old.outcome() == outcome())
+          && (comparison.differences().isEmpty()
+              ? old.note().equals(comparison.note()) && old.differences().isEmpty()
+              : old.differences().containsAll(comparison.differences()));
+    }
+
+    /** Returns this result, as a chosen difference if it {@link #differsAs} one of a baseline. */
+    public Case since(ConformanceReport baseline) {
+      if (baseline.cases.stream().noneMatch(this::differsAs)) {
+        return this;
+      }
+      String note = "As in the baseline, %s.".formatted(baseline.system);
+      Comparison chosen =
+          new Comparison(
+              Outcome.CHOSEN, List.of(), comparison.differences(), note, comparison.tries(), comparison.differed());
+      return new Case(area, name, shows, chosen, seconds);
+    }
+
     /** Returns whether nothing speaks against the system. */
     public boolean passed() {
       return switch (comparison.outcome()) {
@@ -134,6 +166,12 @@ public record ConformanceReport(String system, String startedAt, double seconds,
     Map<String, Object> model = Map.of("report", this);
     Templates.write(directory.resolve("junit.xml"), "reports/conformance.xml", model);
     return Templates.write(directory.resolve("report.html"), "reports/conformance.html", model);
+  }
+
+  /** Returns the report in which only differences that a baseline does not have count. */
+  public ConformanceReport since(ConformanceReport baseline) {
+    return new ConformanceReport(
+        system, build, startedAt, seconds, cases.stream().map(each -> each.since(baseline)).toList());
   }
 
   public List<Case> with(Outcome outcome) {

@@ -42,7 +42,7 @@ class ConformanceReportTest {
                 4,
                 1),
             1);
-    return new ConformanceReport("broker", "2026-01-01T00:00:00Z", 2, List.of(steady, other));
+    return new ConformanceReport("broker", "", "2026-01-01T00:00:00Z", 2, List.of(steady, other));
   }
 
   @Test

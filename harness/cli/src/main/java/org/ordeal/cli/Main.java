@@ -20,7 +20,6 @@ import org.ordeal.cli.help.Usage;
 import org.ordeal.cli.live.AuditCommand;
 import org.ordeal.cli.live.ClusterCommand;
 import org.ordeal.cli.options.Durations;
-import org.ordeal.cli.run.CompareCommand;
 import org.ordeal.cli.run.ConformanceCommand;
 import org.ordeal.cli.run.ExploreCommand;
 import org.ordeal.cli.run.MatrixCommand;
@@ -72,7 +71,6 @@ public final class Main implements Callable<Integer> {
           SmokeCommand.class,
           MatrixCommand.class,
           GateCommand.class,
-          CompareCommand.class,
           ShowCommand.class,
           CheckCommand.class,
           ReproduceCommand.class,

@@ -1,5 +1,9 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.stream.Stream;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.FailureGroup;
+import java.util.stream.Collectors;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,12 +19,11 @@ import org.ordeal.history.Verdict;
 import org.ordeal.verdict.evidence.Causes;
 
 /**
- * Decides whether a single run closes the gate: by its verdict or by its notes, whether or not a
- * demand is about the run.
+ * Decides whether a single run or exploration closes the gate, whether or not a demand is about it.
  *
  * @param today the day on which the gate decides
  */
-record Admission(Policy policy, LocalDate today) {
+record Admission(Policy policy, LocalDate today, Tested release, Tested baseline) {
 
   private static final Set<Doubt.Kind> OF_NODES_THAT_STAY_DOWN =
       Set.of(
@@ -30,20 +33,37 @@ record Admission(Policy policy, LocalDate today) {
           Doubt.Kind.UNDECIDED_CHECK,
           Doubt.Kind.FAULT_WITHOUT_EVIDENCE);
 
-  /** Returns what stands against a run, and its known failures; empty for a plain pass. */
-  List<Finding> review(JudgedRun run) {
-    List<Demand> demands = policy.demands().stream().filter(d -> d.scope().contains(run)).toList();
+  /** Returns what stands against the release, and its accepted failures. */
+  List<Finding> review() {
+    List<Finding> findings = new ArrayList<>();
+    for (StoredRun run : release.unsettled()) {
+      if (release.runs().stream().noneMatch(judged -> judged.info().equals(run.info()))) {
+        String sentence = "A run has no history, so it may hide a failure; run it again.";
+        findings.add(new Finding(0, Status.UNMET, sentence, run.path().toString()));
+      }
+    }
+    release.runs().forEach(run -> findings.addAll(review(run)));
+    release.explorations().forEach((path, each) -> review(path.toString(), each).ifPresent(findings::add));
+    return findings;
+  }
+
+  private List<Finding> review(JudgedRun run) {
+    List<RunDemand> demands =
+        policy.demands().stream()
+            .flatMap(demand -> demand instanceof RunDemand runs ? Stream.of(runs) : Stream.empty())
+            .filter(d -> Scope.names(d.scope().system(), run.info().system()) && d.scope().contains(run))
+            .toList();
     int line = demands.isEmpty() ? 0 : demands.getFirst().scope().entry().line();
     String path = run.stored().path().toString();
     List<Finding> findings = new ArrayList<>();
     run.results().notes().stream()
         .filter(note -> !policy.notes().contains(note.kind()))
         .map(note -> "%s 'notes: [%s]' would accept this.".formatted(note.sentence(), note.kind()))
-        .forEach(sentence -> findings.add(new Finding(line, false, sentence, path, null)));
+        .forEach(sentence -> findings.add(new Finding(line, Status.UNMET, sentence, path)));
     // The log lines that may follow are in the run's own report.
     String reason = run.results().reason().lines().findFirst().orElse("");
     if (run.is(Verdict.UNKNOWN)) {
-      findings.add(new Finding(line, false, "A run is inconclusive: " + reason, path, null));
+      findings.add(new Finding(line, Status.UNMET, "A run is inconclusive: " + reason, path));
     } else if (run.is(Verdict.FAIL)
         && (demands.isEmpty() || !demands.stream().allMatch(demand -> demand.expects(run)))) {
       findings.add(failure(run, line, "A promise was broken: " + reason));
@@ -51,33 +71,60 @@ record Admission(Policy policy, LocalDate today) {
     return findings;
   }
 
-  /** Accepts a failed run only if each of its failures is known, and it leaves no other doubt. */
+  /** Accepts a failed run only if it is known or old as a whole, and leaves no other doubt. */
   private Finding failure(JudgedRun run, int line, String sentence) {
-    Set<String> known = new LinkedHashSet<>();
-    Set<String> unknown = new LinkedHashSet<>();
-    for (Failure failure : run.results().failures()) {
-      List<KnownFinding> fitting =
-          policy.known().stream().filter(finding -> finding.isAbout(failure, run)).toList();
-      Optional<KnownFinding> covering =
-          fitting.stream().filter(f -> f.objection(failure, run, today).isEmpty()).findFirst();
-      if (covering.isPresent()) {
-        known.add(covering.get().words());
-        continue;
-      }
-      StringBuilder why = new StringBuilder(KnownFinding.cause(failure).orElse(failure.sentence()));
-      for (KnownFinding finding : fitting) {
-        String objection = finding.objection(failure, run, today).orElseThrow();
-        why.append(" (line %d %s)".formatted(finding.line(), objection));
-      }
-      unknown.add(why.toString());
-    }
-    unknown.addAll(doubts(run.results()));
     String path = run.stored().path().toString();
-    if (unknown.isEmpty() && !known.isEmpty()) {
-      return new Finding(line, true, sentence, path, String.join(" ", known));
+    List<String> defects = run.results().failures().stream().map(KnownFinding::id).toList();
+    List<String> against = objections(defects, run.missingMessages());
+    Status status = Status.KNOWN;
+    if (!against.isEmpty() && release.differsFrom(baseline)) {
+      Optional<String> worse = Regression.of(run, release.runs(), baseline.runs());
+      status = Status.OLD;
+      against = worse.isEmpty() ? List.of() : Stream.concat(against.stream(), worse.stream()).toList();
     }
-    String rest = " Not among the known findings: %s".formatted(String.join("; ", unknown));
-    return new Finding(line, false, sentence + (policy.known().isEmpty() ? "" : rest), path, null);
+    against = Stream.concat(against.stream(), doubts(run.results()).stream()).toList();
+    return against.isEmpty()
+        ? new Finding(line, status, sentence + (status == Status.OLD ? " The baseline fails in the same way." : ids(defects)), path)
+        : new Finding(line, Status.FAIL, sentence + " Not accepted: " + String.join("; ", against), path);
+  }
+
+  private Optional<Finding> review(String path, ExplorationResults explored) {
+    String sentence = "An exploration did not pass: " + explored.reason();
+    if (explored.verdict() == Verdict.FAIL) {
+      List<String> defects = explored.groups().stream().filter(FailureGroup::fails).map(KnownFinding::id).toList();
+      List<String> against = objections(defects, 0);
+      return Optional.of(
+          against.isEmpty()
+              ? new Finding(0, Status.KNOWN, sentence + ids(defects), path)
+              : new Finding(0, Status.FAIL, sentence + " Not accepted: " + String.join("; ", against), path));
+    }
+    // An exploration that passed is its own repetition.
+    boolean repeated =
+        release.explorations().values().stream()
+            .filter(other -> other.verdict() != Verdict.UNKNOWN)
+            .anyMatch(other -> other.subject().spec().equals(explored.subject().spec()));
+    return repeated ? Optional.empty() : Optional.of(new Finding(0, Status.UNMET, sentence, path));
+  }
+
+  /** Returns why the policy does not accept some failures, given by {@link KnownFinding#id}. */
+  private List<String> objections(List<String> ids, long cost) {
+    if (ids.isEmpty() || ids.contains("")) {
+      return List.of("it is no known finding");
+    }
+    return ids.stream()
+        .distinct()
+        .flatMap(
+            id ->
+                policy.known().stream()
+                    .filter(known -> known.finding().equals(id))
+                    .findFirst()
+                    .map(known -> known.objection(cost, today).stream())
+                    .orElse(Stream.of("the policy lacks 'known: [{finding: %s}]'".formatted(id))))
+        .toList();
+  }
+
+  private static String ids(List<String> ids) {
+    return ids.stream().distinct().collect(Collectors.joining(", ", " Known: ", "."));
   }
 
   /**

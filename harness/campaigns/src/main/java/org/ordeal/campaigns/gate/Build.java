@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.Optional;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -43,20 +44,17 @@ public record Build(String system, String digest, String from, String to, int ru
         .toList();
   }
 
-  /**
-   * Chooses the build that each system of a policy is judged by: that of its newest run.
-   *
-   * @param systems as the demands name them; empty for any system
-   * @return by system; a system without a run is absent
-   */
-  static Map<String, Build> newest(Collection<String> systems, List<StoredRun> runs) {
-    Map<String, Build> chosen = new LinkedHashMap<>();
-    for (String system : systems) {
-      all(runs.stream().filter(run -> run.isOf(system)).toList()).stream()
-          .findFirst()
-          .ifPresent(build -> chosen.put(system, build));
-    }
-    return chosen;
+  /** Returns the build of the newest run of a system, as a demand names it. */
+  static Optional<Build> newest(String system, List<StoredRun> runs) {
+    return all(runs.stream().filter(run -> run.isOf(system)).toList()).stream().findFirst();
+  }
+
+  /** Returns a build that is known by its files, with those of some runs that it made. */
+  static Build of(String system, String digest, List<StoredRun> runs) {
+    Build bare = new Build(system, digest, "", "", 0);
+    return newest("", runs.stream().filter(bare::made).toList())
+        .map(found -> new Build(system, digest, found.from, found.to, found.runs))
+        .orElse(bare);
   }
 
   /**
@@ -99,11 +97,11 @@ public record Build(String system, String digest, String from, String to, int ru
 
   /** Returns system, digest, dates and number of runs, for people. */
   public String words() {
-    return "%s (build %s), %s %s"
+    return "%s (build %s), %s%s"
         .formatted(
             system,
             Digests.identifies(digest) ? "%.12s".formatted(digest) : "unknown",
             Gate.counted(runs, "run"),
-            from.equals(to) ? "of " + from : "from %s to %s".formatted(from, to));
+            runs == 0 ? "" : from.equals(to) ? " of " + from : " from %s to %s".formatted(from, to));
   }
 }

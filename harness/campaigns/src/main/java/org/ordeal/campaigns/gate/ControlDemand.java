@@ -11,7 +11,7 @@ import org.ordeal.verdict.Judge;
  *
  * @param lost messages that the demanded faults must have taken, in all runs together
  */
-record ControlDemand(Scope scope, long runs, long lost) implements Demand {
+record ControlDemand(Scope scope, long runs, long lost) implements RunDemand {
 
   static final List<String> KEYS = List.of("runs", "lost");
 
@@ -21,9 +21,29 @@ record ControlDemand(Scope scope, long runs, long lost) implements Demand {
   }
 
   @Override
-  public List<Finding> review(Build build, List<JudgedRun> all, List<StoredRun> baseline) {
-    List<JudgedRun> controls =
-        all.stream().filter(run -> run.is(Verdict.PASS) || expects(run)).toList();
+  public int planned() {
+    return Math.clamp(runs, 1, 1_000);
+  }
+
+  @Override
+  public List<String> arguments() {
+    return scope.run(3, List.of());
+  }
+
+  @Override
+  public long missing(List<JudgedRun> all) {
+    List<JudgedRun> controls = controls(all);
+    return Math.max(
+        runs - controls.size(), controls.stream().mapToLong(this::lost).sum() < lost ? 1 : 0);
+  }
+
+  private List<JudgedRun> controls(List<JudgedRun> all) {
+    return all.stream().filter(run -> run.is(Verdict.PASS) || expects(run)).toList();
+  }
+
+  @Override
+  public List<Finding> review(Tested release, Tested baseline) {
+    List<JudgedRun> controls = controls(release.runs(scope));
     long seen = controls.stream().mapToLong(this::lost).sum();
     return List.of(
         scope.atLeast("runs", controls.size(), runs, "runs of a positive control"),

@@ -1,28 +1,24 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.List;
 import org.ordeal.campaigns.gate.Gate.Finding;
-
+import java.util.List;
 /**
  * Evidence that a policy asks for. A demand only counts: {@link Admission} decides whether a single
- * run closes the gate. Immutable.
+ * run or exploration closes the gate. Immutable.
  */
 interface Demand {
 
-  /** Returns the runs that the demand is about. */
+  /** Returns the results that the demand is about. */
   Scope scope();
 
-  /**
-   * Returns a finding for each thing that the demand asks for.
-   *
-   * @param build the build that is judged
-   * @param runs of that build and in the scope, with any verdict; no two are copies of one run
-   * @param baseline runs of an earlier release in the scope
-   */
-  List<Finding> review(Build build, List<JudgedRun> runs, List<StoredRun> baseline);
+  /** Returns a finding for each thing that the demand asks for. */
+  List<Finding> review(Tested release, Tested baseline);
 
-  /** Returns whether the failure of a run in the scope is what the demand wants to see. */
-  default boolean expects(JudgedRun failed) {
-    return false;
-  }
+  /**
+   * Returns the commands that make what the release or its baseline lacks.
+   *
+   * @param number of the first command
+   * @param hopeless whether a failure closes the gate, so that further tries are in vain
+   */
+  List<Work> lacking(int number, Tested release, Tested baseline, boolean hopeless);
 }

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.Map;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,7 @@ import org.ordeal.runner.plan.FaultCatalogue;
  *
  * @param target null for the hard case: the leader, and a fail-over if the fault silences it
  */
-record DemandedFault(String name, @Nullable FaultTarget target) {
+record DemandedFault(String name, @Nullable FaultTarget target, Map<String, Object> attributes) {
 
   /** Targets that leave enough brokers to replace a leader among those that they hit. */
   private static final Set<FaultTarget> AT_LEADER =
@@ -34,31 +35,55 @@ record DemandedFault(String name, @Nullable FaultTarget target) {
           FaultTarget.LEADER_SITE);
 
   /** Stands for every fault of a run whose faults Ordeal has chosen. */
-  private static final DemandedFault MIXED = new DemandedFault(FaultRequest.MIXED.fault(), null);
+  private static final DemandedFault MIXED = new DemandedFault(FaultRequest.MIXED.fault(), null, Map.of());
 
-  /** Reads {@code name}, {@code name:target} or {@code mixed}. */
+  /** Reads {@code name}, {@code name:target}, either with {@code @attribute=value}, or {@code mixed}. */
   static DemandedFault parse(String word) {
     if (word.equals(MIXED.name)) {
       return MIXED;
     }
-    String[] parts = word.split(":", 2);
-    Fault fault = FaultCatalogue.ofClassPath().named(parts[0]);
-    String name = fault.name();
-    return new DemandedFault(
-        name,
-        parts.length == 1
-            ? null
-            : UsageException.named(
-                "target of " + name, parts[1], fault.targets(), String::valueOf));
+    FaultRequest request =
+        FaultRequest.parse(List.of(word)).stream()
+            .findFirst()
+            .orElseThrow(() -> new UsageException("For runs without faults, leave 'faults' out."));
+    Fault fault = FaultCatalogue.ofClassPath().named(request.fault());
+    FaultTarget target = request.target();
+    if (target != null) {
+      var _ =
+          UsageException.named(
+              "target of " + fault.name(), target.toString(), fault.targets(), String::valueOf);
+    }
+    return new DemandedFault(fault.name(), target, request.attributes());
   }
 
-  boolean names(FaultRecord fault) {
-    return name.equals(fault.fault()) && (target == null || target == fault.target());
+  boolean isMixed() {
+    return equals(MIXED);
+  }
+
+  /** Returns the word for {@code --faults}: without a target, the leader if the fault can hit it. */
+  String request() {
+    boolean leader =
+        target == null
+            && !isMixed()
+            && FaultCatalogue.ofClassPath().named(name).targets().contains(FaultTarget.LEADER);
+    return new FaultRequest(name, leader ? FaultTarget.LEADER : target, attributes).toString();
+  }
+
+  private boolean names(FaultRecord fault) {
+    return name.equals(fault.fault())
+        && (target == null || target == fault.target())
+        && attributes.entrySet().stream()
+            .allMatch(set -> plain(set.getValue()).equals(plain(fault.attributes().get(set.getKey()))));
+  }
+
+  /** Returns a value as text, in which 1 and 1.0 are equal. */
+  private static String plain(@Nullable Object value) {
+    return String.valueOf(value).replaceFirst("\\.0+$", "");
   }
 
   /** Returns whether a run had this fault, whatever came of it. */
   boolean isOf(JudgedRun run) {
-    return equals(MIXED)
+    return isMixed()
         ? run.info().spec().faults().mixed()
         : run.results().faults().stream().anyMatch(this::names);
   }
@@ -66,7 +91,7 @@ record DemandedFault(String name, @Nullable FaultTarget target) {
   /** Returns the injections of this fault in a run, whatever they proved. */
   List<FaultProof> in(JudgedRun run) {
     return run.results().proven().stream()
-        .filter(proof -> equals(MIXED) || names(run.record(proof)))
+        .filter(proof -> isMixed() || names(run.record(proof)))
         .toList();
   }
 
@@ -109,6 +134,6 @@ record DemandedFault(String name, @Nullable FaultTarget target) {
 
   @Override
   public String toString() {
-    return target == null ? name : name + ":" + target;
+    return new FaultRequest(name, target, attributes).toString();
   }
 }

@@ -1,42 +1,59 @@
 package org.ordeal.campaigns.gate;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.coverage.Coverage;
-import org.ordeal.campaigns.coverage.Situation;
+import org.ordeal.model.configuration.SystemTraits;
+import java.time.LocalDate;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.cluster.systems.Digests;
-import org.ordeal.explore.results.ExplorationResults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Results;
-import org.ordeal.model.run.RunInfo;
-import org.ordeal.model.store.RunDirectory;
+import org.ordeal.campaigns.coverage.Coverage;
+import java.time.ZoneOffset;
+import java.io.IOException;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.HashMap;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.nio.charset.StandardCharsets;
+import org.ordeal.cluster.systems.Digests;
+import java.util.stream.Stream;
 import org.ordeal.verdict.Judge;
-
-/** Checks stored runs against a policy. Immutable. */
+import java.util.Map;
+import java.io.InputStream;
+import org.ordeal.model.failure.UsageException;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.cluster.Systems;
+import org.ordeal.model.run.RunInfo;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.nio.file.Files;
+import org.ordeal.campaigns.coverage.Situation;
+import org.ordeal.model.configuration.Topology;
+import java.util.LinkedHashSet;
+import java.util.function.UnaryOperator;
+/** Checks stored results against a policy. Judges each run once. Not thread-safe. */
 public final class Gate {
+  /** The name in commands where nothing tells the system. */
+  private static final String ANY_SYSTEM = "SYSTEM";
 
   /**
-   * One thing that the policy asks for, and whether the runs show it.
+   * One thing that the policy asks for, and whether the results show it.
    *
    * @param line line of the policy file, from 1; 0 where it is about runs that no line asks for
-   * @param held whether it is shown, or its failure is a known finding
    * @param sentence what was asked for and what was found
-   * @param run the run that decided, where one run did
-   * @param known the known findings that explain the failure of the run; null for anything else
+   * @param run the directory of the result that decided, where one did
    */
-  public record Finding(
-      int line, boolean held, String sentence, @Nullable String run, @Nullable String known) {}
+  public record Finding(int line, Status status, String sentence, @Nullable String run) {
+    /** Returns whether it leaves the gate open. */
+    @JsonProperty
+    public boolean held() {
+      return status != Status.UNMET && status != Status.FAIL;
+    }
+  }
 
   /**
    * The decision on a release.
@@ -48,6 +65,7 @@ public final class Gate {
    * @param leftOut the builds whose runs were left out
    * @param comparedWith the builds of the baseline
    * @param findings what stands against builds and single runs, then every demand
+   * @param lacking the commands that make what is missing, in the order in which to run them
    * @param coverage how much the judged runs have tested
    */
   public record Decision(
@@ -58,114 +76,163 @@ public final class Gate {
       List<Build> leftOut,
       List<Build> comparedWith,
       List<Finding> findings,
+      List<Work> lacking,
       Coverage coverage) {}
+
+  /**
+   * Systems whose present files tell the builds.
+   *
+   * @param release null to judge the build of the newest run
+   * @param baseline null if there is none, or only its stored results
+   * @param digests gives the digest of a system's files
+   */
+  public record Named(@Nullable String release, @Nullable String baseline, UnaryOperator<String> digests) {
+    /** No system is named. */
+    public static final Named NONE = new Named(null, null, _ -> "");
+  }
 
   private final Function<RunDirectory, Results> judge;
   private final LocalDate today;
+  private final Named named;
+  private final Map<StoredRun, Results> judged = new HashMap<>();
 
   /** Creates a gate that judges each run anew from its history, as of today in UTC. */
-  public Gate() {
-    this(run -> Judge.of(run).judge(CheckBudget.standard()), LocalDate.now(ZoneOffset.UTC));
+  public Gate(Named named) {
+    this(run -> Judge.of(run).judge(CheckBudget.standard()), LocalDate.now(ZoneOffset.UTC), named);
   }
 
-  Gate(Function<RunDirectory, Results> judge, LocalDate today) {
+  Gate(Function<RunDirectory, Results> judge, LocalDate today, Named named) {
     this.judge = judge;
     this.today = today;
+    this.named = named;
+  }
+
+  /** Returns the text of a first policy for a system. */
+  public static String firstPolicy(String system) {
+    boolean reference = Systems.traits(system).lineage() == SystemTraits.Lineage.REFERENCE;
+    try (InputStream text = Objects.requireNonNull(Gate.class.getResourceAsStream("policy.yaml"))) {
+      return new String(text.readAllBytes(), StandardCharsets.UTF_8)
+          .replace("TOPOLOGY", (reference ? Topology.DLEDGER : Topology.CONTROLLER).label());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns whether a value of {@code --baseline} names a system, and not stored results. */
+  public static boolean isSystem(String baseline) {
+    return baseline.matches("\\d+(\\.\\d+)+")
+            || Systems.providers().stream().anyMatch(each -> Scope.names(each.scheme(), baseline));
+  }
+
+  /** Returns whether there is a result at or below a path. */
+  public static boolean hasResults(Path path) {
+    return Files.isDirectory(path) && !Store.below(List.of(path)).isEmpty();
   }
 
   /**
-   * Checks runs against a policy.
+   * Checks results against a policy.
    *
-   * @param runs directories of runs, or of stores
-   * @param baseline runs of an earlier release that {@code p99Factor} compares with; may be empty
+   * @param results directories of results, or of stores; may be empty
+   * @param baseline directories with the results of an earlier release; may be empty
    * @param builds the builds to judge, by system name or by the beginning of a digest; empty for
    *     the newest
-   * @throws org.ordeal.model.failure.UsageException if a file is missing or corrupt, or there is no
-   *     such build
+   * @throws UsageException if a file is missing or corrupt, a directory has no result, or there is
+   *     no such build
    */
   public Decision decide(
-      Path policyFile, List<Path> runs, List<Path> baseline, List<String> builds) {
+      Path policyFile, List<Path> results, List<Path> baseline, List<String> builds) {
     Policy policy = Policy.read(policyFile);
-    List<StoredRun> stored = StoredRun.below(runs);
-    List<String> systems =
-        Stream.concat(
-                policy.demands().stream().map(Demand::scope),
-                policy.explorations().stream().map(ExplorationDemand::scope))
-            .map(Scope::system)
-            .toList();
-    Map<String, Build> chosen = Build.newest(systems, Build.only(builds, stored));
-    List<StoredRun> weighed =
-        stored.stream().filter(r -> chosen.values().stream().anyMatch(b -> b.made(r))).toList();
-    Set<RunInfo> same = weighed.stream().map(StoredRun::info).collect(Collectors.toSet());
-    List<StoredRun> earlier =
-        StoredRun.below(baseline).stream().filter(run -> !same.contains(run.info())).toList();
-    Map<String, Build> before = Build.newest(systems, earlier);
-
+    for (Path path : Stream.concat(results.stream(), baseline.stream()).toList()) {
+      if (!hasResults(path)) {
+        throw new UsageException("There is no run at or below %s.".formatted(path));
+      }
+    }
+    String release = named.release();
+    if (release != null
+        && policy.demands().stream().noneMatch(d -> d instanceof PromiseDemand && Scope.names(d.scope().system(), release))) {
+      throw new UsageException(
+          "No promise of %s is about %s. Remove 'system' from the promises.".formatted(policyFile, release));
+    }
+    Store store = Store.below(results);
+    Store earlier = Store.below(named.baseline() == null ? baseline : store.baselines());
+    List<StoredRun> candidates = Build.only(builds, store.runs());
     List<Finding> findings = new ArrayList<>();
-    for (Build build : Build.all(weighed)) {
-      if (!Digests.identifies(build.digest())) {
-        String sentence =
-            "Nothing tells which build of %s was tested. Name its files, as in 'exec:build=DIR COMMAND', and run again."
-                .formatted(build.system());
-        findings.add(new Finding(0, false, sentence, null, null));
+    Map<Build, Tested> releases = new LinkedHashMap<>();
+    Map<Build, Tested> baselines = new HashMap<>();
+    List<Build> subjects = policy.demands().stream().map(d -> build(d.scope().system(), candidates)).toList();
+    for (Build build : new LinkedHashSet<>(subjects)) {
+      Tested now = Tested.of(build, false, store, this::judge);
+      Tested before = baseline(now, earlier);
+      releases.put(build, now);
+      baselines.put(build, before);
+      if (build.runs() > 0 && !Digests.identifies(build.digest())) {
+        findings.add(new Finding(0, Status.FAIL, unidentified(build.system()), null));
       }
+      findings.addAll(new Admission(policy, today, now, before).review());
     }
-    List<JudgedRun> judged = judge(weighed, new Admission(policy, today), findings);
-    for (Demand demand : policy.demands()) {
-      Scope scope = demand.scope();
-      Build build = chosen.get(scope.system());
-      if (build == null) {
-        String sentence = "no run is of this system. There are: %s.".formatted(Build.words(stored));
-        findings.add(scope.finding("system", false, sentence));
-        continue;
+    boolean hopeless = findings.stream().anyMatch(finding -> finding.status() == Status.FAIL);
+    List<Work> lacking = new ArrayList<>();
+    for (int i = 0; i < subjects.size(); i++) {
+      Demand demand = policy.demands().get(i);
+      Tested now = Objects.requireNonNull(releases.get(subjects.get(i)));
+      Tested before = Objects.requireNonNull(baselines.get(subjects.get(i)));
+      if (now.build().digest().isEmpty() && now.build().runs() == 0 && !store.runs().isEmpty()) {
+        String sentence = "no run is of this system. There are: %s.".formatted(Build.words(store.runs()));
+        findings.add(demand.scope().finding("system", false, sentence));
+      } else {
+        findings.addAll(demand.review(now, before));
       }
-      Build former = before.get(scope.system());
-      findings.addAll(
-          demand.review(
-              build,
-              judged.stream()
-                  .filter(run -> build.made(run.stored()) && scope.contains(run))
-                  .toList(),
-              earlier.stream().filter(run -> former != null && former.made(run)).toList()));
+      lacking.addAll(demand.lacking(i, now, named.baseline() == null ? Tested.NONE : before, hopeless));
     }
-    Map<Path, ExplorationResults> explorations = ExplorationDemand.below(runs);
-    findings.addAll(ExplorationDemand.admit(explorations, Build.all(weighed)));
-    for (ExplorationDemand demand : policy.explorations()) {
-      Build build = chosen.get(demand.scope().system());
-      findings.add(
-          build == null
-              ? demand.scope().finding("system", false, "no run tells which build is meant.")
-              : demand.review(build, explorations));
-    }
+    List<JudgedRun> runs = releases.values().stream().flatMap(each -> each.runs().stream()).toList();
     return new Decision(
         policy.name(),
         findings.stream().allMatch(Finding::held),
-        judged.size(),
-        Build.all(weighed),
-        Build.all(stored.stream().filter(run -> !same.contains(run.info())).toList()),
-        before.values().stream().distinct().toList(),
+        runs.size(),
+        releases.keySet().stream().filter(b -> b.runs() > 0 || !b.digest().isEmpty()).toList(),
+        Build.all(store.runs().stream().filter(run -> subjects.stream().noneMatch(b -> b.made(run))).toList()),
+        baselines.values().stream().filter(b -> !b.equals(Tested.NONE)).map(Tested::build).distinct().toList(),
         List.copyOf(findings),
-        Coverage.of(judged.stream().flatMap(run -> situations(run).stream()).toList()));
+        List.copyOf(lacking),
+        Coverage.of(runs.stream().flatMap(run -> situations(run).stream()).toList()));
   }
 
-  /** Returns the runs with their results, one of each set of copies. Each can close the gate. */
-  private List<JudgedRun> judge(List<StoredRun> runs, Admission admission, List<Finding> findings) {
-    Set<RunInfo> seen = new HashSet<>();
-    List<JudgedRun> judged = new ArrayList<>();
-    for (StoredRun stored : runs) {
-      RunDirectory directory = new RunDirectory(stored.path());
-      if (!Files.exists(directory.history())) {
-        String sentence = "A run has no history, so it may hide a failure; run it again.";
-        findings.add(new Finding(0, false, sentence, stored.path().toString(), null));
-        continue;
-      }
-      JudgedRun run = new JudgedRun(stored, judge.apply(directory));
-      findings.addAll(admission.review(run));
-      if (seen.add(stored.info())) {
-        judged.add(run);
-      }
+  /** Returns the build that a demand on a system is judged by. */
+  private Build build(String system, List<StoredRun> runs) {
+    String release = named.release();
+    if (release != null) {
+      return present(Scope.names(system, release) ? release : system, runs);
     }
-    return judged;
+    return Build.newest(system, runs)
+        .orElse(new Build(system.isEmpty() ? ANY_SYSTEM : system, "", "", "", 0));
+  }
+
+  private Build present(String system, List<StoredRun> runs) {
+    String digest = named.digests().apply(system);
+    if (!Digests.identifies(digest)) {
+      throw new UsageException(unidentified(system));
+    }
+    return Build.of(system, digest, runs);
+  }
+
+  private static String unidentified(String system) {
+    return "Nothing tells which build of %s is tested. Name its files, as in 'exec:build=DIR COMMAND', and run again."
+        .formatted(system);
+  }
+
+  /** Returns the named baseline, or else the newest build in its store. No run is in both. */
+  private Tested baseline(Tested release, Store earlier) {
+    Set<RunInfo> own = release.runs().stream().map(JudgedRun::info).collect(Collectors.toSet());
+    List<StoredRun> runs = earlier.runs().stream().filter(r -> !own.contains(r.info())).toList();
+    String system = named.baseline();
+    Store others = new Store(runs, earlier.explorations(), earlier.conformance(), List.of());
+    return (system == null ? Build.newest("", runs) : Optional.of(present(system, runs)))
+        .map(build -> Tested.of(build, true, others, this::judge))
+        .orElse(Tested.NONE);
+  }
+
+  private Results judge(StoredRun run) {
+    return judged.computeIfAbsent(run, _ -> judge.apply(new RunDirectory(run.path())));
   }
 
   private static List<Situation> situations(JudgedRun run) {

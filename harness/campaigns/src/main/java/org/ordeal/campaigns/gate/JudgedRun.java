@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.List;
 import java.util.Optional;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
@@ -26,6 +27,21 @@ record JudgedRun(StoredRun stored, Results results) {
     return results.faults().get(proof.number());
   }
 
+  /** Returns the number of acknowledged messages that were not read again. */
+  long missingMessages() {
+    MessageCounts messages = results.messages();
+    long inRounds = results.proven().stream().mapToLong(JudgedRun::messagesTaken).sum();
+    return Math.max(inRounds, messages.lost() + messages.unreadable()) + messages.undecided();
+  }
+
+  /** Returns the name of each fault under which a promise was broken. */
+  List<String> failedFaults() {
+    return results.proven().stream()
+        .filter(proof -> proof.verdict() == Verdict.FAIL)
+        .map(FaultProof::fault)
+        .toList();
+  }
+
   /** Returns the number of messages that a fault took, whether that was permitted or not. */
   static long messagesTaken(FaultProof proof) {
     var messages = proof.exposed().only(count -> count.kind().isMessage());
@@ -46,9 +62,7 @@ record JudgedRun(StoredRun stored, Results results) {
       return Optional.of(
           "%s never promised to keep what the workload reads".formatted(info().system()));
     }
-    MessageCounts messages = results.messages();
-    return messages.lost() + messages.unreadable() + messages.undecided() > 0
-            || results.proven().stream().anyMatch(proof -> messagesTaken(proof) > 0)
+    return missingMessages() > 0
         ? Optional.of("not every acknowledged message was read again")
         : Optional.empty();
   }

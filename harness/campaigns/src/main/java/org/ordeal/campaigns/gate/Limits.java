@@ -1,5 +1,9 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.history.Verdict;
 import static org.ordeal.campaigns.gate.Gate.counted;
 
 import java.util.ArrayList;
@@ -11,8 +15,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.Median;
-import org.ordeal.campaigns.compare.Comparison;
-import org.ordeal.campaigns.compare.Ratio;
 import org.ordeal.campaigns.gate.Gate.Finding;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.run.RunInfo;
@@ -25,65 +27,71 @@ import org.ordeal.model.store.RunCost;
  *
  * @param unavailabilityMillis longest time of a run without a successful send
  * @param p99Millis 99th percentile of the latency of sends
- * @param p99Factor the same, as a multiple of the baseline's
+ * @param slowdown most that each {@link Measure} may be, as a multiple of the baseline's
  */
 record Limits(
-    Optional<Double> unavailabilityMillis, Optional<Double> p99Millis, Optional<Double> p99Factor) {
+    Optional<Double> unavailabilityMillis, Optional<Double> p99Millis, Optional<Double> slowdown) {
 
-  private static final String OUTAGE = "the longest time without a successful send";
-  private static final String P99 = "the 99th percentile of sends";
+  /** The costs of a run. A build that refuses sends answers the others sooner, so both count. */
+  private enum Measure {
+    OUTAGE("the longest time without a successful send", RunCost::outageMillis),
+    P99("the 99th percentile of sends", RunCost::sendP99Millis),
+    SENDS("the number of sends for each message", RunCost::sendsPerMessage);
 
-  static Limits of(PolicyEntry entry) {
-    return new Limits(
-        entry.millis("unavailability"), entry.millis("p99"), entry.factor("p99Factor"));
+    private final String words;
+
+    @SuppressWarnings("ImmutableEnumChecker") // an accessor
+    private final Function<RunCost, @Nullable Double> value;
+
+    Measure(String words, Function<RunCost, @Nullable Double> value) {
+      this.words = words;
+      this.value = value;
+    }
+
+    /** Returns its value in each run; none if a run lacks it, since that may be the slowest. */
+    double[] of(List<JudgedRun> runs) {
+      double[] values =
+          runs.stream()
+              .map(run -> value.apply(RunCost.of(new RunDirectory(run.stored().path()), run.results())))
+              .filter(Objects::nonNull)
+              .mapToDouble(Double::doubleValue)
+              .toArray();
+      return values.length == runs.size() ? values : new double[0];
+    }
+
+    /** Returns values for a ratio. An outage below 100 ms is a gap between operations. */
+    double[] comparable(List<JudgedRun> runs) {
+      return Arrays.stream(of(runs)).map(v -> Math.max(v, this == OUTAGE ? 100 : 1e-3)).toArray();
+    }
   }
 
-  List<Finding> review(Scope scope, List<JudgedRun> runs, List<StoredRun> baseline) {
+  static Limits of(PolicyEntry entry) {
+    return new Limits(entry.millis("unavailability"), entry.millis("p99"), entry.factor("slowdown"));
+  }
+
+  List<Finding> review(Scope scope, List<JudgedRun> runs, List<JudgedRun> baseline) {
     List<Finding> findings = new ArrayList<>();
     runs.stream()
-        .collect(Collectors.groupingBy(run -> kind(run.info()), TreeMap::new, Collectors.toList()))
+        .collect(Collectors.groupingBy(Limits::kind, TreeMap::new, Collectors.toList()))
         .forEach(
-            (kind, judged) -> {
-              Group group = new Group(scope, kind, judged.stream().map(JudgedRun::stored).toList());
-              double[] outages =
-                  judged.stream().mapToDouble(run -> run.results().longestOutageMillis()).toArray();
-              List<StoredRun> earlier =
-                  baseline.stream().filter(run -> kind(run.info()).equals(kind)).toList();
-              unavailabilityMillis
-                  .map(limit -> group.hold("unavailability", OUTAGE, outages, limit))
-                  .ifPresent(findings::add);
-              p99Millis
-                  .map(limit -> group.hold("p99", P99, latencies(group.runs), limit))
-                  .ifPresent(findings::add);
-              p99Factor.map(factor -> group.compare(earlier, factor)).ifPresent(findings::add);
+            (kind, like) -> {
+              Group group = new Group(scope, kind, like);
+              List<JudgedRun> earlier =
+                  baseline.stream().filter(run -> kind(run).equals(kind) && !run.is(Verdict.UNKNOWN)).toList();
+              unavailabilityMillis.ifPresent(limit -> findings.add(group.hold("unavailability", Measure.OUTAGE, limit)));
+              p99Millis.ifPresent(limit -> findings.add(group.hold("p99", Measure.P99, limit)));
+              slowdown.ifPresent(factor -> findings.addAll(group.compare(earlier, factor)));
             });
     return findings;
   }
 
-  /** Returns the properties that two runs must share before their times are compared. */
-  private static String kind(RunInfo run) {
-    RunSpec.Faults faults = run.spec().faults();
-    Schedule schedule = faults.schedule();
-    Stream<String> names =
-        faults.requests().isEmpty() && schedule != null
-            ? schedule.faults().stream().map(Schedule.Entry::fault)
-            : faults.requests().stream().map(String::valueOf);
-    return "%s %s %s %s, faults %s, %s processors"
-        .formatted(
-            run.workload(),
-            run.topology(),
-            run.flush(),
-            run.runtime(),
-            names.distinct().sorted().toList(),
-            run.origin().machine().getOrDefault("processors", "unknown"));
-  }
-
-  private static double[] latencies(List<StoredRun> runs) {
-    return runs.stream().flatMapToDouble(r -> RunCost.sendP99Millis(r.path()).stream()).toArray();
+  private static String kind(JudgedRun run) {
+    String processors = run.info().origin().machine().getOrDefault("processors", "unknown");
+    return "%s, %s processors".formatted(run.stored().kind(), processors);
   }
 
   /** Returns the median of operations a second; 0 where no run tells it. */
-  private static double rate(List<StoredRun> runs) {
+  private static double rate(List<JudgedRun> runs) {
     return Median.of(
         runs.stream()
             .mapToDouble(run -> Objects.requireNonNullElse(run.info().spec().load().rate(), 0))
@@ -91,11 +99,13 @@ record Limits(
   }
 
   /** Runs of one kind; at least one. */
-  private record Group(Scope scope, String kind, List<StoredRun> runs) {
+  private record Group(Scope scope, String kind, List<JudgedRun> runs) {
+    private static final String SLOWDOWN = "slowdown";
 
-    Finding hold(String key, String what, double[] found, double limit) {
-      if (found.length < runs.size()) {
-        return unrecorded(key);
+    Finding hold(String key, Measure measure, double limit) {
+      double[] found = measure.of(runs);
+      if (found.length == 0) {
+        return unrecorded(key, measure);
       }
       double median = Median.of(found);
       double most = Arrays.stream(found).max().orElse(0);
@@ -103,48 +113,45 @@ record Limits(
           key,
           median <= limit,
           "%s is %.1f ms (median of %s, %.1f ms at most), the limit %.1f ms."
-              .formatted(what, median, counted(found.length, "run"), most, limit));
+              .formatted(measure.words, median, counted(found.length, "run"), most, limit));
     }
 
-    Finding compare(List<StoredRun> earlier, double factor) {
-      String key = "p99Factor";
-      double[] found = latencies(runs);
-      double[] before = latencies(earlier);
-      if (found.length < runs.size()) {
-        return unrecorded(key);
-      }
-      if (before.length == 0) {
-        return finding(key, false, "the baseline has no such run; give --baseline.");
+    List<Finding> compare(List<JudgedRun> earlier, double factor) {
+      if (earlier.isEmpty()) {
+        return List.of(finding(SLOWDOWN, false, "the baseline has no such run; give --baseline."));
       }
       // A slower build gets a lighter load from its warm-up, and may then answer as fast.
       if (rate(runs) * Math.max(1, factor) < rate(earlier)) {
-        return finding(
-            key,
-            false,
-            "the load was %.0f operations a second, the baseline's %.0f, so the latencies cannot be compared; run both with the same --rate."
-                .formatted(rate(runs), rate(earlier)));
+        return List.of(
+            finding(
+                SLOWDOWN,
+                false,
+                "the load was %.0f operations a second, the baseline's %.0f, so the latencies cannot be compared; run both with the same --rate."
+                    .formatted(rate(runs), rate(earlier))));
       }
-      Ratio ratio = Ratio.of(before, found, Comparison.CONFIDENCE);
-      return finding(
-          key,
-          ratio.median() <= factor,
-          "%s is %.2f times the baseline's (95 %%: %.2f to %.2f, from %d and %d runs), the limit %s times."
-              .formatted(
-                  P99,
-                  ratio.median(),
-                  ratio.low(),
-                  ratio.high(),
-                  before.length,
-                  found.length,
-                  factor));
+      return Stream.of(Measure.values()).map(each -> compare(each, earlier, factor)).toList();
     }
 
-    private Finding unrecorded(String key) {
-      return finding(key, false, "a run recorded no latency of sends.");
+    private Finding compare(Measure measure, List<JudgedRun> earlier, double factor) {
+      double[] found = measure.comparable(runs);
+      double[] before = measure.comparable(earlier);
+      if (found.length == 0 || before.length == 0) {
+        return unrecorded(SLOWDOWN, measure);
+      }
+      Ratio ratio = Ratio.of(before, found, 0.95);
+      return finding(
+          SLOWDOWN,
+          ratio.median() <= factor,
+          "%s is %.2f times the baseline's (95 %%: %.2f to %.2f, from %d and %d runs), the limit %s times."
+              .formatted(measure.words, ratio.median(), ratio.low(), ratio.high(), before.length, found.length, factor));
+    }
+
+    private Finding unrecorded(String key, Measure measure) {
+      return finding(key, false, "a run did not record %s.".formatted(measure.words));
     }
 
     private Finding finding(String key, boolean held, String sentence) {
-      return new Finding(scope.entry().line(key), held, kind + ": " + sentence, null, null);
+      return new Finding(scope.entry().line(key), held ? Status.OK : Status.UNMET, kind + ": " + sentence, null);
     }
   }
 }

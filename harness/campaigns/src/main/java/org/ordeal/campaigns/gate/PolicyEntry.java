@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.TreeMap;
 import java.io.StringReader;
 import java.time.DateTimeException;
 import java.util.Collection;
@@ -30,13 +31,11 @@ final class PolicyEntry {
 
   private final String file;
   private final Node node;
-  private final String what;
   private final Map<String, Node> values = new LinkedHashMap<>();
 
   private PolicyEntry(String file, Node node, String what, Collection<String> keys) {
     this.file = file;
     this.node = node;
-    this.what = what;
     if (!(node instanceof MappingNode mapping)) {
       throw error("A %s is expected here, as 'key: value' lines.".formatted(what));
     }
@@ -110,13 +109,16 @@ final class PolicyEntry {
     };
   }
 
-  /** Refuses the entry unless it has a value for each of these keys. */
-  void require(String... keys) {
-    for (String key : keys) {
-      if (!(values.get(key) instanceof SequenceNode) && value(key, v -> v).orElse("").isEmpty()) {
-        throw error("A %s needs '%s'.".formatted(what, key));
-      }
+  /** Returns the mapping of words under a key, in order of the names. */
+  Map<String, String> mapping(String key) {
+    Map<String, String> words = new TreeMap<>();
+    switch (values.get(key)) {
+      case null -> {}
+      case MappingNode pairs ->
+          pairs.getValue().forEach(p -> words.put(text(p.getKeyNode()), text(p.getValueNode())));
+      case Node other -> throw error(other, "A mapping such as {name: value} is expected here.");
     }
+    return words;
   }
 
   /** Returns a whole number above 0. */

@@ -1,5 +1,8 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.Collections;
+import java.util.Set;
+import java.util.stream.LongStream;
 import static org.ordeal.campaigns.gate.Gate.counted;
 
 import java.util.ArrayList;
@@ -28,7 +31,7 @@ import org.ordeal.model.configuration.Topology;
  */
 record PromiseDemand(
     Scope scope, Optional<Long> nodes, Least least, Optional<Double> bound, Limits limits)
-    implements Demand {
+    implements RunDemand {
 
   static final List<String> KEYS =
       List.of(
@@ -40,9 +43,15 @@ record PromiseDemand(
           "bound",
           "unavailability",
           "p99",
-          "p99Factor");
+          "slowdown");
 
   private static final double CONFIDENCE = 0.95;
+
+  /** Most trials that are planned for one cluster. */
+  private static final int TRIALS_OF_A_RUN = 10;
+
+  /** Runs of each build that are planned for a comparison of times; 4 give the first interval. */
+  private static final int COMPARED_RUNS = 5;
 
   /** Amounts that the runs with a trial must reach together. */
   record Least(long trials, long runs, long seeds, long acknowledged) {}
@@ -61,7 +70,71 @@ record PromiseDemand(
   }
 
   @Override
-  public List<Finding> review(Build build, List<JudgedRun> runs, List<StoredRun> baseline) {
+  public int planned() {
+    long runs = Math.ceilDiv(wanted(0), scope.faults().isEmpty() ? 1 : TRIALS_OF_A_RUN);
+    return Math.clamp(Math.max(runs, leastRuns()), 1, 100_000);
+  }
+
+  private long leastRuns() {
+    return Math.max(Math.max(least.runs, least.seeds), compares() ? COMPARED_RUNS : 1);
+  }
+
+  private long trialsOfARun() {
+    return Math.ceilDiv(wanted(0), planned());
+  }
+
+  /** Returns the number of trials that must hold beside some that failed. */
+  private long wanted(int failures) {
+    // No fewer can suffice: without a failure, (1 - bound)^trials must be below 5 %.
+    int trials = bound.map(b -> (int) (Math.log(1 - CONFIDENCE) / Math.log1p(-b))).orElse(0);
+    while (bound.isPresent()
+        && Binomial.upperBound(failures, failures + trials, CONFIDENCE) >= bound.get()) {
+      trials += 1 + trials / 100;
+    }
+    return Math.max(least.trials, trials);
+  }
+
+  @Override
+  public boolean compares() {
+    return limits.slowdown().isPresent();
+  }
+
+  /** Hardens the cluster unless the policy has settings of its own, or it would promise nothing. */
+  @Override
+  public List<String> arguments() {
+    List<String> more = new ArrayList<>();
+    nodes.ifPresent(size -> more.addAll(List.of("--nodes", size.toString())));
+    Set<String> hardening = scope.topology().map(t -> t.hardened().keySet()).orElse(Set.of());
+    if (!hardening.isEmpty() && Collections.disjoint(hardening, scope.properties().keySet())) {
+      more.add("--hardened");
+    }
+    return scope.run(trialsOfARun(), more);
+  }
+
+  @Override
+  public long missing(List<JudgedRun> runs) {
+    List<JudgedRun> counting = runs.stream().filter(run -> trials(run, _ -> {}) > 0).toList();
+    long trials = counting.stream().mapToLong(run -> trials(run, _ -> {})).sum();
+    return LongStream.of(
+            Math.ceilDiv(wanted(failures(runs)) - trials, trialsOfARun()),
+            Math.max(least.runs, compares() ? COMPARED_RUNS : 1) - counting.size(),
+            least.seeds - seeds(counting),
+            acknowledged(counting) < least.acknowledged ? 1 : 0)
+        .max()
+        .orElseThrow();
+  }
+
+  private static long seeds(List<JudgedRun> runs) {
+    return runs.stream().mapToLong(run -> run.info().seed()).distinct().count();
+  }
+
+  private static long acknowledged(List<JudgedRun> runs) {
+    return runs.stream().mapToLong(run -> run.results().messages().acknowledged()).sum();
+  }
+
+  @Override
+  public List<Finding> review(Tested release, Tested baseline) {
+    List<JudgedRun> runs = release.runs(scope);
     Map<String, Integer> uncounted = new TreeMap<>();
     List<JudgedRun> counting = new ArrayList<>();
     int trials = 0;
@@ -79,21 +152,24 @@ record PromiseDemand(
                     ". Not counted, %s: %s"
                         .formatted(counted(why.getValue(), "time"), why.getKey()))
             .collect(Collectors.joining());
-    long seeds = counting.stream().mapToLong(run -> run.info().seed()).distinct().count();
-    long acknowledged =
-        counting.stream().mapToLong(run -> run.results().messages().acknowledged()).sum();
     List<Finding> findings = new ArrayList<>();
     findings.add(scope.atLeast("trials", trials, least.trials, "trials that held" + reasons));
-    findings.add(scope.atLeast("runs", counting.size(), least.runs, "runs with such a trial"));
-    findings.add(scope.atLeast("seeds", seeds, least.seeds, "different seeds"));
+    // One trial implies one of each.
+    if (least.runs > 1) {
+      findings.add(scope.atLeast("runs", counting.size(), least.runs, "runs with such a trial"));
+    }
+    if (least.seeds > 1) {
+      findings.add(scope.atLeast("seeds", seeds(counting), least.seeds, "different seeds"));
+    }
     if (least.acknowledged > 1) {
       findings.add(
-          scope.atLeast("acknowledged", acknowledged, least.acknowledged, "acknowledged messages"));
+          scope.atLeast(
+              "acknowledged", acknowledged(counting), least.acknowledged, "acknowledged messages"));
     }
     if (trials > 0 || bound.isPresent()) {
       findings.add(confidence(trials, counting.size(), runs));
     }
-    findings.addAll(limits.review(scope, counting, baseline));
+    findings.addAll(limits.review(scope, counting, baseline.runs(scope)));
     return findings;
   }
 
@@ -128,7 +204,7 @@ record PromiseDemand(
    */
   private Finding confidence(int trials, int clusters, List<JudgedRun> runs) {
     List<JudgedRun> failed = runs.stream().filter(run -> run.is(Verdict.FAIL)).toList();
-    int failures = failed.stream().mapToInt(run -> Math.max(1, failedFaults(run))).sum();
+    int failures = failures(runs);
     double share = Binomial.upperBound(failures, failures + trials, CONFIDENCE);
     String sentence =
         "%d of %s failed. With 95 %% confidence, fewer than %s of such trials fail"
@@ -147,12 +223,12 @@ record PromiseDemand(
         sentence + bound.map(limit -> ". The limit is %s.".formatted(percent(limit))).orElse("."));
   }
 
-  private static int failedFaults(JudgedRun run) {
-    return (int)
-        run.results().proven().stream()
-            .map(FaultProof::verdict)
-            .filter(Verdict.FAIL::equals)
-            .count();
+  /** Returns the number of trials that failed; at least one for each failed run. */
+  private static int failures(List<JudgedRun> runs) {
+    return runs.stream()
+        .filter(run -> run.is(Verdict.FAIL))
+        .mapToInt(run -> Math.max(1, run.failedFaults().size()))
+        .sum();
   }
 
   /** Rounds up, so that a sentence never claims too much. */

@@ -1,5 +1,10 @@
 package org.ordeal.campaigns.gate;
 
+import org.ordeal.model.configuration.Configuration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.ArrayList;
+import org.ordeal.model.configuration.Secrets;
 import static org.ordeal.campaigns.gate.PolicyEntry.among;
 
 import java.util.List;
@@ -23,6 +28,8 @@ import org.ordeal.workloads.Workloads;
  *
  * @param entry the demand's place in the policy
  * @param system {@code rocketmq} fits {@code rocketmq:5.1.0}
+ * @param properties a cluster must have been given all of them
+ * @param rate operations a second
  * @param faults a run must have had all of them
  */
 record Scope(
@@ -32,10 +39,12 @@ record Scope(
     Optional<Topology> topology,
     Optional<Flush> flush,
     Optional<String> runtime,
+    Map<String, String> properties,
+    Optional<Long> rate,
     List<DemandedFault> faults) {
 
   static final List<String> KEYS =
-      List.of("workload", "system", "topology", "flush", "runtime", "faults");
+      List.of("workload", "system", "topology", "flush", "runtime", "properties", "rate", "faults");
 
   static Scope of(PolicyEntry entry) {
     return new Scope(
@@ -45,33 +54,69 @@ record Scope(
         entry.value("topology", name -> UsageException.parse("topology", Topology.class, name)),
         entry.value("flush", name -> UsageException.parse("flush mode", Flush.class, name)),
         entry.value("runtime", among("runtime", Runtimes.all().stream().map(ClusterRuntime::name))),
+        entry.mapping("properties"),
+        entry.count("rate"),
         entry.list("faults", DemandedFault::parse));
   }
 
   /** Reads the key {@code system}. Checks the family alone: the versions are not known here. */
-  static String system(PolicyEntry entry) {
+  private static String system(PolicyEntry entry) {
     var families = among("system", Systems.providers().stream().map(SystemProvider::scheme));
     var _ = entry.value("system", name -> families.apply(name.split(":", -1)[0]));
     return entry.value("system", name -> name).orElse("");
   }
 
-  /** Returns whether a run has this workload and configuration, whatever its faults were. */
-  boolean fits(StoredRun run) {
-    RunInfo info = run.info();
-    return run.isOf(system)
-        && workload.map(info.workload()::equals).orElse(true)
-        && topology.map(info.topology()::equals).orElse(true)
-        && flush.map(info.flush()::equals).orElse(true)
-        && runtime.map(info.runtime()::equals).orElse(true);
+  /** Returns whether the {@code system} of a demand stands for a system; empty stands for all. */
+  static boolean names(String demanded, String system) {
+    return demanded.isEmpty() || (system + ":").startsWith(demanded + ":");
   }
 
+  boolean fits(Configuration cluster) {
+    return topology.map(cluster.topology()::equals).orElse(true)
+        && flush.map(cluster.flush()::equals).orElse(true)
+        && cluster.properties().entrySet().containsAll(Secrets.hidden(properties).entrySet());
+  }
+
+  /** Returns whether a run is in the scope, if it is of the right build. */
   boolean contains(JudgedRun run) {
-    return fits(run.stored()) && faults.stream().allMatch(fault -> fault.isOf(run));
+    RunInfo info = run.info();
+    long had = Objects.requireNonNullElse(info.spec().load().rate(), 0);
+    return fits(new Configuration(info.topology(), info.flush(), info.spec().cluster().properties()))
+        && workload.map(info.workload()::equals).orElse(true)
+        && runtime.map(info.runtime()::equals).orElse(true)
+        && rate.orElse(had) == had
+        && faults.stream().allMatch(fault -> fault.isOf(run));
+  }
+
+  /** Returns the options of a command for this scope, but for workload, faults and system. */
+  List<String> options() {
+    List<String> words = new ArrayList<>();
+    topology.ifPresent(value -> words.addAll(List.of("--topology", value.toString())));
+    flush.ifPresent(value -> words.addAll(List.of("--flush", value.toString())));
+    runtime.ifPresent(value -> words.addAll(List.of("--runtime", value)));
+    rate.ifPresent(value -> words.addAll(List.of("--rate", value.toString())));
+    properties.forEach((name, value) -> words.addAll(List.of("--property", name + "=" + value)));
+    return words;
+  }
+
+  /** Returns the arguments of a run that injects each fault a number of times. */
+  List<String> run(long times, List<String> more) {
+    boolean mixed = faults.stream().anyMatch(DemandedFault::isMixed);
+    List<String> words =
+        new ArrayList<>(List.of("run", workload.orElse(mixed ? "application" : "durability")));
+    words.addAll(options());
+    words.addAll(more);
+    faults.forEach(fault -> words.addAll(List.of("--faults", fault.request())));
+    words.addAll(
+        mixed || faults.isEmpty()
+            ? List.of("--time", mixed ? "120s" : "30s")
+            : List.of("--rounds", String.valueOf(times * faults.size())));
+    return words;
   }
 
   /** Returns a finding about a key of the demand. */
   Finding finding(String key, boolean held, String sentence) {
-    return new Finding(entry.line(key), held, words() + ": " + sentence, null, null);
+    return new Finding(entry.line(key), held ? Status.OK : Status.UNMET, words() + ": " + sentence, null);
   }
 
   /** Returns the finding on a number that must be reached. */

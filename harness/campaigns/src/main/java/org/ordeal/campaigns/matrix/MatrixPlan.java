@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.matrix;
 
+import org.ordeal.campaigns.Shard;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,26 +24,13 @@ public record MatrixPlan(
   public MatrixPlan {
     // A word given twice makes no more evidence.
     runs = List.copyOf(new LinkedHashSet<>(runs));
-    checkShare(shard, shards);
-  }
-
-  /**
-   * Rejects a shard number that is out of range.
-   *
-   * @throws UsageException with a sentence
-   */
-  public static void checkShare(int shard, int shards) {
-    if (shard < 1 || shard > shards) {
-      throw new UsageException(
-          "--shard %d/%d names no shard: write 1/%d to %d/%d."
-              .formatted(shard, shards, shards, shards, shards));
-    }
+    var _ = new Shard(shard, shards);
   }
 
   /** Returns the runs of this machine's share. */
   public List<MatrixRun> share() {
     return IntStream.range(0, runs.size())
-        .filter(i -> i % shards == shard - 1)
+        .filter(new Shard(shard, shards)::has)
         .mapToObj(runs::get)
         .toList();
   }

@@ -101,7 +101,7 @@ class BuildTest {
   void shouldNameTheSystemsThatThereAreIfADemandFitsNone() throws IOException {
     Path policy = Files.writeString(directory.resolve("dist.yaml"), "promises: [{system: dist}]");
 
-    assertThat(FakeRun.GATE.decide(policy, List.of(directory), List.of(), List.of()).findings())
+    assertThat(FakeRun.gate().decide(policy, List.of(directory), List.of(), List.of()).findings())
         .singleElement()
         .matches(f -> !f.held() && f.sentence().contains("There are: rocketmq:5.5.0"));
   }
@@ -112,7 +112,7 @@ class BuildTest {
     for (String system : List.of("rocketmq:5.1.0", "rocketmq:5.5.0")) {
       new FakeRun().system(system, "", "2026-12-01T10:00:00Z").writeTo(store);
     }
-    assertThat(Build.all(StoredRun.below(List.of(store))))
+    assertThat(Build.all(Store.below(List.of(store)).runs()))
         .extracting(Build::system)
         .containsExactlyInAnyOrder("rocketmq:5.1.0", "rocketmq:5.5.0");
   }
@@ -132,14 +132,14 @@ class BuildTest {
             """);
 
     Gate.Decision decision =
-        FakeRun.GATE.decide(policy, List.of(directory.resolve("store")), List.of(), List.of());
+        FakeRun.gate().decide(policy, List.of(directory.resolve("store")), List.of(), List.of());
     assertThat(decision.open()).isTrue();
     assertThat(decision.judged()).extracting(Build::digest).containsExactly("cc33", "ee55");
   }
 
   private Gate.Decision decide(String... builds) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
-    return FakeRun.GATE.decide(
+    return FakeRun.gate().decide(
         policy, List.of(directory.resolve("store")), List.of(), List.of(builds));
   }
 }

@@ -56,7 +56,9 @@ final class FakeRun {
   static final LocalDate TODAY = LocalDate.parse("2026-12-18");
 
   /** A gate that believes the results that this class writes. */
-  static final Gate GATE = new Gate(RunDirectory::readResults, TODAY);
+  static Gate gate() {
+    return new Gate(RunDirectory::readResults, TODAY, Gate.Named.NONE);
+  }
 
   static final Hit LEADER = new Hit("n0", "g0", Role.LEADER);
   static final Hit FOLLOWER = new Hit("n1", "g0", Role.FOLLOWER);
@@ -96,6 +98,13 @@ final class FakeRun {
   private List<String> unrecovered = List.of();
 
   private boolean mixed;
+  private List<String> command = List.of("ordeal", "run");
+
+  /** Makes it the result of a command that the gate has asked for. */
+  FakeRun of(Work work) {
+    command = Stream.concat(Stream.of("ordeal"), work.into(Path.of("s")).stream()).toList();
+    return seed(Long.parseLong(work.arguments().getLast()));
+  }
 
   FakeRun system(String name, String ofDigest, String startedAt) {
     system = name;
@@ -296,7 +305,7 @@ final class FakeRun {
   private RunInfo info() {
     Requirement requirement = UsageException.parse("requirement", Requirement.class, require);
     return new RunInfo(
-        new RunInfo.Origin(List.of("ordeal", "run"), "1", "25", started, Map.of("processors", "2")),
+        new RunInfo.Origin(command, "1", "25", started, Map.of("processors", "2")),
         RunSpec.of(mixed ? "application" : "durability")
             .withSystem(system)
             .withCluster(

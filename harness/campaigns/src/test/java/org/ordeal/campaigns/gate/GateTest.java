@@ -454,7 +454,7 @@ class GateTest {
 
   private Gate.Decision decide(String policy, Path runs) throws IOException {
     Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
-    return FakeRun.GATE.decide(file, List.of(runs), List.of(), List.of());
+    return FakeRun.gate().decide(file, List.of(runs), List.of(), List.of());
   }
 
   private List<Gate.Finding> refusals(String policy) throws IOException {

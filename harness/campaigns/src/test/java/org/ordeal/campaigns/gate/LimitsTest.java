@@ -24,7 +24,7 @@ class LimitsTest {
       promises:
         - workload: durability
           unavailability: 1500ms
-          p99Factor: 1.5
+          slowdown: 1.5
       """;
 
   @TempDir Path directory;
@@ -95,6 +95,6 @@ class LimitsTest {
 
   private Gate.Decision decide(Path runs, Path baseline) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
-    return FakeRun.GATE.decide(policy, List.of(runs), List.of(baseline), List.of());
+    return FakeRun.gate().decide(policy, List.of(runs), List.of(baseline), List.of());
   }
 }

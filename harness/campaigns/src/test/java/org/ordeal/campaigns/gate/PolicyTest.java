@@ -26,7 +26,7 @@ class PolicyTest {
         "'promises:\n  - runs: 0'|:2: A whole number above 0",
         "'promises:\n  - unavailability: 5'|:2: A time such as",
         "'promises:\n  - bound: 5'|:2: A share between 0 and 1",
-        "'promises:\n  - p99Factor: -1'|:2: A factor above 0",
+        "'promises:\n  - slowdown: -1'|:2: A factor above 0",
         "'promises: 5'|:1: A list is expected",
         "'promises:\n  - runs: 1\n    topology: dleger'|:3: There is no topology called 'dleger'. Did you mean dledger?",
         "'promises:\n  - workload: durabilty'|:2: There is no workload called 'durabilty'. Did you mean durability?",

@@ -30,7 +30,7 @@ class StoredRunsTest {
       })
   void shouldCountTheOneFailOverOfARealRun(String demand, boolean open) throws IOException {
     Gate.Decision decision =
-        new Gate().decide(policy(demand), List.of(RUNS.resolve("queue")), List.of(), List.of());
+        new Gate(Gate.Named.NONE).decide(policy(demand), List.of(RUNS.resolve("queue")), List.of(), List.of());
 
     assertThat(decision.open()).as("%s", decision.findings()).isEqualTo(open);
   }
@@ -42,18 +42,14 @@ class StoredRunsTest {
       value = {
         "harmless-faults | kill       | the fault hit no leader",
         "harmless-faults | partition  | the leader was not replaced",
-        "all-lost        | power-loss | accepts 10 messages, not"
+        "all-lost        | power-loss | Not accepted"
       })
   void shouldCloseForRunsThatProveNothingOrLoseMoreThanIsKnown(String run, String fault, String why)
       throws IOException {
     Path policy = policy("faults: " + fault);
-    Files.writeString(
-        policy,
-        "\nknown: [{anomaly: lost, fault: power-loss, messages: 10, reason: r, expires: 2999-01-01}]",
-        StandardOpenOption.APPEND);
     Path stored = Path.of("src/test/resources/org/ordeal/campaigns/gate", run);
 
-    Gate.Decision decision = new Gate().decide(policy, List.of(stored), List.of(), List.of());
+    Gate.Decision decision = new Gate(Gate.Named.NONE).decide(policy, List.of(stored), List.of(), List.of());
 
     assertThat(decision.open()).isFalse();
     assertThat(decision.findings()).anyMatch(one -> !one.held() && one.sentence().contains(why));
@@ -64,8 +60,8 @@ class StoredRunsTest {
     Path policy = policy("workload: durability");
     List<Path> run = List.of(new FakeRun().writeTo(scratch.resolve("store")));
 
-    assertThat(FakeRun.GATE.decide(policy, run, List.of(), List.of()).open()).isTrue();
-    assertThat(new Gate().decide(policy, run, List.of(), List.of()).open()).isFalse();
+    assertThat(FakeRun.gate().decide(policy, run, List.of(), List.of()).open()).isTrue();
+    assertThat(new Gate(Gate.Named.NONE).decide(policy, run, List.of(), List.of()).open()).isFalse();
   }
 
   private Path policy(String demand) throws IOException {

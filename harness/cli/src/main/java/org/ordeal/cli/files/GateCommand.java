@@ -1,97 +1,253 @@
 package org.ordeal.cli.files;
 
-import static org.ordeal.campaigns.gate.Gate.counted;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.PrintWriter;
-import java.nio.file.Path;
-import java.util.List;
-import org.ordeal.campaigns.gate.Gate;
+import org.ordeal.cli.options.StoreOption;
+import java.util.ArrayList;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.campaigns.gate.Work;
+import java.util.concurrent.TimeUnit;
+import java.util.Locale;
+import picocli.CommandLine.Mixin;
+import java.util.List;
+import org.ordeal.campaigns.Shard;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+import java.io.IOException;
+import java.util.HashMap;
+import java.lang.management.ManagementFactory;
+import com.fasterxml.jackson.databind.JsonNode;
+import org.ordeal.campaigns.reproduce.ShellWords;
+import org.ordeal.campaigns.gate.Gate;
+import org.ordeal.model.failure.UsageException;
+import java.util.Map;
 import org.ordeal.model.failure.ExitCode;
+import java.util.Objects;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.StandardOpenOption;
 import picocli.CommandLine.Command;
+import org.ordeal.cluster.Systems;
+import java.nio.file.Path;
+import java.time.Duration;
 import picocli.CommandLine.Option;
+import org.ordeal.model.failure.EnvironmentException;
+import java.nio.file.Files;
 import picocli.CommandLine.Parameters;
+import org.ordeal.model.store.Documents;
+import org.ordeal.cli.console.Console;
+import static org.ordeal.campaigns.gate.Gate.counted;
+import org.ordeal.campaigns.gate.Status;
 
 /** {@code ordeal gate}. */
 @Command(
     name = "gate",
     description = {
-      "Compares stored runs with a release policy.",
-      "Exit code: 0 the policy is met; 1 it is not, and the output names the lines and the runs; 64"
-          + " the policy or a run is missing or corrupt."
+      "Decides by a policy whether a build may be released.",
+      "Exit code: 0 the gate is open; 1 it is closed, and the output says why; 2 interrupted; 64 the"
+          + " policy or a run is missing or corrupt."
     },
-    footer = "  ordeal gate store --policy harness/policies/release.yaml")
+    footer = {
+      "  ordeal gate --init --system dist:build/rocketmq",
+      "  ordeal gate --run --system dist:build/rocketmq --baseline rocketmq:5.5.1"
+    })
 public final class GateCommand extends Subcommand {
+  /** Tries of a command whose result is inconclusive. */
+  private static final int TRIES = 3;
 
-  @Parameters(
-      arity = "1..*",
-      paramLabel = "RUN",
-      description = "Run directories, or directories that contain them.")
-  List<Path> runs = List.of();
+  @Parameters(paramLabel = "DIR", description = "Directories with results. Default: the store.")
+  List<Path> results = List.of();
 
-  @Option(
-      names = "--policy",
-      required = true,
-      paramLabel = "FILE",
-      description = "The policy, as YAML.")
-  Path policy = Path.of("policy.yaml");
+  @Option(names = "--init", description = "Write a first policy for --system, and exit.")
+  boolean init;
+
+  @Option(names = "--run", description = "Make the results that the policy lacks, then judge. Continues where it was interrupted.")
+  boolean run;
+
+  @Option(names = "--system", paramLabel = "SYSTEM", description = "The build to judge. Default: that of the newest run.")
+  @Nullable String system;
+
+  @Option(names = "--policy", paramLabel = "FILE", description = "Default: ${DEFAULT-VALUE}.")
+  Path policy = Path.of("ordeal-policy.yaml");
 
   @Option(
       names = "--baseline",
-      paramLabel = "RUN",
-      description = "Runs of an earlier release, for p99Factor.")
-  List<Path> baseline = List.of();
+      paramLabel = "SYSTEM|DIR",
+      description = "An earlier release, or its results. A failure that it has too, and no less, leaves the gate open.")
+  @Nullable String baseline;
 
-  @Option(
-      names = "--build",
-      paramLabel = "BUILD",
-      description =
-          "The build to judge: a system such as rocketmq:5.5.0, or the beginning of its digest."
-              + " Default: that of the newest run.")
+  @Mixin StoreOption store;
+
+  @Option(names = "--shard", paramLabel = "I/N", description = "With --run: make only this share of the results, and do not judge.")
+  @Nullable String shard;
+
+  @Option(names = "--build", paramLabel = "BUILD", description = "A stored build to judge, by its system or the beginning of its digest.")
   List<String> builds = List.of();
+
+  @Option(names = "--summary", paramLabel = "FILE", description = "Append the decision to a Markdown file.")
+  @Nullable Path summary;
 
   @Option(names = "--json", description = "Print the decision as one JSON object.")
   boolean json;
 
   @Override
-  public Integer call() throws JsonProcessingException {
-    Gate.Decision decision = new Gate().decide(policy, runs, baseline, builds);
-    PrintWriter out = out();
-    if (json) {
-      out.println(new ObjectMapper().writeValueAsString(decision));
-    } else {
-      decision.judged().forEach(build -> out.println("Judged: " + build.words()));
-      decision.leftOut().forEach(build -> out.println("Left out: " + build.words()));
-      decision.comparedWith().forEach(build -> out.println("Compared with: " + build.words()));
-      decision.findings().forEach(finding -> out.println(line(finding)));
-      out.println(decision.coverage().sentence());
-      out.println(conclusion(decision));
+  public Integer call() throws IOException {
+    if (system == null && (init || run)) {
+      throw new UsageException("Name the build to test, as in --system dist:DIR or --system reference.");
     }
-    out.flush();
-    return (decision.open() ? ExitCode.PASS : ExitCode.BROKEN).number();
+    if ((shard != null && !run) || (system != null && !builds.isEmpty()) || (init && run)) {
+      throw new UsageException("--shard needs --run; --build excludes --system; --init excludes --run.");
+    }
+    if (init) {
+      return init(Objects.requireNonNull(system));
+    }
+    Console console = Console.of(spec, json);
+    Map<String, String> digests = new HashMap<>();
+    Gate gate =
+        new Gate(
+            new Gate.Named(
+                system,
+                storedBaseline().isEmpty() ? baseline : null,
+                name -> digests.computeIfAbsent(name, _ -> Systems.resolve(name, console::say).digest())));
+    if (!run) {
+      return print(decide(gate)).number();
+    }
+    Shard share = Shard.parse(shard == null ? "1/1" : shard);
+    return console.interruptible(
+        "The gate was interrupted. The same command continues.",
+        () -> {
+          Gate.Decision decision = complete(gate, share, console);
+          if (shard == null) {
+            return print(decision);
+          }
+          console.summary("Shard %s is done, and decides nothing: run 'ordeal gate' on the stores of all shards.".formatted(shard));
+          return ExitCode.PASS;
+        });
+  }
+
+  private int init(String tested) {
+    if (Files.exists(policy)) {
+      throw new UsageException("%s exists. Delete it, or give another --policy.".formatted(policy));
+    }
+    Documents.saveText(policy, Gate.firstPolicy(tested));
+    out().printf("Wrote %s. Next: ordeal gate --run --system %s --policy %s%n", policy, ShellWords.quoted(tested), ShellWords.quoted(policy.toString()));
+    return ExitCode.PASS.number();
+  }
+
+  /** Returns the directory of the baseline; none if the baseline is a system. */
+  private List<Path> storedBaseline() {
+    return baseline == null || Gate.isSystem(baseline) ? List.of() : List.of(Path.of(baseline));
+  }
+
+  private Gate.Decision decide(Gate gate) {
+    List<Path> paths = new ArrayList<>(results);
+    if ((run || results.isEmpty()) && Gate.hasResults(store.path())) {
+      paths.add(store.path());
+    }
+    return gate.decide(policy, paths, storedBaseline(), builds);
+  }
+
+  /** Runs lacking work until none is left that could help, and returns the decision of then. */
+  private Gate.Decision complete(Gate gate, Shard share, Console console) throws InterruptedException {
+    Map<List<String>, Integer> tries = new HashMap<>();
+    while (true) {
+      Gate.Decision decision = decide(gate);
+      List<Work> open =
+          decision.lacking().stream()
+              .filter(work -> share.has(work.number()))
+              .filter(work -> tries.getOrDefault(work.into(store.path()), 0) < TRIES)
+              .toList();
+      if (open.isEmpty()) {
+        return decision;
+      }
+      Work next = open.getFirst();
+      console.say("%s to go: %s".formatted(counted(open.size(), "command"), next.command(store.path())));
+      tries.merge(next.into(store.path()), 1, Integer::sum);
+      execute(next, console);
+    }
+  }
+
+  /**
+   * Runs a command in a JVM like this one. In this JVM, Ctrl-C would end the gate with the exit code
+   * of that command.
+   */
+  private void execute(Work work, Console console) throws InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(List.of("-Dordeal.terminal=false", "-cp", System.getProperty("java.class.path")));
+    command.add(spec.root().userObject().getClass().getName());
+    command.addAll(work.into(store.path()));
+    console.trials().stopIfAsked();
+    try {
+      Process child = new ProcessBuilder(command).redirectErrorStream(true).start();
+      Thread lines = Thread.ofVirtual().start(() -> child.inputReader().lines().forEach(line -> console.say("  " + line)));
+      while (!child.waitFor(200, TimeUnit.MILLISECONDS)) {
+        if (console.interruption().asked()) {
+          child.toHandle().destroy(); // It stops its nodes, and keeps its results.
+        }
+      }
+      lines.join(Duration.ofSeconds(5));
+      console.trials().stopIfAsked();
+      if (child.exitValue() > ExitCode.INCONCLUSIVE.number()) {
+        String sentence = "'%s' ended with exit code %d; see its output above.".formatted(work.command(store.path()), child.exitValue());
+        throw child.exitValue() == ExitCode.USAGE.number() ? new UsageException(sentence) : new EnvironmentException(sentence);
+      }
+    } catch (IOException e) {
+      throw new EnvironmentException("Cannot start Java: %s.".formatted(e.getMessage()), e);
+    }
+  }
+
+  private ExitCode print(Gate.Decision decision) {
+    List<String> lines = new ArrayList<>();
+    decision.judged().forEach(build -> lines.add("Judged: " + build.words()));
+    decision.leftOut().forEach(build -> lines.add("Left out: " + build.words()));
+    decision.comparedWith().forEach(build -> lines.add("Compared with: " + build.words()));
+    decision.findings().stream().sorted(Comparator.comparing(Gate.Finding::status)).forEach(finding -> lines.add(line(finding)));
+    if (decision.runs() > 0) {
+      lines.add(decision.coverage().sentence());
+    }
+    if (!decision.lacking().isEmpty()) {
+      lines.add("These commands make what is lacking; --run runs them:");
+      decision.lacking().forEach(work -> lines.add("  " + work.command(store.path())));
+    }
+    String conclusion = conclusion(decision);
+    out().println(json ? new ObjectMapper().<JsonNode>valueToTree(decision).toString() : String.join("\n", lines) + "\n" + conclusion);
+    out().flush();
+    if (summary != null) {
+      // In an indented block, no text of a broker is Markdown or HTML.
+      String block = (conclusion + "\n\n" + String.join("\n", lines)).indent(4);
+      String text = "## Ordeal: the gate is %s\n\n%s\n".formatted(decision.open() ? "open" : "closed", block);
+      try {
+        Files.writeString(summary, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      } catch (IOException e) {
+        throw new EnvironmentException("%s cannot be written: %s.".formatted(summary, e), e);
+      }
+    }
+    return decision.open() ? ExitCode.PASS : ExitCode.BROKEN;
   }
 
   private String line(Gate.Finding finding) {
-    return "%-5s %s: %s%s%s"
+    String status = finding.status().name();
+    return "%-5s %s: %s%s"
         .formatted(
-            finding.known() != null ? "known" : finding.held() ? "ok" : "FAIL",
+            finding.held() ? status.toLowerCase(Locale.ROOT) : status,
             finding.line() > 0 ? policy + ":" + finding.line() : policy,
             finding.sentence(),
-            finding.known() == null ? "" : " Known: " + finding.known(),
             finding.run() == null ? "" : " [" + finding.run() + "]");
   }
 
   private static String conclusion(Gate.Decision decision) {
-    long known = decision.findings().stream().filter(f -> f.known() != null).count();
-    long refused = decision.findings().stream().filter(f -> !f.held()).count();
-    return "The gate is %s: %s, %s%s%s."
+    return "The gate is %s: %s, %s%s%s%s%s."
         .formatted(
             decision.open() ? "open" : "closed",
             decision.policy(),
             counted(decision.runs(), "run"),
-            known == 0 ? "" : ", " + counted(known, "known failure"),
-            refused == 0 ? "" : ", " + counted(refused, "unmet demand"));
+            count(decision, Status.FAIL, "failure"),
+            count(decision, Status.UNMET, "unmet demand"),
+            count(decision, Status.KNOWN, "known failure"),
+            count(decision, Status.OLD, "old failure"));
+  }
+
+  private static String count(Gate.Decision decision, Status status, String thing) {
+    long count = decision.findings().stream().filter(each -> each.status() == status).count();
+    return count == 0 ? "" : ", " + counted(count, thing);
   }
 }

@@ -1,5 +1,7 @@
 package org.ordeal.cli.run;
 
+import org.ordeal.campaigns.gate.Gate;
+import java.util.function.Consumer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -91,6 +93,13 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       description = "A property of the broker that is started; may be given several times.")
   public Map<String, String> properties = Map.of();
 
+  @Option(
+      names = "--baseline",
+      paramLabel = "SYSTEM|DIR",
+      description =
+          "An earlier build, or the directory of its result. Only differences that it does not have count.")
+  @Nullable String baseline;
+
   @Option(names = "--json", description = "Print one JSON object for each case, one a line.")
   boolean json;
 
@@ -104,23 +113,49 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
   @Override
   public Integer call() throws InterruptedException {
     ConformanceSuite suite = suite();
-    Instant begun = Instant.now();
-    Path directory = directory(begun);
+    ConformanceReport before = baseline(suite);
     String name = system == null ? nameServer == null ? "reference" : "" : system;
-    ConformanceReport report =
-        on(
-            name,
-            directory,
-            target -> {
-              List<Case> cases = suite.run(target, this::print);
-              return new ConformanceReport(
-                  name.isEmpty() ? String.valueOf(nameServer) : name,
-                  begun.toString(),
-                  begun.until(Instant.now(), ChronoUnit.MILLIS) / 1e3,
-                  cases);
-            });
+    Path directory = directory(Instant.now());
+    ConformanceReport report = compare(suite, name, directory, each -> print(each.since(before))).since(before);
     write(report, directory);
+    if (baseline != null) {
+      long all = report.cases().stream().filter(each -> !each.passed()).count();
+      (json ? err() : out()).printf("New since %s: %s. Its own differences count as chosen.%n", before.system(), Gate.counted(all, "differing case"));
+    }
     return ExitCode.of(report.verdict()).number();
+  }
+
+  /** Returns the result of the baseline, for which it may be started; without one, no cases. */
+  private ConformanceReport baseline(ConformanceSuite suite) throws InterruptedException {
+    String name = baseline;
+    if (name == null) {
+      return new ConformanceReport("", "", "", 0, List.of());
+    }
+    if (!Gate.isSystem(name)) {
+      return Documents.read(Path.of(name, ConformanceReport.FILE), ConformanceReport.class);
+    }
+    if (nameServer != null) {
+      throw new UsageException("With --namesrv, --baseline is the directory of an earlier result.");
+    }
+    err().printf("Comparing the baseline, %s, first.%n", name);
+    return compare(suite, name, directory(Instant.now()), _ -> {});
+  }
+
+  /** Runs the cases, and stores their results as they are, whatever a baseline has. */
+  private ConformanceReport compare(ConformanceSuite suite, String name, Path directory, Consumer<Case> progress)
+      throws InterruptedException {
+    Instant begun = Instant.now();
+    String build = nameServer == null && properties.isEmpty() ? Systems.resolve(name, err()::println).digest() : "";
+    List<Case> results = on(name, directory, target -> suite.run(target, progress));
+    ConformanceReport report =
+        new ConformanceReport(
+            name.isEmpty() ? String.valueOf(nameServer) : name,
+            build,
+            begun.toString(),
+            begun.until(Instant.now(), ChronoUnit.MILLIS) / 1e3,
+            results);
+    Documents.save(directory.resolve(ConformanceReport.FILE), report);
+    return report;
   }
 
   Path directory(Instant begun) {
@@ -174,7 +209,6 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
   }
 
   private void write(ConformanceReport report, Path directory) {
-    Documents.save(directory.resolve("conformance.json"), report);
     try {
       Path page = report.write(directory);
       PrintWriter summary = json ? err() : out();

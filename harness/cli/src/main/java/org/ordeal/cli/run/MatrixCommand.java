@@ -1,5 +1,6 @@
 package org.ordeal.cli.run;
 
+import org.ordeal.campaigns.Shard;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -191,7 +192,7 @@ public final class MatrixCommand extends Subcommand {
     if (seeds < 1) {
       throw new UsageException("--seeds must be at least 1.");
     }
-    int[] share = share();
+    Shard share = Shard.parse(shard);
     console.seed(firstSeed, Systems.traits(system));
     RunSpec usual = RunSpec.of(workload).withSystem(system).withSeed(firstSeed);
     RunSpec.Cluster cluster =
@@ -210,7 +211,7 @@ public final class MatrixCommand extends Subcommand {
     Trials trials = console.trials();
     SystemUnderTest sut = trials.system(common);
     String configuration = matrix.configuration(sut, Version.build(), Trials.harnessDigest());
-    MatrixPlan plan = new MatrixPlan(sut.name(), configuration, runs, share[0], share[1]);
+    MatrixPlan plan = new MatrixPlan(sut.name(), configuration, runs, share.number(), share.of());
     int atOnce = parallel != null ? Math.max(1, parallel) : clusters();
     return console.interruptible(
         "The matrix was interrupted.", () -> session.run(matrix.on(trials, plan), plan, atOnce));
@@ -259,19 +260,5 @@ public final class MatrixCommand extends Subcommand {
     return (int)
         Math.max(
             1, Math.min(processors / PROCESSORS_OF_A_CLUSTER, memoryBytes / MEMORY_OF_A_CLUSTER));
-  }
-
-  private int[] share() {
-    String[] parts = shard.split("/");
-    try {
-      if (parts.length == 2) {
-        int[] share = {Integer.parseInt(parts[0]), Integer.parseInt(parts[1])};
-        MatrixPlan.checkShare(share[0], share[1]);
-        return share;
-      }
-    } catch (NumberFormatException notNumbers) {
-      // Reported below.
-    }
-    throw new UsageException("--shard '%s' is invalid: write, for example, 2/4.".formatted(shard));
   }
 }

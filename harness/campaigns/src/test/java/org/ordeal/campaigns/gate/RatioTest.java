@@ -1,10 +1,9 @@
-package org.ordeal.campaigns.compare;
+package org.ordeal.campaigns.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.ordeal.campaigns.compare.Ratio.Change;
 
 class RatioTest {
 
@@ -31,17 +30,6 @@ class RatioTest {
       covered += ratio.low() <= 1.5 && 1.5 <= ratio.high() ? 1 : 0;
     }
     assertThat((double) covered / trials).isGreaterThan(0.94).isLessThan(1);
-  }
-
-  @Test
-  void shouldSayWhatTheIntervalShows() {
-    double margin = 1.2;
-    assertThat(new Ratio(1.02, 0.95, 1.1).change(margin)).isEqualTo(Change.SAME);
-    assertThat(new Ratio(1.5, 1.1, 1.9).change(margin)).isEqualTo(Change.SLOWER);
-    assertThat(new Ratio(0.5, 0.3, 0.9).change(margin)).isEqualTo(Change.FASTER);
-    assertThat(new Ratio(1.1, 0.7, 1.6).change(margin)).isEqualTo(Change.UNKNOWN);
-    assertThat(Ratio.of(new double[] {1}, new double[] {9}, CONFIDENCE).change(margin))
-        .isEqualTo(Change.UNKNOWN);
   }
 
   private static double[] times(Random random, double factor) {

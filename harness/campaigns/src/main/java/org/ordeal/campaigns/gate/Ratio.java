@@ -1,4 +1,4 @@
-package org.ordeal.campaigns.compare;
+package org.ordeal.campaigns.gate;
 
 import java.util.Arrays;
 import org.ordeal.campaigns.Median;
@@ -13,15 +13,7 @@ import org.ordeal.campaigns.Median;
  * @param low lower end of the interval; 0 if there are too few values for one
  * @param high upper end of the interval; infinite if there are too few values for one
  */
-public record Ratio(double median, double low, double high) {
-
-  /** Verdict of a comparison. */
-  public enum Change {
-    SLOWER,
-    SAME,
-    FASTER,
-    UNKNOWN
-  }
+record Ratio(double median, double low, double high) {
 
   /**
    * Compares measured times.
@@ -30,7 +22,7 @@ public record Ratio(double median, double low, double high) {
    * @param after the same
    * @param confidence of the two-sided interval, such as 0.95
    */
-  public static Ratio of(double[] before, double[] after, double confidence) {
+  static Ratio of(double[] before, double[] after, double confidence) {
     double[] ratios = new double[before.length * after.length];
     int next = 0;
     for (double later : after) {
@@ -85,20 +77,5 @@ public record Ratio(double median, double low, double high) {
     for (int k = 0; k < from.length; k++) {
       to[k + shift] += weight * from[k];
     }
-  }
-
-  /**
-   * Returns what the interval says.
-   *
-   * @param margin factor, above 1, within which two builds count as the same
-   */
-  public Change change(double margin) {
-    if (low >= 1 / margin && high <= margin) {
-      return Change.SAME;
-    }
-    if (low > 1) {
-      return Change.SLOWER;
-    }
-    return high < 1 ? Change.FASTER : Change.UNKNOWN;
   }
 }

@@ -1,0 +1,110 @@
+package org.ordeal.campaigns.gate;
+
+import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceReport;
+import java.util.function.Predicate;
+import org.ordeal.campaigns.gate.Gate.Finding;
+import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.conformance.ConformanceCase;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Optional;
+/**
+ * Conformance cases that a build must answer like Apache RocketMQ, or like its baseline. A case
+ * that differs in one result fails, whatever other results say.
+ *
+ * @param areas empty for all
+ */
+record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
+  static final List<String> KEYS = List.of("system", "areas");
+
+  static ConformanceDemand of(PolicyEntry entry) {
+    return new ConformanceDemand(
+        Scope.of(entry),
+        entry.list("areas", PolicyEntry.among("area", ConformanceSuite.areaNames().stream())));
+  }
+
+  @Override
+  public List<Finding> review(Tested release, Tested baseline) {
+    List<Finding> findings = new ArrayList<>();
+    List<ConformanceCase> cases = ConformanceSuite.of(areas).cases();
+    int old = 0;
+    int alike = 0;
+    for (ConformanceCase each : cases) {
+      List<Case> results = results(release, each);
+      List<Case> refused = refused(release, baseline, each);
+      if (!refused.isEmpty()) {
+        String text = refused.getFirst().text().replaceAll("\\s+", " ");
+        findings.add(new Finding(scope.entry().line(), Status.FAIL, "conformance: " + text, null));
+      } else if (results.stream().anyMatch(Case::passed)) {
+        alike++;
+      } else if (!results.isEmpty()) {
+        old++;
+      }
+    }
+    findings.add(
+        new Finding(
+            scope.entry().line(),
+            alike + old < cases.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK,
+            "conformance: %d of %d cases pass%s."
+                .formatted(
+                    alike, cases.size(), old == 0 ? "" : ", and %d differ as in the baseline".formatted(old)),
+            null));
+    return findings;
+  }
+
+  private static List<Case> results(Tested build, ConformanceCase of) {
+    return build.conformance().values().stream()
+        .flatMap(report -> report.cases().stream())
+        .filter(result -> result.id().equals(of.id()))
+        .toList();
+  }
+
+  /** Returns the results that stand against a case. An unsteady one yields to one that passed. */
+  private static List<Case> refused(Tested release, Tested baseline, ConformanceCase of) {
+    List<Case> results = results(release, of);
+    boolean passed = results.stream().anyMatch(Case::passed);
+    List<Case> before = release.differsFrom(baseline) ? results(baseline, of) : List.of();
+    return results.stream()
+        .filter(result -> !passed || result.outcome() == ConformanceReport.Outcome.DIFFERENT)
+        .filter(result -> before.stream().noneMatch(result::differsAs))
+        .toList();
+  }
+
+  @Override
+  public List<Work> lacking(int number, Tested release, Tested baseline, boolean hopeless) {
+    List<Work> work = new ArrayList<>();
+    ask(release, number, each -> results(release, each).isEmpty() || retries(release, baseline, each))
+        .ifPresent(work::add);
+    if (!baseline.equals(Tested.NONE)) {
+      ask(
+              baseline,
+              number,
+              each -> results(baseline, each).isEmpty() && !refused(release, baseline, each).isEmpty())
+          .ifPresent(work::add);
+    }
+    return work;
+  }
+
+  /** Returns whether the only result of a case is unsteady, as it may be on a busy machine. */
+  private static boolean retries(Tested release, Tested baseline, ConformanceCase of) {
+    return results(release, of).size() == 1
+        && refused(release, baseline, of).stream()
+            .anyMatch(result -> result.outcome() == ConformanceReport.Outcome.UNSTEADY);
+  }
+
+  /** Returns the command for the areas in which a case is lacking. */
+  private Optional<Work> ask(Tested build, int number, Predicate<ConformanceCase> lacks) {
+    List<String> open =
+        ConformanceSuite.of(areas).cases().stream()
+            .filter(lacks)
+            .map(ConformanceCase::area)
+            .distinct()
+            .toList();
+    List<String> words =
+        open.equals(ConformanceSuite.areaNames())
+            ? List.of("conformance")
+            : List.of("conformance", "--area", String.join(",", open));
+    return open.isEmpty() ? Optional.empty() : Optional.of(build.work(number, words));
+  }
+}

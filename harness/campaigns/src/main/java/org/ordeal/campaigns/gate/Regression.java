@@ -1,0 +1,83 @@
+package org.ordeal.campaigns.gate;
+
+import java.util.List;
+import java.util.Comparator;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.history.Verdict;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Objects;
+import java.util.TreeMap;
+/** The rule that tells a new failure from one that a baseline has too. In doubt, it is new. */
+final class Regression {
+  private Regression() {}
+
+  /**
+   * Returns how a failed run is worse than the baseline. It is not if one like run of the baseline
+   * has all of its harm, at least as much of each, and like runs fail no more often than there.
+   */
+  static Optional<String> of(JudgedRun failed, List<JudgedRun> release, List<JudgedRun> baseline) {
+    List<JudgedRun> before = like(failed, baseline);
+    List<JudgedRun> old = before.stream().filter(run -> run.is(Verdict.FAIL)).toList();
+    if (old.isEmpty()) {
+      return Optional.of(
+          before.isEmpty()
+              ? "the baseline has no such run"
+              : "new, the baseline passes " + Gate.counted(before.size(), "such run"));
+    }
+    if (failed.results().failures().isEmpty()
+        || failed.results().failures().stream()
+            .anyMatch(failure -> failure.anomalies().isEmpty() && failure.unrecovered().isEmpty())) {
+      return Optional.of("it names no anomaly to compare with the baseline");
+    }
+    List<String> excess =
+        old.stream()
+            .map(run -> excess(harm(failed), harm(run)))
+            .min(Comparator.comparingInt(List::size))
+            .orElseThrow();
+    if (!excess.isEmpty()) {
+      return Optional.of("worse than the baseline: " + String.join(", ", excess));
+    }
+    List<JudgedRun> now = like(failed, release);
+    long failures = now.stream().filter(run -> run.is(Verdict.FAIL)).count();
+    return failures * before.size() > (long) old.size() * now.size()
+        ? Optional.of(
+            "%d of %d such runs fail, in the baseline %d of %d"
+                .formatted(failures, now.size(), old.size(), before.size()))
+        : Optional.empty();
+  }
+
+  /** Returns the runs with a verdict that differ from one only in their build and their seed. */
+  private static List<JudgedRun> like(JudgedRun one, List<JudgedRun> runs) {
+    return runs.stream()
+        .filter(run -> !run.is(Verdict.UNKNOWN) && conditions(run).equals(conditions(one)))
+        .toList();
+  }
+
+  private static List<Object> conditions(JudgedRun run) {
+    RunSpec spec = run.info().spec();
+    return List.of(run.stored().kind(), spec.cluster(), spec.load().shape(), spec.requirement(), Objects.requireNonNullElse(spec.load().rate(), 0));
+  }
+
+  /** Returns the amount of each kind of harm. */
+  private static Map<String, Long> harm(JudgedRun run) {
+    Map<String, Long> harm = new TreeMap<>();
+    for (Failure failure : run.results().failures()) {
+      String known = KnownFinding.id(failure);
+      String cause = known.isEmpty() ? "" : " by " + known;
+      failure.anomalies().forEach((kind, count) -> harm.merge(kind.id() + cause, count, Long::sum));
+      harm.merge("unrecovered" + cause, (long) failure.unrecovered().size(), Long::sum);
+    }
+    run.failedFaults().forEach(fault -> harm.merge("failures under " + fault, 1L, Long::sum));
+    harm.put("missing messages", run.missingMessages());
+    return harm;
+  }
+
+  private static List<String> excess(Map<String, Long> now, Map<String, Long> before) {
+    return now.entrySet().stream()
+        .filter(harm -> harm.getValue() > before.getOrDefault(harm.getKey(), 0L))
+        .map(harm -> "%s %d, not %d".formatted(harm.getKey(), harm.getValue(), before.getOrDefault(harm.getKey(), 0L)))
+        .toList();
+  }
+}

@@ -1,0 +1,59 @@
+package org.ordeal.campaigns.gate;
+
+import org.ordeal.history.Verdict;
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.ArrayList;
+/**
+ * A demand for runs. Its commands differ only in their seeds, 1, 2 and so on: every machine plans
+ * the same commands, and the stored runs tell which are done.
+ */
+interface RunDemand extends Demand {
+
+  /** Returns the number of runs that meet the demand if each fault is a trial. */
+  int planned();
+
+  /** Returns the arguments of a run, without its seed. */
+  List<String> arguments();
+
+  /** Returns the least number of runs that must be added to some runs in the scope. */
+  long missing(List<JudgedRun> runs);
+
+  /** Returns whether the demand needs runs of the baseline even if none fails. */
+  default boolean compares() {
+    return false;
+  }
+
+  /** Returns whether the failure of a run in the scope is what the demand wants to see. */
+  default boolean expects(JudgedRun failed) {
+    return false;
+  }
+
+  @Override
+  default List<Work> lacking(int number, Tested release, Tested baseline, boolean hopeless) {
+    List<JudgedRun> runs = release.runs(scope());
+    long missing = missing(runs);
+    boolean compared =
+        !baseline.equals(Tested.NONE)
+            && (compares() || (hopeless && runs.stream().anyMatch(run -> run.is(Verdict.FAIL))));
+    List<Work> work = new ArrayList<>();
+    // Not every fault is a trial, but a demand that no run can meet must come to an end.
+    for (int seed = 1; seed <= 2 * planned() + 2; seed++) {
+      List<String> arguments =
+          Stream.concat(arguments().stream(), Stream.of("--seed", String.valueOf(seed))).toList();
+      boolean ran = release.ran(arguments);
+      boolean needed = !ran && missing > 0 && (!hopeless || seed <= planned());
+      List<Work> pair = new ArrayList<>();
+      if (needed || release.mustRepeat(arguments)) {
+        pair.add(release.work(number + seed - 1, arguments));
+        missing--;
+      }
+      if (compared && (ran || needed) && !baseline.ran(arguments)) {
+        pair.add(baseline.work(number + seed - 1, arguments));
+      }
+      // In turns, so that neither always has the machine in the state that the other left.
+      work.addAll(seed % 2 == 0 ? pair.reversed() : pair);
+    }
+    return work;
+  }
+}

@@ -1,0 +1,91 @@
+package org.ordeal.campaigns.gate;
+
+import java.util.Map;
+import java.util.function.Function;
+import java.util.LinkedHashMap;
+import java.nio.file.Files;
+import org.ordeal.reports.ConformanceReport;
+import org.ordeal.history.Results;
+import java.nio.file.Path;
+import org.ordeal.explore.results.ExplorationResults;
+import java.util.ArrayList;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.history.Verdict;
+import org.ordeal.cluster.systems.Digests;
+import java.util.TreeMap;
+import java.util.List;
+import org.ordeal.model.configuration.Secrets;
+/**
+ * All results of one build.
+ *
+ * @param baseline whether it is the build that the release is compared with
+ * @param runs with any verdict; no two are copies of one run
+ * @param unsettled runs without a verdict or a history that have not been repeated
+ */
+record Tested(
+    Build build,
+    boolean baseline,
+    List<JudgedRun> runs,
+    List<StoredRun> unsettled,
+    Map<Path, ExplorationResults> explorations,
+    Map<Path, ConformanceReport> conformance) {
+
+  /** Stands for the baseline where there is none. */
+  static final Tested NONE =
+      new Tested(new Build("", "", "", "", 0), true, List.of(), List.of(), Map.of(), Map.of());
+
+  /** Chooses the results of a build, and judges its runs. */
+  static Tested of(Build build, boolean baseline, Store store, Function<StoredRun, Results> judge) {
+    List<StoredRun> stored = store.runs().stream().filter(build::made).toList();
+    Map<List<Object>, JudgedRun> runs = new LinkedHashMap<>();
+    List<StoredRun> unsettled = new ArrayList<>();
+    for (StoredRun run : stored) {
+      Results results =
+          Files.exists(new RunDirectory(run.path()).history()) ? judge.apply(run) : null;
+      if (results == null || results.verdict() == Verdict.UNKNOWN) {
+        unsettled.add(run);
+      }
+      if (results != null) {
+        // A copy that is judged otherwise than its original must not hide behind it.
+        runs.putIfAbsent(
+            List.of(run.info(), results.verdict(), results.failures(), results.notes()),
+            new JudgedRun(run, results));
+      }
+    }
+    List<StoredRun> settled = stored.stream().filter(run -> !unsettled.contains(run)).toList();
+    List<StoredRun> repeated =
+        unsettled.stream().filter(run -> settled.stream().anyMatch(s -> s.repeats(run))).toList();
+    unsettled.removeAll(repeated);
+    runs.values().removeIf(run -> repeated.contains(run.stored()));
+    Map<Path, ExplorationResults> explorations = new TreeMap<>(store.explorations());
+    explorations.values().removeIf(each -> !each.subject().digest().equals(build.digest()));
+    Map<Path, ConformanceReport> conformance = new TreeMap<>(store.conformance());
+    conformance.values().removeIf(r -> r.build().isEmpty() || !r.build().equals(build.digest()));
+    return new Tested(
+        build, baseline, List.copyOf(runs.values()), unsettled, explorations, conformance);
+  }
+
+  List<JudgedRun> runs(Scope scope) {
+    return runs.stream().filter(scope::contains).toList();
+  }
+
+  /** Returns whether another build can excuse failures of this one: it cannot excuse itself. */
+  boolean differsFrom(Tested other) {
+    return Digests.identifies(other.build.digest()) && !other.build.digest().equals(build.digest());
+  }
+
+  Work work(int number, List<String> arguments) {
+    return new Work(number, arguments, build.system(), baseline);
+  }
+
+  /** Returns whether a command was run and has left a run without a verdict. */
+  boolean mustRepeat(List<String> arguments) {
+    return unsettled.stream().anyMatch(run -> run.arguments().equals(Secrets.hidden(arguments)));
+  }
+
+  /** Returns whether a command was run to a verdict. */
+  boolean ran(List<String> arguments) {
+    return !mustRepeat(arguments)
+        && runs.stream().anyMatch(run -> run.stored().arguments().equals(Secrets.hidden(arguments)));
+  }
+}
