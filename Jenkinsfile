@@ -1,4 +1,4 @@
-// Build and unit tests, then the durability matrix in shards over agents, then one gate over all of it.
+// Build and unit tests, then the runs of the policy in shards over agents, then the gate.
 // Every agent needs a JDK 25 and Maven; the shards also need /dev/fuse (ordeal doctor tells).
 pipeline {
   agent none
@@ -12,13 +12,6 @@ pipeline {
 
   parameters {
     string(name: 'SYSTEM', defaultValue: 'reference', description: 'reference, rocketmq:VERSION, dist:DIR or image:REF')
-    string(name: 'SEEDS', defaultValue: '10', description: 'runs in each cell of the matrix')
-    string(name: 'TIME', defaultValue: '60s', description: 'load in each run')
-    string(
-      name: 'FAULTS',
-      defaultValue: 'kill:leader,kill:all,partition:leader,kill:one+partition,power-loss:one,power-loss:majority,power-loss:all,power-loss:all+slow-fsync,disk-stall,disk-error,disk-full',
-      description: 'columns of the matrix; the policy asks for some of them. disk-full is left out for systems that map their log, such as rocketmq:VERSION'
-    )
     string(name: 'POLICY', defaultValue: 'harness/policies/release.yaml', description: 'what a release must have shown')
   }
 
@@ -35,7 +28,7 @@ pipeline {
       }
     }
 
-    stage('Chaos matrix') {
+    stage('Runs') {
       matrix {
         axes {
           axis {
@@ -50,61 +43,28 @@ pipeline {
               // Workspaces are kept: what an earlier build measured here is no evidence of this one.
               sh 'rm -rf "store/shard-$SHARD"'
               sh './ordeal doctor'
-              // 1 (a broken promise) and 2 (inconclusive) are verdicts: the gate weighs them.
-              script {
-                int code = sh(
-                  returnStatus: true,
-                  script: '''./ordeal matrix --system "$SYSTEM" --seeds "$SEEDS" --time "$TIME" \
-                    --faults "$FAULTS" --shard "$SHARD/4" --dir "store/shard-$SHARD"'''
-                )
-                if (code > 2) {
-                  error("the matrix could not run: exit code ${code}")
-                }
-              }
-              sh './ordeal run application --system "$SYSTEM" --faults mixed --time 120s --seed "$SHARD" --store "store/shard-$SHARD/mixed" || [ "$?" -le 2 ]'
-            }
-            post {
-              always {
-                stash name: "shard-${SHARD}", includes: "store/shard-${SHARD}/**", excludes: '**/nodes/*/store/**'
-                archiveArtifacts allowEmptyArchive: true, artifacts: [
-                  "store/shard-${SHARD}/**/report.html",
-                  "store/shard-${SHARD}/**/latency.hlog",
-                  "store/shard-${SHARD}/**/results.json"
-                ].join(', ')
-                junit testResults: "store/shard-${SHARD}/**/junit.xml", allowEmptyResults: true
-              }
-              unsuccessful {
-                archiveArtifacts artifacts: "store/shard-${SHARD}/**", allowEmptyArchive: true
-              }
+              sh './ordeal gate --run --system "$SYSTEM" --policy "$POLICY" --shard "$SHARD/4" --store "store/shard-$SHARD"'
+              stash name: "shard-${SHARD}", includes: "store/shard-${SHARD}/**", excludes: '**/nodes/*/store/**', allowEmpty: true
             }
           }
         }
       }
     }
 
-    stage('Merge and gate') {
+    stage('Gate') {
       agent { label 'ordeal' }
       steps {
-        sh 'rm -rf store/shard-* store/merged'
+        sh 'rm -rf store'
         unstash 'shard-1'
         unstash 'shard-2'
         unstash 'shard-3'
         unstash 'shard-4'
-        // The merge's own verdict is weighed by the gate, which sees the runs that count in it and no others.
-        script {
-          int code = sh(
-            returnStatus: true,
-            script: './ordeal matrix --merge store/shard-1,store/shard-2,store/shard-3,store/shard-4 --dir store/merged'
-          )
-          if (code > 2) {
-            error("the shards could not be merged: exit code ${code}")
-          }
-        }
-        sh './ordeal gate store/merged store/shard-*/mixed --policy "$POLICY"'
+        // Not every fault is a trial: --run makes what the shards have left.
+        sh './ordeal gate --run --system "$SYSTEM" --policy "$POLICY"'
       }
       post {
         always {
-          archiveArtifacts artifacts: 'store/merged/**', allowEmptyArchive: true
+          archiveArtifacts artifacts: 'store/**', excludes: '**/nodes/*/store/**', allowEmptyArchive: true
         }
       }
     }

@@ -1,4 +1,4 @@
-# Build and unit tests on every push; the durability matrix in shards and the gate every night and on demand.
+# Build and unit tests on every push; the runs of the policy in shards and the gate every night and on demand.
 name: chaos
 on:
   push:
@@ -10,9 +10,6 @@ on:
       system:
         description: reference, rocketmq:VERSION, dist:DIR or image:REF
         default: reference
-      seeds:
-        description: runs in each cell of the matrix
-        default: "10"
 permissions:
   contents: read
 jobs:
@@ -33,7 +30,7 @@ jobs:
           name: surefire
           path: "**/target/*-reports/**"
 
-  matrix:
+  shards:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     needs: build
     runs-on: ubuntu-24.04
@@ -44,22 +41,12 @@ jobs:
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: "25", cache: maven }
-      - run: ./ordeal doctor
-      - name: Shard ${{ matrix.shard }} of 4
-        env:
-          SYSTEM: ${{ inputs.system || 'reference' }}
-          SEEDS: ${{ inputs.seeds || '10' }}
-          SHARD: ${{ matrix.shard }}
-          # The matrix leaves disk-full out for systems that map their log, such as rocketmq:VERSION.
-          FAULTS: kill:leader,kill:all,partition:leader,kill:one+partition,power-loss:one,power-loss:majority,power-loss:all,power-loss:all+slow-fsync,disk-stall,disk-error,disk-full
-        # 1 (a broken promise) and 2 (inconclusive) are verdicts: the gate weighs them.
-        run: |
-          code=0
-          ./ordeal matrix --system "$SYSTEM" --seeds "$SEEDS" --faults "$FAULTS" --full-load --shard "$SHARD/4" --dir "store/shard-$SHARD" || code=$?
-          [ "$code" -le 2 ]
-          ./ordeal run application --system "$SYSTEM" --faults mixed --time 120s --seed "$SHARD" --store "store/shard-$SHARD/mixed" || [ "$?" -le 2 ]
+      - uses: ./
+        with:
+          system: ${{ inputs.system || 'reference' }}
+          policy: harness/policies/release.yaml
+          shard: ${{ matrix.shard }}/4
+          store: store/shard-${{ matrix.shard }}
       - uses: actions/upload-artifact@v4
         if: always()
         with:
@@ -190,20 +177,14 @@ jobs:
         with: { name: track-record, path: store }
 
   gate:
-    needs: matrix
+    needs: shards
     runs-on: ubuntu-24.04
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: "25", cache: maven }
       - uses: actions/download-artifact@v4
         with: { path: store, pattern: "shard-*" }
-      # The merge's own verdict is weighed by the gate, which sees the runs that count in it and no others.
-      - run: |
-          code=0
-          ./ordeal matrix --merge store/shard-1,store/shard-2,store/shard-3,store/shard-4 --dir store/merged || code=$?
-          [ "$code" -le 2 ]
-      - run: ./ordeal gate store/merged store/shard-*/mixed --policy harness/policies/release.yaml
-      - uses: actions/upload-artifact@v4
-        if: always()
-        with: { name: merged, path: store/merged }
+      - uses: ./
+        with:
+          system: ${{ inputs.system || 'reference' }}
+          policy: harness/policies/release.yaml

@@ -27,13 +27,10 @@ jobs:
         env:
           SYSTEM: ${{ steps.release.outputs.system }}
         run: |
-          code=0
-          ./ordeal conformance --system "$SYSTEM" || code=$?
-          for seed in 1 2 3; do
-            ./ordeal run application --faults mixed --system "$SYSTEM" --topology single --seed "$seed" || code=$?
-            ./ordeal run application --faults mixed --system "$SYSTEM" --topology controller --hardened --seed "$seed" || code=$?
-          done
-          exit "$code"
+          ./ordeal gate --init --system "$SYSTEM"
+          ./ordeal gate --run --system "$SYSTEM" --baseline rocketmq --summary "$GITHUB_STEP_SUMMARY"
+          ./ordeal conformance --system "$SYSTEM"
+          ./ordeal run application --faults mixed --system "$SYSTEM" --topology controller --hardened
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

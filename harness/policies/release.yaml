@@ -1,5 +1,5 @@
-# What a release must have shown: `ordeal gate store --policy harness/policies/release.yaml`.
-# All keys: docs/how-to/policy.md. The pipelines inject each fault ten times; a leader may win its own election again.
+# What a release must have shown: `ordeal gate --run --system reference --policy harness/policies/release.yaml`.
+# All keys: docs/how-to/policy.md.
 name: release
 
 promises:

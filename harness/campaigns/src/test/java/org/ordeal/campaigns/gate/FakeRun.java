@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import org.ordeal.history.Results.KnownDefect;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -196,6 +197,14 @@ final class FakeRun {
     verdict(Verdict.FAIL, messages);
     Failure.Span span = new Failure.Span(FAULT_NANOS - sinceMillis * 1_000_000, FAULT_NANOS);
     failures.add(new Failure("Gone.", Map.of(AnomalyKind.LOST, messages), List.of(), span));
+    return this;
+  }
+
+  /** Has the last failure recognised as a known finding. */
+  FakeRun known(String id) {
+    Failure last = failures.removeLast();
+    KnownDefect defect = new KnownDefect(id, "", "", Map.of());
+    failures.add(new Failure(last.sentence(), last.anomalies(), last.unrecovered(), last.acknowledged(), defect));
     return this;
   }
 

@@ -195,7 +195,7 @@ class GateTest {
     Path registers = directory.resolve("registers");
     for (String system : List.of("reference", "rocketmq:5.5.0")) {
       run()
-          .system(system, "aa", "2026-12-01T00:00:00Z")
+          .system(system, "aa" + system.length(), "2026-12-01T00:00:00Z")
           .passed("linearizable-register")
           .writeTo(registers);
     }

@@ -30,18 +30,15 @@ class PolicyTest {
         "'promises: 5'|:1: A list is expected",
         "'promises:\n  - runs: 1\n    topology: dleger'|:3: There is no topology called 'dleger'. Did you mean dledger?",
         "'promises:\n  - workload: durabilty'|:2: There is no workload called 'durabilty'. Did you mean durability?",
-        "'promises:\n  - flush: SYNC_FLUSH'|:2: There is no flush mode called 'SYNC_FLUSH'",
         "'promises:\n  - runtime: proces'|:2: There is no runtime called 'proces'. Did you mean process?",
         "'promises:\n  - system: rocketmg:5.5.0'|:2: There is no system called 'rocketmg'. Did you mean rocketmq?",
         "'promises:\n  - faults: [kill, powerloss]'|:2: There is no fault called 'powerloss'. Did you mean power-loss?",
         "'promises:\n  - faults: kill:leadr'|:2: There is no target of kill called 'leadr'. Did you mean leader?",
-        "'known:\n  - anomaly: losst'|:2: There is no anomaly called 'losst'. Did you mean lost?",
         "'promises:\n  - runs: 1\nnotes: [node-endet]'|:3: There is no note called 'node-endet'. Did you mean node-ended?",
         "'promises:\n  - {runs: 1, runs: 2}'|:2: 'runs' is there twice",
-        "'known:\n  - {anomaly: lost, fault: kill, reason: x, expires: 2027-01-01}'|:2: A known finding needs a bound",
-        "'known:\n  - anomaly: lost'|:2: A known finding needs 'fault'",
-        "'known:\n  - {anomaly: lost, system: rocketmq, fault: kill, expires: 2027-01-01}'|:2: A known finding needs 'reason'",
-        "'known:\n  - {anomaly: lost, system: rocketmq, fault: kill, reason: x, expires: soon}'|:2: A date such as",
+        "'known:\n  - finding: last-cop'|:2: There is no finding called 'last-cop'. Did you mean last-copy?",
+        "'known:\n  - messages: 5'|:2: A known finding needs its id",
+        "'known:\n  - {finding: last-copy, expires: soon}'|:2: A date such as",
       })
   void shouldTellTheLineOfAMistake(String policy, String message) {
     String whole = policy.startsWith("known") ? policy + "\npromises:\n  - runs: 1" : policy;

@@ -1,0 +1,42 @@
+name: Ordeal gate
+description: Tests a RocketMQ broker under faults, and decides by a policy whether it may be released.
+inputs:
+  system:
+    description: What to test, such as dist:DIR, rocketmq:VERSION or image:REF.
+    required: true
+  policy:
+    description: The policy; 'ordeal gate --init' writes one.
+    default: ordeal-policy.yaml
+  baseline:
+    description: An earlier release, or a directory with its results.
+    default: ""
+  shard:
+    description: Such as 2/4. A shard makes its share of the results, and decides nothing.
+    default: ""
+  store:
+    description: The directory of results. Those that are there already are not made again.
+    default: store
+  archive:
+    description: Address of ordeal-VERSION.tar.gz. Without it, Ordeal is built from the action's own source.
+    default: ""
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-java@v4
+      with: { distribution: temurin, java-version: "25" }
+    - shell: bash
+      env:
+        SYSTEM: ${{ inputs.system }}
+        POLICY: ${{ inputs.policy }}
+        BASELINE: ${{ inputs.baseline }}
+        SHARD: ${{ inputs.shard }}
+        STORE: ${{ inputs.store }}
+        ARCHIVE: ${{ inputs.archive }}
+      run: |
+        home=$GITHUB_ACTION_PATH
+        if [ -n "$ARCHIVE" ]; then
+          home=$(mktemp -d "$RUNNER_TEMP/ordeal.XXXXXX")
+          curl -fsSL "$ARCHIVE" | tar -xz --strip-components=1 -C "$home"
+        fi
+        "$home/ordeal" gate --run --system "$SYSTEM" --policy "$POLICY" --store "$STORE" \
+          ${BASELINE:+--baseline "$BASELINE"} ${SHARD:+--shard "$SHARD"} --summary "$GITHUB_STEP_SUMMARY"

@@ -1,0 +1,109 @@
+package org.ordeal.campaigns.gate;
+
+import java.time.LocalDate;
+import org.ordeal.history.AnomalyKind;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Files;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+import java.util.Map;
+import org.ordeal.history.CheckResult;
+import java.io.IOException;
+import org.junit.jupiter.params.provider.MethodSource;
+import java.util.List;
+import org.ordeal.history.Verdict;
+import java.nio.file.Path;
+import org.ordeal.history.Doubt;
+import java.util.stream.Stream;
+import org.ordeal.model.store.RunDirectory;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+class KnownFindingsTest {
+  private static final String POLICY =
+      """
+      promises:
+        - workload: durability
+      known:
+        - {finding: dledger-unsynced, messages: 50, expires: 2027-01-31}
+        - finding: epoch-file
+      """;
+
+  @TempDir Path directory;
+
+  private static FakeRun powerLoss(long lost) {
+    return new FakeRun().faults("power-loss").lost(lost, 100).takenBy("power-loss", lost).known("dledger-unsynced");
+  }
+
+  private static FakeRun down() {
+    return new FakeRun().unrecovered("n1").known("epoch-file");
+  }
+
+  static Stream<FakeRun> known() {
+    return Stream.of(powerLoss(50), down().doubt(Doubt.Kind.NOT_DRAINED, "n1 is down."));
+  }
+
+  @ParameterizedTest
+  @MethodSource("known")
+  void shouldAcceptAKnownFailureButNotCountItAsATrial(FakeRun run) throws IOException {
+    run.writeTo(directory);
+    assertThat(decide(POLICY, FakeRun.TODAY).findings()).extracting(Gate.Finding::status).containsExactly(Status.KNOWN, Status.UNMET);
+
+    new FakeRun().seed(2).writeTo(directory);
+    assertThat(decide(POLICY, FakeRun.TODAY).open()).isTrue();
+  }
+
+  static Stream<Arguments> unknown() {
+    CheckResult cutShort =
+        new CheckResult("log", Verdict.FAIL, "", 1, 0, Map.of(), List.of(), Map.of()).inDoubt("Its time was used up.");
+    return Stream.of(
+        arguments(powerLoss(51), "line 4 accepts 50 missing messages, not 51"),
+        arguments(down().undecided(600), "line 5 accepts 0 missing messages, not 600"),
+        arguments(powerLoss(3).faults("power-loss", "kill").lostInARound("kill", 90), "not 93"),
+        arguments(powerLoss(3).known("last-copy"), "lacks 'known: [{finding: last-copy}]'"),
+        arguments(powerLoss(3).failed(AnomalyKind.NEVER_DELIVERED, 1), "no known finding"),
+        arguments(down().failedWithoutAnAnomaly(), "no known finding"),
+        arguments(powerLoss(3).undecided(7), "7 acknowledged messages are undecided"),
+        arguments(powerLoss(3).doubt("It was saturated."), "It was saturated."),
+        arguments(powerLoss(3).checked(cutShort), "log: Its time was used up."),
+        arguments(down().doubt(Doubt.Kind.INCOMPLETE_HISTORY, "Cut."), "Cut."));
+  }
+
+  @ParameterizedTest
+  @MethodSource("unknown")
+  void shouldCloseOnMoreThanIsKnown(FakeRun run, String why) throws IOException {
+    run.writeTo(directory);
+
+    Gate.Finding finding = decide(POLICY, FakeRun.TODAY).findings().getFirst();
+    assertThat(finding.held()).isFalse();
+    assertThat(finding.sentence()).contains(why);
+  }
+
+  @Test
+  void shouldCountKnownFailuresAgainstTheBound() throws IOException {
+    String policy = POLICY.replace("workload: durability", "bound: 0.96");
+    new FakeRun().faults("power-loss").seed(2).writeTo(directory);
+    assertThat(decide(policy, FakeRun.TODAY).open()).isTrue();
+
+    powerLoss(3).writeTo(directory);
+    assertThat(decide(policy, FakeRun.TODAY).findings())
+        .anyMatch(finding -> !finding.held() && finding.sentence().contains("1 of 2 trials failed"));
+  }
+
+  @Test
+  void shouldCloseOnceTheFindingHasExpired() throws IOException {
+    powerLoss(3).writeTo(directory);
+
+    assertThat(decide(POLICY, LocalDate.parse("2027-01-31")).findings().getFirst().held()).isTrue();
+    assertThat(decide(POLICY, LocalDate.parse("2027-02-01")).findings().getFirst().sentence())
+        .contains("line 4 expired on 2027-01-31");
+  }
+
+  private Gate.Decision decide(String policy, LocalDate today) throws IOException {
+    Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
+    return new Gate(RunDirectory::readResults, today, Gate.Named.NONE)
+        .decide(file, List.of(directory), List.of(), List.of());
+  }
+}

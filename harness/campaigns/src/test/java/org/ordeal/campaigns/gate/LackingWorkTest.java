@@ -1,0 +1,194 @@
+package org.ordeal.campaigns.gate;
+
+import org.ordeal.history.AnomalyKind;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Files;
+import org.ordeal.reports.ConformanceReport;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.ordeal.reports.ConformanceReport.Case;
+import org.junit.jupiter.api.Test;
+import org.ordeal.campaigns.Shard;
+import org.ordeal.conformance.ConformanceSuite;
+import java.io.IOException;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.model.store.Documents;
+import java.util.List;
+import org.ordeal.history.Verdict;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import org.ordeal.model.store.RunDirectory;
+import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+/** The commands that a gate asks for, and what it makes of a baseline. */
+class LackingWorkTest {
+  private static final String KILLS = "promises: [{topology: dledger, faults: [kill], runs: 2}]\n";
+  private static final String OLD = "dist:old";
+  private static final String LATER = "2026-12-02T00:00:00Z";
+
+  @TempDir Path store;
+
+  private Gate.Decision decide(String policy, @Nullable String baseline) throws IOException {
+    Path file = Files.writeString(store.resolve("policy.yaml"), policy);
+    var named = new Gate.Named("reference", baseline, name -> name.equals(OLD) ? "bb22" : "aa11");
+    return new Gate(RunDirectory::readResults, FakeRun.TODAY, named)
+        .decide(file, Gate.hasResults(store) ? List.of(store) : List.of(), List.of(), List.of());
+  }
+
+  private List<Work> lacking(String policy) throws IOException {
+    return decide(policy, null).lacking();
+  }
+
+  private void inBaseline(FakeRun run) throws IOException {
+    run.system(OLD, "bb22", "2026-11-01T00:00:00Z").writeTo(store.resolve(Store.BASELINE));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "topology: controller, faults: kill, trials: 3 | 1 | durability --topology controller --hardened --faults kill:leader --rounds 3",
+        "faults: kill:all, bound: 0.05                 | 6 | durability --faults kill:all --rounds 10",
+        "faults: mixed, seeds: 3, nodes: 5             | 3 | application --nodes 5 --faults mixed --time 120s",
+        "properties: {a: b}, rate: 7, trials: 2        | 2 | durability --rate 7 --property a=b --time 30s"
+      })
+  void shouldPlanTheRunsOfADemand(String demand, int runs, String words) throws IOException {
+    List<Work> work = lacking("promises: [{" + demand + "}]");
+
+    assertThat(work).hasSize(runs);
+    assertThat(work.getFirst().command(Path.of("s")))
+        .isEqualTo("ordeal run " + words + " --seed 1 --system reference --store s");
+  }
+
+  @Test
+  void shouldAskOnlyForWhatIsNotDoneAndKeepItsShard() throws IOException {
+    List<Work> work = lacking(KILLS);
+    assertThat(work).filteredOn(each -> Shard.parse("1/2").has(each.number())).hasSize(1);
+
+    new FakeRun().of(work.getFirst()).writeTo(store);
+    assertThat(lacking(KILLS)).containsExactly(work.getLast());
+
+    new FakeRun().seed(77).writeTo(store);
+    assertThat(lacking(KILLS)).isEmpty();
+    assertThat(decide(KILLS, null).open()).isTrue();
+  }
+
+  @Test
+  void shouldGiveUpADemandThatNoRunMeets() throws IOException {
+    for (int run = 0; run < 6; run++) {
+      new FakeRun().of(lacking(KILLS).getFirst()).replacingNobody().writeTo(store);
+    }
+    assertThat(lacking(KILLS)).isEmpty();
+    assertThat(decide(KILLS, null).open()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNKNOWN, true", "FAIL, false"})
+  void shouldLetARepetitionReplaceOnlyAnInconclusiveRun(Verdict first, boolean open) throws IOException {
+    Work work = lacking(KILLS).getFirst();
+    new FakeRun().of(work).verdict(first, 0).writeTo(store);
+    new FakeRun().seed(8).writeTo(store);
+    new FakeRun().seed(9).writeTo(store);
+    assertThat(decide(KILLS, null).open()).isFalse();
+    assertThat(lacking(KILLS).contains(work)).isEqualTo(open);
+
+    new FakeRun().of(work).system("reference", "aa11", LATER).writeTo(store);
+    assertThat(decide(KILLS, null).open()).isEqualTo(open);
+  }
+
+  @Test
+  void shouldNotJudgeAnotherBuildOrSystemInPlaceOfTheNamedOne() throws IOException {
+    new FakeRun().system("reference", "cc33", LATER).writeTo(store);
+    assertThat(decide("promises: [{}]", null).open()).isFalse();
+    assertThatThrownBy(() -> lacking("promises: [{system: rocketmq}]")).hasMessageContaining("No promise");
+  }
+
+  @Test
+  void shouldRunTheBaselineOnlyForAFailureOrAComparison() throws IOException {
+    List<Work> work = decide(KILLS, OLD).lacking();
+    assertThat(work).noneMatch(Work::baseline);
+    assertThat(decide("promises: [{slowdown: 2}]", OLD).lacking())
+        .extracting(Work::baseline).hasSize(10).startsWith(false, true, true, false);
+
+    new FakeRun().of(work.getFirst()).lost(3, 1).writeTo(store);
+    assertThat(decide(KILLS, OLD).lacking()).filteredOn(Work::baseline).hasSize(2);
+  }
+
+  static Stream<Arguments> failures() {
+    return Stream.of(
+        arguments(new FakeRun().lost(5, 1), Status.OLD, "fails in the same way"),
+        arguments(new FakeRun().lost(6, 1), Status.FAIL, "lost 6, not 5"),
+        arguments(new FakeRun().failed(AnomalyKind.DIVERGENCE, 1), Status.FAIL, "divergence 1, not 0"),
+        arguments(new FakeRun().lost(1, 1).unrecovered("n1"), Status.FAIL, "unrecovered 1, not 0"),
+        arguments(new FakeRun().lost(1, 1).known("last-copy"), Status.FAIL, "lost by last-copy"),
+        arguments(new FakeRun().lost(1, 1).faults("pause"), Status.FAIL, "no such run"),
+        arguments(new FakeRun().lost(1, 1).cluster("dledger", "async"), Status.FAIL, "no such run"),
+        arguments(new FakeRun().lost(1, 1).doubt("Cut."), Status.FAIL, "Cut."),
+        arguments(new FakeRun().failedWithoutAnAnomaly(), Status.FAIL, "names no anomaly"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("failures")
+  void shouldAcceptOnlyAFailureThatTheBaselineHasNoLess(FakeRun run, Status status, String why) throws IOException {
+    inBaseline(new FakeRun().lost(5, 1));
+    run.writeTo(store);
+
+    Gate.Finding finding = decide(KILLS, OLD).findings().getFirst();
+    assertThat(finding.status()).isEqualTo(status);
+    assertThat(finding.sentence()).contains(why);
+  }
+
+  @Test
+  void shouldCloseForAnOldFailureThatComesMoreOften() throws IOException {
+    inBaseline(new FakeRun().lost(5, 1));
+    inBaseline(new FakeRun().seed(2));
+    new FakeRun().lost(5, 1).writeTo(store);
+
+    assertThat(decide(KILLS, OLD).findings().getFirst().sentence()).contains("1 of 1 such runs fail, in the baseline 1 of 2");
+  }
+
+  @Test
+  void shouldNotLetABuildExcuseItself() throws IOException {
+    new FakeRun().seed(2).lost(5, 1).writeTo(store.resolve(Store.BASELINE));
+    new FakeRun().lost(5, 1).writeTo(store);
+
+    assertThat(decide(KILLS, "reference").findings().getFirst().status()).isEqualTo(Status.FAIL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 7, true", "7, 7, true", "8, 7, false", "7, '', false"})
+  void shouldAcceptOnlyTheDifferencesOfTheBaseline(String now, String before, boolean open) throws IOException {
+    String policy = "promises: [{}]\nconformance: [{areas: [reply]}]";
+    new FakeRun().writeTo(store);
+    assertThat(decide(policy, OLD).open()).isFalse();
+    assertThat(lacking(policy)).extracting(Work::arguments).containsExactly(List.of("conformance", "--area", "reply"));
+
+    ConformanceReport release = answers(store, "aa11", now);
+    assertThat(decide(policy, OLD).lacking()).hasSize(now.isEmpty() ? 0 : 1).allMatch(Work::baseline);
+    ConformanceReport baseline = answers(store.resolve(Store.BASELINE), "bb22", before);
+
+    assertThat(decide(policy, OLD).open()).isEqualTo(open);
+    assertThat(release.since(baseline).verdict()).isEqualTo(open ? Verdict.PASS : Verdict.FAIL);
+  }
+
+  /** Stores results whose cases all answer with a wrong code; with the right one if it is empty. */
+  private static ConformanceReport answers(Path below, String build, String code) {
+    var comparison =
+        new ConformanceReport.Comparison(
+            code.isEmpty() ? ConformanceReport.Outcome.SAME : ConformanceReport.Outcome.DIFFERENT,
+            List.of(),
+            code.isEmpty() ? List.of() : List.of(new ConformanceReport.Difference(1, "code", "0", code)),
+            "", 1, 1);
+    List<Case> cases =
+        ConformanceSuite.of(List.of("reply")).cases().stream()
+            .map(each -> new Case(each.area(), each.name(), "", comparison, 0))
+            .toList();
+    ConformanceReport report = new ConformanceReport("s", build, "", 0, cases);
+    Documents.save(below.resolve("conformance").resolve(ConformanceReport.FILE), report);
+    return report;
+  }
+}
