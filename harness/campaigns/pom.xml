@@ -12,7 +12,7 @@
 
   <artifactId>ordeal-campaigns</artifactId>
   <name>Ordeal: campaigns</name>
-  <description>Series of runs: matrix, compare, reproduce, and the gate.</description>
+  <description>Series of runs: matrix, reproduce, and the gate.</description>
 
   <dependencies>
     <dependency>
@@ -36,6 +36,12 @@
       <artifactId>ordeal-model</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>1.5.9</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -14,12 +14,14 @@ import org.ordeal.reports.html.Templates;
  * Result of a comparison with Apache RocketMQ. Written as {@code conformance.json}.
  *
  * @param system the system that was compared
- * @param build digest of the build; empty if it is not known, or had other than its default settings
+ * @param build digest of the build; empty if it is not known, or had other than its default
+ *     settings
  * @param startedAt wall-clock time of its start, ISO 8601
  * @param seconds how long it took
  * @param cases all cases, in order
  */
-public record ConformanceReport(String system, String build, String startedAt, double seconds, List<Case> cases) {
+public record ConformanceReport(
+    String system, String build, String startedAt, double seconds, List<Case> cases) {
 
   /** The name of the document. */
   public static final String FILE = "conformance.json";
@@ -86,8 +88,8 @@ public record ConformanceReport(String system, String build, String startedAt, d
     }
 
     /**
-     * Returns whether an earlier result of this case has every difference of this one, with the same
-     * values. An unsteady result does not cover a steady difference.
+     * Returns whether an earlier result of this case has every difference of this one, with the
+     * same values. An unsteady result does not cover a steady difference.
      */
     public boolean differsAs(Case before) {
       Comparison old = before.comparison;
@@ -108,7 +110,12 @@ public record ConformanceReport(String system, String build, String startedAt, d
       String note = "As in the baseline, %s.".formatted(baseline.system);
       Comparison chosen =
           new Comparison(
-              Outcome.CHOSEN, List.of(), comparison.differences(), note, comparison.tries(), comparison.differed());
+              Outcome.CHOSEN,
+              List.of(),
+              comparison.differences(),
+              note,
+              comparison.tries(),
+              comparison.differed());
       return new Case(area, name, shows, chosen, seconds);
     }
 
@@ -171,7 +178,11 @@ public record ConformanceReport(String system, String build, String startedAt, d
   /** Returns the report in which only differences that a baseline does not have count. */
   public ConformanceReport since(ConformanceReport baseline) {
     return new ConformanceReport(
-        system, build, startedAt, seconds, cases.stream().map(each -> each.since(baseline)).toList());
+        system,
+        build,
+        startedAt,
+        seconds,
+        cases.stream().map(each -> each.since(baseline)).toList());
   }
 
   public List<Case> with(Outcome outcome) {

@@ -1,6 +1,7 @@
 package org.ordeal.campaigns;
 
 import org.ordeal.model.failure.UsageException;
+
 /**
  * One machine's share of numbered work.
  *

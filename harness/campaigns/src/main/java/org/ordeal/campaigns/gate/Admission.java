@@ -1,20 +1,18 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.stream.Stream;
-import org.ordeal.explore.results.ExplorationResults;
-import org.ordeal.explore.results.FailureGroup;
-import java.util.stream.Collectors;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.Finding;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Results;
-import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.verdict.evidence.Causes;
 
@@ -43,7 +41,9 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
       }
     }
     release.runs().forEach(run -> findings.addAll(review(run)));
-    release.explorations().forEach((path, each) -> review(path.toString(), each).ifPresent(findings::add));
+    release
+        .explorations()
+        .forEach((path, each) -> review(path.toString(), each).ifPresent(findings::add));
     return findings;
   }
 
@@ -51,7 +51,9 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
     List<RunDemand> demands =
         policy.demands().stream()
             .flatMap(demand -> demand instanceof RunDemand runs ? Stream.of(runs) : Stream.empty())
-            .filter(d -> Scope.names(d.scope().system(), run.info().system()) && d.scope().contains(run))
+            .filter(
+                d ->
+                    Scope.names(d.scope().system(), run.info().system()) && d.scope().contains(run))
             .toList();
     int line = demands.isEmpty() ? 0 : demands.getFirst().scope().entry().line();
     String path = run.stored().path().toString();
@@ -80,23 +82,32 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
     if (!against.isEmpty() && release.differsFrom(baseline)) {
       Optional<String> worse = Regression.of(run, release.runs(), baseline.runs());
       status = Status.OLD;
-      against = worse.isEmpty() ? List.of() : Stream.concat(against.stream(), worse.stream()).toList();
+      against =
+          worse.isEmpty() ? List.of() : Stream.concat(against.stream(), worse.stream()).toList();
     }
     against = Stream.concat(against.stream(), doubts(run.results()).stream()).toList();
     return against.isEmpty()
-        ? new Finding(line, status, sentence + (status == Status.OLD ? " The baseline fails in the same way." : ids(defects)), path)
-        : new Finding(line, Status.FAIL, sentence + " Not accepted: " + String.join("; ", against), path);
+        ? new Finding(
+            line,
+            status,
+            sentence
+                + (status == Status.OLD ? " The baseline fails in the same way." : ids(defects)),
+            path)
+        : new Finding(
+            line, Status.FAIL, sentence + " Not accepted: " + String.join("; ", against), path);
   }
 
   private Optional<Finding> review(String path, ExplorationResults explored) {
     String sentence = "An exploration did not pass: " + explored.reason();
     if (explored.verdict() == Verdict.FAIL) {
-      List<String> defects = explored.groups().stream().filter(FailureGroup::fails).map(KnownFinding::id).toList();
+      List<String> defects =
+          explored.groups().stream().filter(FailureGroup::fails).map(KnownFinding::id).toList();
       List<String> against = objections(defects, 0);
       return Optional.of(
           against.isEmpty()
               ? new Finding(0, Status.KNOWN, sentence + ids(defects), path)
-              : new Finding(0, Status.FAIL, sentence + " Not accepted: " + String.join("; ", against), path));
+              : new Finding(
+                  0, Status.FAIL, sentence + " Not accepted: " + String.join("; ", against), path));
     }
     // An exploration that passed is its own repetition.
     boolean repeated =

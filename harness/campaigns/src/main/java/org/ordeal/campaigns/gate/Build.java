@@ -1,11 +1,10 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.Optional;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.model.failure.UsageException;
@@ -102,6 +101,8 @@ public record Build(String system, String digest, String from, String to, int ru
             system,
             Digests.identifies(digest) ? "%.12s".formatted(digest) : "unknown",
             Gate.counted(runs, "run"),
-            runs == 0 ? "" : from.equals(to) ? " of " + from : " from %s to %s".formatted(from, to));
+            runs == 0
+                ? ""
+                : from.equals(to) ? " of " + from : " from %s to %s".formatted(from, to));
   }
 }

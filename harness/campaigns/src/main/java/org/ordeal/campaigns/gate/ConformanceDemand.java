@@ -1,14 +1,15 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.reports.ConformanceReport.Case;
-import org.ordeal.reports.ConformanceReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.ordeal.campaigns.gate.Gate.Finding;
-import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.conformance.ConformanceCase;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
+import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.reports.ConformanceReport;
+import org.ordeal.reports.ConformanceReport.Case;
+
 /**
  * Conformance cases that a build must answer like Apache RocketMQ, or like its baseline. A case
  * that differs in one result fails, whatever other results say.
@@ -48,7 +49,9 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
             alike + old < cases.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK,
             "conformance: %d of %d cases pass%s."
                 .formatted(
-                    alike, cases.size(), old == 0 ? "" : ", and %d differ as in the baseline".formatted(old)),
+                    alike,
+                    cases.size(),
+                    old == 0 ? "" : ", and %d differ as in the baseline".formatted(old)),
             null));
     return findings;
   }
@@ -74,13 +77,17 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
   @Override
   public List<Work> lacking(int number, Tested release, Tested baseline, boolean hopeless) {
     List<Work> work = new ArrayList<>();
-    ask(release, number, each -> results(release, each).isEmpty() || retries(release, baseline, each))
+    ask(
+            release,
+            number,
+            each -> results(release, each).isEmpty() || retries(release, baseline, each))
         .ifPresent(work::add);
     if (!baseline.equals(Tested.NONE)) {
       ask(
               baseline,
               number,
-              each -> results(baseline, each).isEmpty() && !refused(release, baseline, each).isEmpty())
+              each ->
+                  results(baseline, each).isEmpty() && !refused(release, baseline, each).isEmpty())
           .ifPresent(work::add);
     }
     return work;

@@ -1,7 +1,8 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.campaigns.gate.Gate.Finding;
 import java.util.List;
+import org.ordeal.campaigns.gate.Gate.Finding;
+
 /**
  * Evidence that a policy asks for. A demand only counts: {@link Admission} decides whether a single
  * run or exploration closes the gate. Immutable.

@@ -1,7 +1,7 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +35,13 @@ record DemandedFault(String name, @Nullable FaultTarget target, Map<String, Obje
           FaultTarget.LEADER_SITE);
 
   /** Stands for every fault of a run whose faults Ordeal has chosen. */
-  private static final DemandedFault MIXED = new DemandedFault(FaultRequest.MIXED.fault(), null, Map.of());
+  private static final DemandedFault MIXED =
+      new DemandedFault(FaultRequest.MIXED.fault(), null, Map.of());
 
-  /** Reads {@code name}, {@code name:target}, either with {@code @attribute=value}, or {@code mixed}. */
+  /**
+   * Reads {@code name}, {@code name:target}, either with {@code @attribute=value}, or {@code
+   * mixed}.
+   */
   static DemandedFault parse(String word) {
     if (word.equals(MIXED.name)) {
       return MIXED;
@@ -60,7 +64,9 @@ record DemandedFault(String name, @Nullable FaultTarget target, Map<String, Obje
     return equals(MIXED);
   }
 
-  /** Returns the word for {@code --faults}: without a target, the leader if the fault can hit it. */
+  /**
+   * Returns the word for {@code --faults}: without a target, the leader if the fault can hit it.
+   */
   String request() {
     boolean leader =
         target == null
@@ -73,7 +79,8 @@ record DemandedFault(String name, @Nullable FaultTarget target, Map<String, Obje
     return name.equals(fault.fault())
         && (target == null || target == fault.target())
         && attributes.entrySet().stream()
-            .allMatch(set -> plain(set.getValue()).equals(plain(fault.attributes().get(set.getKey()))));
+            .allMatch(
+                set -> plain(set.getValue()).equals(plain(fault.attributes().get(set.getKey()))));
   }
 
   /** Returns a value as text, in which 1 and 1.0 are equal. */

@@ -1,12 +1,13 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.stream.Stream;
-import org.ordeal.history.Verdict;
-import org.ordeal.campaigns.gate.Gate.Finding;
-import org.ordeal.model.configuration.Requirement;
-import java.util.List;
-import org.ordeal.explore.results.ExplorationResults;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ordeal.campaigns.gate.Gate.Finding;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Requirement;
+
 /**
  * Crash images that one exploration must have tried. Images resemble each other, so those of
  * several explorations are not added up, and they count towards no bound.
@@ -23,7 +24,8 @@ record ExplorationDemand(Scope scope, long images) implements Demand {
 
   @Override
   public List<Finding> review(Tested release, Tested baseline) {
-    return List.of(scope.atLeast("images", most(release), images, "crash images in one exploration"));
+    return List.of(
+        scope.atLeast("images", most(release), images, "crash images in one exploration"));
   }
 
   private Stream<ExplorationResults> explorations(Tested release) {

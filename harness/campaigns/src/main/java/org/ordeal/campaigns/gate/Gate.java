@@ -1,40 +1,41 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.Set;
-import org.ordeal.model.configuration.SystemTraits;
-import java.time.LocalDate;
-import org.ordeal.checks.CheckBudget;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import org.ordeal.history.Results;
-import org.ordeal.campaigns.coverage.Coverage;
-import java.time.ZoneOffset;
-import java.io.IOException;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.HashMap;
-import java.io.UncheckedIOException;
-import java.util.Optional;
-import java.nio.charset.StandardCharsets;
-import org.ordeal.cluster.systems.Digests;
-import java.util.stream.Stream;
-import org.ordeal.verdict.Judge;
-import java.util.Map;
+import java.io.IOException;
 import java.io.InputStream;
-import org.ordeal.model.failure.UsageException;
-import java.util.LinkedHashMap;
-import java.util.Objects;
-import org.ordeal.model.store.RunDirectory;
-import org.ordeal.cluster.Systems;
-import org.ordeal.model.run.RunInfo;
-import java.nio.file.Path;
-import java.util.stream.Collectors;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import org.ordeal.campaigns.coverage.Situation;
-import org.ordeal.model.configuration.Topology;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.coverage.Coverage;
+import org.ordeal.campaigns.coverage.Situation;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.history.Results;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.Judge;
+
 /** Checks stored results against a policy. Judges each run once. Not thread-safe. */
 public final class Gate {
   /** The name in commands where nothing tells the system. */
@@ -86,7 +87,8 @@ public final class Gate {
    * @param baseline null if there is none, or only its stored results
    * @param digests gives the digest of a system's files
    */
-  public record Named(@Nullable String release, @Nullable String baseline, UnaryOperator<String> digests) {
+  public record Named(
+      @Nullable String release, @Nullable String baseline, UnaryOperator<String> digests) {
     /** No system is named. */
     public static final Named NONE = new Named(null, null, _ -> "");
   }
@@ -121,7 +123,7 @@ public final class Gate {
   /** Returns whether a value of {@code --baseline} names a system, and not stored results. */
   public static boolean isSystem(String baseline) {
     return baseline.matches("\\d+(\\.\\d+)+")
-            || Systems.providers().stream().anyMatch(each -> Scope.names(each.scheme(), baseline));
+        || Systems.providers().stream().anyMatch(each -> Scope.names(each.scheme(), baseline));
   }
 
   /** Returns whether there is a result at or below a path. */
@@ -149,9 +151,12 @@ public final class Gate {
     }
     String release = named.release();
     if (release != null
-        && policy.demands().stream().noneMatch(d -> d instanceof PromiseDemand && Scope.names(d.scope().system(), release))) {
+        && policy.demands().stream()
+            .noneMatch(
+                d -> d instanceof PromiseDemand && Scope.names(d.scope().system(), release))) {
       throw new UsageException(
-          "No promise of %s is about %s. Remove 'system' from the promises.".formatted(policyFile, release));
+          "No promise of %s is about %s. Remove 'system' from the promises."
+              .formatted(policyFile, release));
     }
     Store store = Store.below(results);
     Store earlier = Store.below(named.baseline() == null ? baseline : store.baselines());
@@ -159,7 +164,8 @@ public final class Gate {
     List<Finding> findings = new ArrayList<>();
     Map<Build, Tested> releases = new LinkedHashMap<>();
     Map<Build, Tested> baselines = new HashMap<>();
-    List<Build> subjects = policy.demands().stream().map(d -> build(d.scope().system(), candidates)).toList();
+    List<Build> subjects =
+        policy.demands().stream().map(d -> build(d.scope().system(), candidates)).toList();
     for (Build build : new LinkedHashSet<>(subjects)) {
       Tested now = Tested.of(build, false, store, this::judge);
       Tested before = baseline(now, earlier);
@@ -177,21 +183,31 @@ public final class Gate {
       Tested now = Objects.requireNonNull(releases.get(subjects.get(i)));
       Tested before = Objects.requireNonNull(baselines.get(subjects.get(i)));
       if (now.build().digest().isEmpty() && now.build().runs() == 0 && !store.runs().isEmpty()) {
-        String sentence = "no run is of this system. There are: %s.".formatted(Build.words(store.runs()));
+        String sentence =
+            "no run is of this system. There are: %s.".formatted(Build.words(store.runs()));
         findings.add(demand.scope().finding("system", false, sentence));
       } else {
         findings.addAll(demand.review(now, before));
       }
-      lacking.addAll(demand.lacking(i, now, named.baseline() == null ? Tested.NONE : before, hopeless));
+      lacking.addAll(
+          demand.lacking(i, now, named.baseline() == null ? Tested.NONE : before, hopeless));
     }
-    List<JudgedRun> runs = releases.values().stream().flatMap(each -> each.runs().stream()).toList();
+    List<JudgedRun> runs =
+        releases.values().stream().flatMap(each -> each.runs().stream()).toList();
     return new Decision(
         policy.name(),
         findings.stream().allMatch(Finding::held),
         runs.size(),
         releases.keySet().stream().filter(b -> b.runs() > 0 || !b.digest().isEmpty()).toList(),
-        Build.all(store.runs().stream().filter(run -> subjects.stream().noneMatch(b -> b.made(run))).toList()),
-        baselines.values().stream().filter(b -> !b.equals(Tested.NONE)).map(Tested::build).distinct().toList(),
+        Build.all(
+            store.runs().stream()
+                .filter(run -> subjects.stream().noneMatch(b -> b.made(run)))
+                .toList()),
+        baselines.values().stream()
+            .filter(b -> !b.equals(Tested.NONE))
+            .map(Tested::build)
+            .distinct()
+            .toList(),
         List.copyOf(findings),
         List.copyOf(lacking),
         Coverage.of(runs.stream().flatMap(run -> situations(run).stream()).toList()));

@@ -1,13 +1,14 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.verdict.findings.KnownFindings;
-import org.ordeal.history.Results.KnownDefect;
-import java.util.List;
-import java.util.stream.Stream;
-import org.ordeal.history.Results.Failure;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Results.KnownDefect;
+import org.ordeal.verdict.findings.KnownFindings;
+
 /**
  * A known defect that a policy accepts.
  *
@@ -49,4 +50,3 @@ record KnownFinding(int line, String finding, long messages, LocalDate expires) 
         : Optional.empty();
   }
 }
-

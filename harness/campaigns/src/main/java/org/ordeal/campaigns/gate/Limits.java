@@ -1,9 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import org.ordeal.model.store.RunDirectory;
-import org.ordeal.history.Verdict;
 import static org.ordeal.campaigns.gate.Gate.counted;
 
 import java.util.ArrayList;
@@ -12,14 +8,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Median;
 import org.ordeal.campaigns.gate.Gate.Finding;
-import org.ordeal.history.Schedule;
-import org.ordeal.model.run.RunInfo;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunCost;
+import org.ordeal.model.store.RunDirectory;
 
 /**
  * Limits on the times of runs. Single runs scatter (half of the time, the worst of ten is 1.5 times
@@ -52,7 +49,9 @@ record Limits(
     double[] of(List<JudgedRun> runs) {
       double[] values =
           runs.stream()
-              .map(run -> value.apply(RunCost.of(new RunDirectory(run.stored().path()), run.results())))
+              .map(
+                  run ->
+                      value.apply(RunCost.of(new RunDirectory(run.stored().path()), run.results())))
               .filter(Objects::nonNull)
               .mapToDouble(Double::doubleValue)
               .toArray();
@@ -66,7 +65,8 @@ record Limits(
   }
 
   static Limits of(PolicyEntry entry) {
-    return new Limits(entry.millis("unavailability"), entry.millis("p99"), entry.factor("slowdown"));
+    return new Limits(
+        entry.millis("unavailability"), entry.millis("p99"), entry.factor("slowdown"));
   }
 
   List<Finding> review(Scope scope, List<JudgedRun> runs, List<JudgedRun> baseline) {
@@ -77,8 +77,11 @@ record Limits(
             (kind, like) -> {
               Group group = new Group(scope, kind, like);
               List<JudgedRun> earlier =
-                  baseline.stream().filter(run -> kind(run).equals(kind) && !run.is(Verdict.UNKNOWN)).toList();
-              unavailabilityMillis.ifPresent(limit -> findings.add(group.hold("unavailability", Measure.OUTAGE, limit)));
+                  baseline.stream()
+                      .filter(run -> kind(run).equals(kind) && !run.is(Verdict.UNKNOWN))
+                      .toList();
+              unavailabilityMillis.ifPresent(
+                  limit -> findings.add(group.hold("unavailability", Measure.OUTAGE, limit)));
               p99Millis.ifPresent(limit -> findings.add(group.hold("p99", Measure.P99, limit)));
               slowdown.ifPresent(factor -> findings.addAll(group.compare(earlier, factor)));
             });
@@ -143,7 +146,14 @@ record Limits(
           SLOWDOWN,
           ratio.median() <= factor,
           "%s is %.2f times the baseline's (95 %%: %.2f to %.2f, from %d and %d runs), the limit %s times."
-              .formatted(measure.words, ratio.median(), ratio.low(), ratio.high(), before.length, found.length, factor));
+              .formatted(
+                  measure.words,
+                  ratio.median(),
+                  ratio.low(),
+                  ratio.high(),
+                  before.length,
+                  found.length,
+                  factor));
     }
 
     private Finding unrecorded(String key, Measure measure) {
@@ -151,7 +161,8 @@ record Limits(
     }
 
     private Finding finding(String key, boolean held, String sentence) {
-      return new Finding(scope.entry().line(key), held ? Status.OK : Status.UNMET, kind + ": " + sentence, null);
+      return new Finding(
+          scope.entry().line(key), held ? Status.OK : Status.UNMET, kind + ": " + sentence, null);
     }
   }
 }

@@ -17,11 +17,7 @@ import org.ordeal.model.failure.UsageException;
  * @param notes kinds of notes that do not close the gate
  * @param known failures that do not close the gate
  */
-record Policy(
-    String name,
-    List<Demand> demands,
-    List<Note.Kind> notes,
-    List<KnownFinding> known) {
+record Policy(String name, List<Demand> demands, List<Note.Kind> notes, List<KnownFinding> known) {
 
   /**
    * Reads a policy file.
@@ -32,7 +28,8 @@ record Policy(
     try {
       return parse(path.toString(), Files.readString(path));
     } catch (NoSuchFileException e) {
-      throw new UsageException("There is no policy file %s. 'ordeal gate --init' writes one.".formatted(path), e);
+      throw new UsageException(
+          "There is no policy file %s. 'ordeal gate --init' writes one.".formatted(path), e);
     } catch (IOException e) {
       throw new UsageException("Cannot read the policy %s: %s.".formatted(path, e), e);
     }
@@ -41,15 +38,24 @@ record Policy(
   static Policy parse(String file, String text) {
     PolicyEntry policy =
         PolicyEntry.parse(
-            file, text, List.of("name", "promises", "controls", "explorations", "conformance", "notes", "known"));
+            file,
+            text,
+            List.of(
+                "name", "promises", "controls", "explorations", "conformance", "notes", "known"));
     List<Demand> demands = new ArrayList<>();
     demands(policy, "promises", PromiseDemand.KEYS).map(PromiseDemand::of).forEach(demands::add);
     if (demands.isEmpty()) {
       throw policy.error("The policy asks for no promise, so it would let everything pass.");
     }
     demands(policy, "controls", ControlDemand.KEYS).map(ControlDemand::of).forEach(demands::add);
-    policy.entries("explorations", "demand", ExplorationDemand.KEYS).map(ExplorationDemand::of).forEach(demands::add);
-    policy.entries("conformance", "demand", ConformanceDemand.KEYS).map(ConformanceDemand::of).forEach(demands::add);
+    policy
+        .entries("explorations", "demand", ExplorationDemand.KEYS)
+        .map(ExplorationDemand::of)
+        .forEach(demands::add);
+    policy
+        .entries("conformance", "demand", ConformanceDemand.KEYS)
+        .map(ConformanceDemand::of)
+        .forEach(demands::add);
     return new Policy(
         policy.value("name", name -> name).orElse(file),
         List.copyOf(demands),

@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.TreeMap;
 import java.io.StringReader;
 import java.time.DateTimeException;
 import java.util.Collection;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ordeal.model.failure.Suggestions;

@@ -1,21 +1,20 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.Collections;
-import java.util.Set;
-import java.util.stream.LongStream;
 import static org.ordeal.campaigns.gate.Gate.counted;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.campaigns.gate.Gate.Finding;
-import org.ordeal.history.FaultProof;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Topology;
 

@@ -1,14 +1,15 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.List;
 import java.util.Comparator;
-import org.ordeal.history.Results.Failure;
-import org.ordeal.model.run.RunSpec;
-import org.ordeal.history.Verdict;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunSpec;
+
 /** The rule that tells a new failure from one that a baseline has too. In doubt, it is new. */
 final class Regression {
   private Regression() {}
@@ -28,7 +29,8 @@ final class Regression {
     }
     if (failed.results().failures().isEmpty()
         || failed.results().failures().stream()
-            .anyMatch(failure -> failure.anomalies().isEmpty() && failure.unrecovered().isEmpty())) {
+            .anyMatch(
+                failure -> failure.anomalies().isEmpty() && failure.unrecovered().isEmpty())) {
       return Optional.of("it names no anomaly to compare with the baseline");
     }
     List<String> excess =
@@ -57,7 +59,12 @@ final class Regression {
 
   private static List<Object> conditions(JudgedRun run) {
     RunSpec spec = run.info().spec();
-    return List.of(run.stored().kind(), spec.cluster(), spec.load().shape(), spec.requirement(), Objects.requireNonNullElse(spec.load().rate(), 0));
+    return List.of(
+        run.stored().kind(),
+        spec.cluster(),
+        spec.load().shape(),
+        spec.requirement(),
+        Objects.requireNonNullElse(spec.load().rate(), 0));
   }
 
   /** Returns the amount of each kind of harm. */
@@ -77,7 +84,11 @@ final class Regression {
   private static List<String> excess(Map<String, Long> now, Map<String, Long> before) {
     return now.entrySet().stream()
         .filter(harm -> harm.getValue() > before.getOrDefault(harm.getKey(), 0L))
-        .map(harm -> "%s %d, not %d".formatted(harm.getKey(), harm.getValue(), before.getOrDefault(harm.getKey(), 0L)))
+        .map(
+            harm ->
+                "%s %d, not %d"
+                    .formatted(
+                        harm.getKey(), harm.getValue(), before.getOrDefault(harm.getKey(), 0L)))
         .toList();
   }
 }

@@ -1,9 +1,10 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.history.Verdict;
-import java.util.stream.Stream;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ordeal.history.Verdict;
+
 /**
  * A demand for runs. Its commands differ only in their seeds, 1, 2 and so on: every machine plans
  * the same commands, and the stored runs tell which are done.

@@ -1,13 +1,11 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.model.configuration.Configuration;
-import java.util.Map;
-import java.util.Objects;
-import java.util.ArrayList;
-import org.ordeal.model.configuration.Secrets;
 import static org.ordeal.campaigns.gate.PolicyEntry.among;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +14,9 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.Systems;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
@@ -81,7 +81,8 @@ record Scope(
   boolean contains(JudgedRun run) {
     RunInfo info = run.info();
     long had = Objects.requireNonNullElse(info.spec().load().rate(), 0);
-    return fits(new Configuration(info.topology(), info.flush(), info.spec().cluster().properties()))
+    return fits(
+            new Configuration(info.topology(), info.flush(), info.spec().cluster().properties()))
         && workload.map(info.workload()::equals).orElse(true)
         && runtime.map(info.runtime()::equals).orElse(true)
         && rate.orElse(had) == had
@@ -116,7 +117,8 @@ record Scope(
 
   /** Returns a finding about a key of the demand. */
   Finding finding(String key, boolean held, String sentence) {
-    return new Finding(entry.line(key), held ? Status.OK : Status.UNMET, words() + ": " + sentence, null);
+    return new Finding(
+        entry.line(key), held ? Status.OK : Status.UNMET, words() + ": " + sentence, null);
   }
 
   /** Returns the finding on a number that must be reached. */

@@ -1,24 +1,25 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.model.run.AuditInfo;
-import java.util.Map;
-import java.util.function.Function;
-import java.nio.file.Files;
-import org.ordeal.model.store.Documents;
-import org.ordeal.model.failure.UsageException;
-import org.ordeal.reports.ConformanceReport;
-import java.nio.file.LinkOption;
-import org.ordeal.campaigns.matrix.MatrixDirectory;
-import java.nio.file.Path;
-import org.ordeal.explore.results.ExplorationResults;
-import java.util.Set;
-import java.util.stream.Stream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import org.ordeal.model.store.RunDirectory;
-import java.util.TreeSet;
-import java.util.TreeMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ordeal.campaigns.matrix.MatrixDirectory;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.AuditInfo;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.ConformanceReport;
+
 /**
  * The results at or below some directories, however deep, in order of their paths.
  *
@@ -122,5 +123,4 @@ record Store(
       default -> false;
     };
   }
-
 }

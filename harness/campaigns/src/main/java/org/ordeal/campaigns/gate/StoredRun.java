@@ -1,21 +1,12 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.history.Schedule;
-import java.util.ArrayList;
-import org.ordeal.model.run.FaultRequest;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.ordeal.campaigns.matrix.MatrixDirectory;
-import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.AuditInfo;
+import org.ordeal.history.Schedule;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunInfo;
-import org.ordeal.model.store.RunDirectory;
 
 /** A run directory, and what was run in it. The gate never reads its {@code results.json}. */
 record StoredRun(Path path, RunInfo info) {

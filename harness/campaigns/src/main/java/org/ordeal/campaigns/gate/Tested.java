@@ -1,20 +1,21 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.Map;
-import java.util.function.Function;
-import java.util.LinkedHashMap;
 import java.nio.file.Files;
-import org.ordeal.reports.ConformanceReport;
-import org.ordeal.history.Results;
 import java.nio.file.Path;
-import org.ordeal.explore.results.ExplorationResults;
 import java.util.ArrayList;
-import org.ordeal.model.store.RunDirectory;
-import org.ordeal.history.Verdict;
-import org.ordeal.cluster.systems.Digests;
-import java.util.TreeMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.ConformanceReport;
+
 /**
  * All results of one build.
  *
@@ -86,6 +87,7 @@ record Tested(
   /** Returns whether a command was run to a verdict. */
   boolean ran(List<String> arguments) {
     return !mustRepeat(arguments)
-        && runs.stream().anyMatch(run -> run.stored().arguments().equals(Secrets.hidden(arguments)));
+        && runs.stream()
+            .anyMatch(run -> run.stored().arguments().equals(Secrets.hidden(arguments)));
   }
 }

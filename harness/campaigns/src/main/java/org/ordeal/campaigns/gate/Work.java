@@ -1,11 +1,12 @@
 package org.ordeal.campaigns.gate;
 
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.model.configuration.Secrets;
-import java.util.List;
-import java.nio.file.Path;
+
 /**
  * A command that makes results which a policy lacks.
  *

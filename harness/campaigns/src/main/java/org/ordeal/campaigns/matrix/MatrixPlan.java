@@ -1,11 +1,10 @@
 package org.ordeal.campaigns.matrix;
 
-import org.ordeal.campaigns.Shard;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.ordeal.model.failure.UsageException;
+import org.ordeal.campaigns.Shard;
 
 /**
  * Plan of a matrix: {@code plan.json} of its directory. Without it nobody could tell a run that was

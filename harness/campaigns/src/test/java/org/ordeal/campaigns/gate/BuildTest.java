@@ -139,7 +139,7 @@ class BuildTest {
 
   private Gate.Decision decide(String... builds) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
-    return FakeRun.gate().decide(
-        policy, List.of(directory.resolve("store")), List.of(), List.of(builds));
+    return FakeRun.gate()
+        .decide(policy, List.of(directory.resolve("store")), List.of(), List.of(builds));
   }
 }

@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.history.Results.KnownDefect;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -35,6 +34,7 @@ import org.ordeal.history.Obligations.State;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
@@ -204,7 +204,9 @@ final class FakeRun {
   FakeRun known(String id) {
     Failure last = failures.removeLast();
     KnownDefect defect = new KnownDefect(id, "", "", Map.of());
-    failures.add(new Failure(last.sentence(), last.anomalies(), last.unrecovered(), last.acknowledged(), defect));
+    failures.add(
+        new Failure(
+            last.sentence(), last.anomalies(), last.unrecovered(), last.acknowledged(), defect));
     return this;
   }
 

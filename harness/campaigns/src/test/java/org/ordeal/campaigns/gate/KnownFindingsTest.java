@@ -1,25 +1,25 @@
 package org.ordeal.campaigns.gate;
 
-import java.time.LocalDate;
-import org.ordeal.history.AnomalyKind;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import org.ordeal.history.CheckResult;
-import java.io.IOException;
-import org.junit.jupiter.params.provider.MethodSource;
-import java.util.List;
-import org.ordeal.history.Verdict;
-import java.nio.file.Path;
-import org.ordeal.history.Doubt;
-import java.util.stream.Stream;
-import org.ordeal.model.store.RunDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.store.RunDirectory;
 
 class KnownFindingsTest {
   private static final String POLICY =
@@ -34,7 +34,11 @@ class KnownFindingsTest {
   @TempDir Path directory;
 
   private static FakeRun powerLoss(long lost) {
-    return new FakeRun().faults("power-loss").lost(lost, 100).takenBy("power-loss", lost).known("dledger-unsynced");
+    return new FakeRun()
+        .faults("power-loss")
+        .lost(lost, 100)
+        .takenBy("power-loss", lost)
+        .known("dledger-unsynced");
   }
 
   private static FakeRun down() {
@@ -49,7 +53,9 @@ class KnownFindingsTest {
   @MethodSource("known")
   void shouldAcceptAKnownFailureButNotCountItAsATrial(FakeRun run) throws IOException {
     run.writeTo(directory);
-    assertThat(decide(POLICY, FakeRun.TODAY).findings()).extracting(Gate.Finding::status).containsExactly(Status.KNOWN, Status.UNMET);
+    assertThat(decide(POLICY, FakeRun.TODAY).findings())
+        .extracting(Gate.Finding::status)
+        .containsExactly(Status.KNOWN, Status.UNMET);
 
     new FakeRun().seed(2).writeTo(directory);
     assertThat(decide(POLICY, FakeRun.TODAY).open()).isTrue();
@@ -57,7 +63,8 @@ class KnownFindingsTest {
 
   static Stream<Arguments> unknown() {
     CheckResult cutShort =
-        new CheckResult("log", Verdict.FAIL, "", 1, 0, Map.of(), List.of(), Map.of()).inDoubt("Its time was used up.");
+        new CheckResult("log", Verdict.FAIL, "", 1, 0, Map.of(), List.of(), Map.of())
+            .inDoubt("Its time was used up.");
     return Stream.of(
         arguments(powerLoss(51), "line 4 accepts 50 missing messages, not 51"),
         arguments(down().undecided(600), "line 5 accepts 0 missing messages, not 600"),
@@ -89,7 +96,8 @@ class KnownFindingsTest {
 
     powerLoss(3).writeTo(directory);
     assertThat(decide(policy, FakeRun.TODAY).findings())
-        .anyMatch(finding -> !finding.held() && finding.sentence().contains("1 of 2 trials failed"));
+        .anyMatch(
+            finding -> !finding.held() && finding.sentence().contains("1 of 2 trials failed"));
   }
 
   @Test

@@ -1,28 +1,29 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.history.AnomalyKind;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import org.ordeal.reports.ConformanceReport;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.ordeal.reports.ConformanceReport.Case;
-import org.junit.jupiter.api.Test;
-import org.ordeal.campaigns.Shard;
-import org.ordeal.conformance.ConformanceSuite;
-import java.io.IOException;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.ordeal.model.store.Documents;
-import java.util.List;
-import org.ordeal.history.Verdict;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import org.ordeal.model.store.RunDirectory;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.campaigns.Shard;
+import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.ConformanceReport;
+import org.ordeal.reports.ConformanceReport.Case;
 
 /** The commands that a gate asks for, and what it makes of a baseline. */
 class LackingWorkTest {
@@ -88,7 +89,8 @@ class LackingWorkTest {
 
   @ParameterizedTest
   @CsvSource({"UNKNOWN, true", "FAIL, false"})
-  void shouldLetARepetitionReplaceOnlyAnInconclusiveRun(Verdict first, boolean open) throws IOException {
+  void shouldLetARepetitionReplaceOnlyAnInconclusiveRun(Verdict first, boolean open)
+      throws IOException {
     Work work = lacking(KILLS).getFirst();
     new FakeRun().of(work).verdict(first, 0).writeTo(store);
     new FakeRun().seed(8).writeTo(store);
@@ -104,7 +106,8 @@ class LackingWorkTest {
   void shouldNotJudgeAnotherBuildOrSystemInPlaceOfTheNamedOne() throws IOException {
     new FakeRun().system("reference", "cc33", LATER).writeTo(store);
     assertThat(decide("promises: [{}]", null).open()).isFalse();
-    assertThatThrownBy(() -> lacking("promises: [{system: rocketmq}]")).hasMessageContaining("No promise");
+    assertThatThrownBy(() -> lacking("promises: [{system: rocketmq}]"))
+        .hasMessageContaining("No promise");
   }
 
   @Test
@@ -112,7 +115,9 @@ class LackingWorkTest {
     List<Work> work = decide(KILLS, OLD).lacking();
     assertThat(work).noneMatch(Work::baseline);
     assertThat(decide("promises: [{slowdown: 2}]", OLD).lacking())
-        .extracting(Work::baseline).hasSize(10).startsWith(false, true, true, false);
+        .extracting(Work::baseline)
+        .hasSize(10)
+        .startsWith(false, true, true, false);
 
     new FakeRun().of(work.getFirst()).lost(3, 1).writeTo(store);
     assertThat(decide(KILLS, OLD).lacking()).filteredOn(Work::baseline).hasSize(2);
@@ -122,7 +127,8 @@ class LackingWorkTest {
     return Stream.of(
         arguments(new FakeRun().lost(5, 1), Status.OLD, "fails in the same way"),
         arguments(new FakeRun().lost(6, 1), Status.FAIL, "lost 6, not 5"),
-        arguments(new FakeRun().failed(AnomalyKind.DIVERGENCE, 1), Status.FAIL, "divergence 1, not 0"),
+        arguments(
+            new FakeRun().failed(AnomalyKind.DIVERGENCE, 1), Status.FAIL, "divergence 1, not 0"),
         arguments(new FakeRun().lost(1, 1).unrecovered("n1"), Status.FAIL, "unrecovered 1, not 0"),
         arguments(new FakeRun().lost(1, 1).known("last-copy"), Status.FAIL, "lost by last-copy"),
         arguments(new FakeRun().lost(1, 1).faults("pause"), Status.FAIL, "no such run"),
@@ -133,7 +139,8 @@ class LackingWorkTest {
 
   @ParameterizedTest
   @MethodSource("failures")
-  void shouldAcceptOnlyAFailureThatTheBaselineHasNoLess(FakeRun run, Status status, String why) throws IOException {
+  void shouldAcceptOnlyAFailureThatTheBaselineHasNoLess(FakeRun run, Status status, String why)
+      throws IOException {
     inBaseline(new FakeRun().lost(5, 1));
     run.writeTo(store);
 
@@ -148,7 +155,8 @@ class LackingWorkTest {
     inBaseline(new FakeRun().seed(2));
     new FakeRun().lost(5, 1).writeTo(store);
 
-    assertThat(decide(KILLS, OLD).findings().getFirst().sentence()).contains("1 of 1 such runs fail, in the baseline 1 of 2");
+    assertThat(decide(KILLS, OLD).findings().getFirst().sentence())
+        .contains("1 of 1 such runs fail, in the baseline 1 of 2");
   }
 
   @Test
@@ -161,14 +169,19 @@ class LackingWorkTest {
 
   @ParameterizedTest
   @CsvSource({"'', 7, true", "7, 7, true", "8, 7, false", "7, '', false"})
-  void shouldAcceptOnlyTheDifferencesOfTheBaseline(String now, String before, boolean open) throws IOException {
+  void shouldAcceptOnlyTheDifferencesOfTheBaseline(String now, String before, boolean open)
+      throws IOException {
     String policy = "promises: [{}]\nconformance: [{areas: [reply]}]";
     new FakeRun().writeTo(store);
     assertThat(decide(policy, OLD).open()).isFalse();
-    assertThat(lacking(policy)).extracting(Work::arguments).containsExactly(List.of("conformance", "--area", "reply"));
+    assertThat(lacking(policy))
+        .extracting(Work::arguments)
+        .containsExactly(List.of("conformance", "--area", "reply"));
 
     ConformanceReport release = answers(store, "aa11", now);
-    assertThat(decide(policy, OLD).lacking()).hasSize(now.isEmpty() ? 0 : 1).allMatch(Work::baseline);
+    assertThat(decide(policy, OLD).lacking())
+        .hasSize(now.isEmpty() ? 0 : 1)
+        .allMatch(Work::baseline);
     ConformanceReport baseline = answers(store.resolve(Store.BASELINE), "bb22", before);
 
     assertThat(decide(policy, OLD).open()).isEqualTo(open);
@@ -181,8 +194,12 @@ class LackingWorkTest {
         new ConformanceReport.Comparison(
             code.isEmpty() ? ConformanceReport.Outcome.SAME : ConformanceReport.Outcome.DIFFERENT,
             List.of(),
-            code.isEmpty() ? List.of() : List.of(new ConformanceReport.Difference(1, "code", "0", code)),
-            "", 1, 1);
+            code.isEmpty()
+                ? List.of()
+                : List.of(new ConformanceReport.Difference(1, "code", "0", code)),
+            "",
+            1,
+            1);
     List<Case> cases =
         ConformanceSuite.of(List.of("reply")).cases().stream()
             .map(each -> new Case(each.area(), each.name(), "", comparison, 0))

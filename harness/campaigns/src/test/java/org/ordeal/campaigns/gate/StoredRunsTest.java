@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,8 @@ class StoredRunsTest {
       })
   void shouldCountTheOneFailOverOfARealRun(String demand, boolean open) throws IOException {
     Gate.Decision decision =
-        new Gate(Gate.Named.NONE).decide(policy(demand), List.of(RUNS.resolve("queue")), List.of(), List.of());
+        new Gate(Gate.Named.NONE)
+            .decide(policy(demand), List.of(RUNS.resolve("queue")), List.of(), List.of());
 
     assertThat(decision.open()).as("%s", decision.findings()).isEqualTo(open);
   }
@@ -49,7 +49,8 @@ class StoredRunsTest {
     Path policy = policy("faults: " + fault);
     Path stored = Path.of("src/test/resources/org/ordeal/campaigns/gate", run);
 
-    Gate.Decision decision = new Gate(Gate.Named.NONE).decide(policy, List.of(stored), List.of(), List.of());
+    Gate.Decision decision =
+        new Gate(Gate.Named.NONE).decide(policy, List.of(stored), List.of(), List.of());
 
     assertThat(decision.open()).isFalse();
     assertThat(decision.findings()).anyMatch(one -> !one.held() && one.sentence().contains(why));
@@ -61,7 +62,8 @@ class StoredRunsTest {
     List<Path> run = List.of(new FakeRun().writeTo(scratch.resolve("store")));
 
     assertThat(FakeRun.gate().decide(policy, run, List.of(), List.of()).open()).isTrue();
-    assertThat(new Gate(Gate.Named.NONE).decide(policy, run, List.of(), List.of()).open()).isFalse();
+    assertThat(new Gate(Gate.Named.NONE).decide(policy, run, List.of(), List.of()).open())
+        .isFalse();
   }
 
   private Path policy(String demand) throws IOException {

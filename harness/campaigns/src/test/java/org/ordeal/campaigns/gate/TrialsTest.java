@@ -134,7 +134,10 @@ class TrialsTest {
   private String unmet(String demand) throws IOException {
     Path policy =
         Files.writeString(directory.resolve("policy.yaml"), "promises: [{" + demand + "}]");
-    return FakeRun.gate().decide(policy, List.of(directory), List.of(), List.of()).findings().stream()
+    return FakeRun.gate()
+        .decide(policy, List.of(directory), List.of(), List.of())
+        .findings()
+        .stream()
         .filter(finding -> !finding.held())
         .map(Gate.Finding::sentence)
         .collect(Collectors.joining("\n"));

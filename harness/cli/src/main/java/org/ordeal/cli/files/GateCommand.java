@@ -1,40 +1,41 @@
 package org.ordeal.cli.files;
 
-import org.ordeal.cli.options.StoreOption;
-import java.util.ArrayList;
-import org.ordeal.cli.console.Subcommand;
-import org.ordeal.campaigns.gate.Work;
-import java.util.concurrent.TimeUnit;
-import java.util.Locale;
-import picocli.CommandLine.Mixin;
-import java.util.List;
-import org.ordeal.campaigns.Shard;
-import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
-import java.io.IOException;
-import java.util.HashMap;
-import java.lang.management.ManagementFactory;
-import com.fasterxml.jackson.databind.JsonNode;
-import org.ordeal.campaigns.reproduce.ShellWords;
-import org.ordeal.campaigns.gate.Gate;
-import org.ordeal.model.failure.UsageException;
-import java.util.Map;
-import org.ordeal.model.failure.ExitCode;
-import java.util.Objects;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.StandardOpenOption;
-import picocli.CommandLine.Command;
-import org.ordeal.cluster.Systems;
-import java.nio.file.Path;
-import java.time.Duration;
-import picocli.CommandLine.Option;
-import org.ordeal.model.failure.EnvironmentException;
-import java.nio.file.Files;
-import picocli.CommandLine.Parameters;
-import org.ordeal.model.store.Documents;
-import org.ordeal.cli.console.Console;
 import static org.ordeal.campaigns.gate.Gate.counted;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Shard;
+import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.campaigns.gate.Status;
+import org.ordeal.campaigns.gate.Work;
+import org.ordeal.campaigns.reproduce.ShellWords;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.options.StoreOption;
+import org.ordeal.cluster.Systems;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code ordeal gate}. */
 @Command(
@@ -58,10 +59,16 @@ public final class GateCommand extends Subcommand {
   @Option(names = "--init", description = "Write a first policy for --system, and exit.")
   boolean init;
 
-  @Option(names = "--run", description = "Make the results that the policy lacks, then judge. Continues where it was interrupted.")
+  @Option(
+      names = "--run",
+      description =
+          "Make the results that the policy lacks, then judge. Continues where it was interrupted.")
   boolean run;
 
-  @Option(names = "--system", paramLabel = "SYSTEM", description = "The build to judge. Default: that of the newest run.")
+  @Option(
+      names = "--system",
+      paramLabel = "SYSTEM",
+      description = "The build to judge. Default: that of the newest run.")
   @Nullable String system;
 
   @Option(names = "--policy", paramLabel = "FILE", description = "Default: ${DEFAULT-VALUE}.")
@@ -70,18 +77,28 @@ public final class GateCommand extends Subcommand {
   @Option(
       names = "--baseline",
       paramLabel = "SYSTEM|DIR",
-      description = "An earlier release, or its results. A failure that it has too, and no less, leaves the gate open.")
+      description =
+          "An earlier release, or its results. A failure that it has too, and no less, leaves the gate open.")
   @Nullable String baseline;
 
   @Mixin StoreOption store;
 
-  @Option(names = "--shard", paramLabel = "I/N", description = "With --run: make only this share of the results, and do not judge.")
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      description = "With --run: make only this share of the results, and do not judge.")
   @Nullable String shard;
 
-  @Option(names = "--build", paramLabel = "BUILD", description = "A stored build to judge, by its system or the beginning of its digest.")
+  @Option(
+      names = "--build",
+      paramLabel = "BUILD",
+      description = "A stored build to judge, by its system or the beginning of its digest.")
   List<String> builds = List.of();
 
-  @Option(names = "--summary", paramLabel = "FILE", description = "Append the decision to a Markdown file.")
+  @Option(
+      names = "--summary",
+      paramLabel = "FILE",
+      description = "Append the decision to a Markdown file.")
   @Nullable Path summary;
 
   @Option(names = "--json", description = "Print the decision as one JSON object.")
@@ -90,10 +107,12 @@ public final class GateCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     if (system == null && (init || run)) {
-      throw new UsageException("Name the build to test, as in --system dist:DIR or --system reference.");
+      throw new UsageException(
+          "Name the build to test, as in --system dist:DIR or --system reference.");
     }
     if ((shard != null && !run) || (system != null && !builds.isEmpty()) || (init && run)) {
-      throw new UsageException("--shard needs --run; --build excludes --system; --init excludes --run.");
+      throw new UsageException(
+          "--shard needs --run; --build excludes --system; --init excludes --run.");
     }
     if (init) {
       return init(Objects.requireNonNull(system));
@@ -105,7 +124,9 @@ public final class GateCommand extends Subcommand {
             new Gate.Named(
                 system,
                 storedBaseline().isEmpty() ? baseline : null,
-                name -> digests.computeIfAbsent(name, _ -> Systems.resolve(name, console::say).digest())));
+                name ->
+                    digests.computeIfAbsent(
+                        name, _ -> Systems.resolve(name, console::say).digest())));
     if (!run) {
       return print(decide(gate)).number();
     }
@@ -117,7 +138,9 @@ public final class GateCommand extends Subcommand {
           if (shard == null) {
             return print(decision);
           }
-          console.summary("Shard %s is done, and decides nothing: run 'ordeal gate' on the stores of all shards.".formatted(shard));
+          console.summary(
+              "Shard %s is done, and decides nothing: run 'ordeal gate' on the stores of all shards."
+                  .formatted(shard));
           return ExitCode.PASS;
         });
   }
@@ -127,7 +150,10 @@ public final class GateCommand extends Subcommand {
       throw new UsageException("%s exists. Delete it, or give another --policy.".formatted(policy));
     }
     Documents.saveText(policy, Gate.firstPolicy(tested));
-    out().printf("Wrote %s. Next: ordeal gate --run --system %s --policy %s%n", policy, ShellWords.quoted(tested), ShellWords.quoted(policy.toString()));
+    out()
+        .printf(
+            "Wrote %s. Next: ordeal gate --run --system %s --policy %s%n",
+            policy, ShellWords.quoted(tested), ShellWords.quoted(policy.toString()));
     return ExitCode.PASS.number();
   }
 
@@ -145,7 +171,8 @@ public final class GateCommand extends Subcommand {
   }
 
   /** Runs lacking work until none is left that could help, and returns the decision of then. */
-  private Gate.Decision complete(Gate gate, Shard share, Console console) throws InterruptedException {
+  private Gate.Decision complete(Gate gate, Shard share, Console console)
+      throws InterruptedException {
     Map<List<String>, Integer> tries = new HashMap<>();
     while (true) {
       Gate.Decision decision = decide(gate);
@@ -158,27 +185,31 @@ public final class GateCommand extends Subcommand {
         return decision;
       }
       Work next = open.getFirst();
-      console.say("%s to go: %s".formatted(counted(open.size(), "command"), next.command(store.path())));
+      console.say(
+          "%s to go: %s".formatted(counted(open.size(), "command"), next.command(store.path())));
       tries.merge(next.into(store.path()), 1, Integer::sum);
       execute(next, console);
     }
   }
 
   /**
-   * Runs a command in a JVM like this one. In this JVM, Ctrl-C would end the gate with the exit code
-   * of that command.
+   * Runs a command in a JVM like this one. In this JVM, Ctrl-C would end the gate with the exit
+   * code of that command.
    */
   private void execute(Work work, Console console) throws InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(List.of("-Dordeal.terminal=false", "-cp", System.getProperty("java.class.path")));
+    command.addAll(
+        List.of("-Dordeal.terminal=false", "-cp", System.getProperty("java.class.path")));
     command.add(spec.root().userObject().getClass().getName());
     command.addAll(work.into(store.path()));
     console.trials().stopIfAsked();
     try {
       Process child = new ProcessBuilder(command).redirectErrorStream(true).start();
-      Thread lines = Thread.ofVirtual().start(() -> child.inputReader().lines().forEach(line -> console.say("  " + line)));
+      Thread lines =
+          Thread.ofVirtual()
+              .start(() -> child.inputReader().lines().forEach(line -> console.say("  " + line)));
       while (!child.waitFor(200, TimeUnit.MILLISECONDS)) {
         if (console.interruption().asked()) {
           child.toHandle().destroy(); // It stops its nodes, and keeps its results.
@@ -187,8 +218,12 @@ public final class GateCommand extends Subcommand {
       lines.join(Duration.ofSeconds(5));
       console.trials().stopIfAsked();
       if (child.exitValue() > ExitCode.INCONCLUSIVE.number()) {
-        String sentence = "'%s' ended with exit code %d; see its output above.".formatted(work.command(store.path()), child.exitValue());
-        throw child.exitValue() == ExitCode.USAGE.number() ? new UsageException(sentence) : new EnvironmentException(sentence);
+        String sentence =
+            "'%s' ended with exit code %d; see its output above."
+                .formatted(work.command(store.path()), child.exitValue());
+        throw child.exitValue() == ExitCode.USAGE.number()
+            ? new UsageException(sentence)
+            : new EnvironmentException(sentence);
       }
     } catch (IOException e) {
       throw new EnvironmentException("Cannot start Java: %s.".formatted(e.getMessage()), e);
@@ -200,7 +235,9 @@ public final class GateCommand extends Subcommand {
     decision.judged().forEach(build -> lines.add("Judged: " + build.words()));
     decision.leftOut().forEach(build -> lines.add("Left out: " + build.words()));
     decision.comparedWith().forEach(build -> lines.add("Compared with: " + build.words()));
-    decision.findings().stream().sorted(Comparator.comparing(Gate.Finding::status)).forEach(finding -> lines.add(line(finding)));
+    decision.findings().stream()
+        .sorted(Comparator.comparing(Gate.Finding::status))
+        .forEach(finding -> lines.add(line(finding)));
     if (decision.runs() > 0) {
       lines.add(decision.coverage().sentence());
     }
@@ -209,12 +246,17 @@ public final class GateCommand extends Subcommand {
       decision.lacking().forEach(work -> lines.add("  " + work.command(store.path())));
     }
     String conclusion = conclusion(decision);
-    out().println(json ? new ObjectMapper().<JsonNode>valueToTree(decision).toString() : String.join("\n", lines) + "\n" + conclusion);
+    out()
+        .println(
+            json
+                ? new ObjectMapper().<JsonNode>valueToTree(decision).toString()
+                : String.join("\n", lines) + "\n" + conclusion);
     out().flush();
     if (summary != null) {
       // In an indented block, no text of a broker is Markdown or HTML.
       String block = (conclusion + "\n\n" + String.join("\n", lines)).indent(4);
-      String text = "## Ordeal: the gate is %s\n\n%s\n".formatted(decision.open() ? "open" : "closed", block);
+      String text =
+          "## Ordeal: the gate is %s\n\n%s\n".formatted(decision.open() ? "open" : "closed", block);
       try {
         Files.writeString(summary, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
       } catch (IOException e) {

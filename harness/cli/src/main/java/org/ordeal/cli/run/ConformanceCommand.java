@@ -1,7 +1,5 @@
 package org.ordeal.cli.run;
 
-import org.ordeal.campaigns.gate.Gate;
-import java.util.function.Consumer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -13,7 +11,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.ClusterException;
@@ -116,11 +116,15 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
     ConformanceReport before = baseline(suite);
     String name = system == null ? nameServer == null ? "reference" : "" : system;
     Path directory = directory(Instant.now());
-    ConformanceReport report = compare(suite, name, directory, each -> print(each.since(before))).since(before);
+    ConformanceReport report =
+        compare(suite, name, directory, each -> print(each.since(before))).since(before);
     write(report, directory);
     if (baseline != null) {
       long all = report.cases().stream().filter(each -> !each.passed()).count();
-      (json ? err() : out()).printf("New since %s: %s. Its own differences count as chosen.%n", before.system(), Gate.counted(all, "differing case"));
+      (json ? err() : out())
+          .printf(
+              "New since %s: %s. Its own differences count as chosen.%n",
+              before.system(), Gate.counted(all, "differing case"));
     }
     return ExitCode.of(report.verdict()).number();
   }
@@ -142,10 +146,14 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
   }
 
   /** Runs the cases, and stores their results as they are, whatever a baseline has. */
-  private ConformanceReport compare(ConformanceSuite suite, String name, Path directory, Consumer<Case> progress)
+  private ConformanceReport compare(
+      ConformanceSuite suite, String name, Path directory, Consumer<Case> progress)
       throws InterruptedException {
     Instant begun = Instant.now();
-    String build = nameServer == null && properties.isEmpty() ? Systems.resolve(name, err()::println).digest() : "";
+    String build =
+        nameServer == null && properties.isEmpty()
+            ? Systems.resolve(name, err()::println).digest()
+            : "";
     List<Case> results = on(name, directory, target -> suite.run(target, progress));
     ConformanceReport report =
         new ConformanceReport(

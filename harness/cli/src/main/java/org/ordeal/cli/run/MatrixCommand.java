@@ -1,6 +1,5 @@
 package org.ordeal.cli.run;
 
-import org.ordeal.campaigns.Shard;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.matrix.ConfigurationGuide;
 import org.ordeal.campaigns.matrix.MatrixCell;

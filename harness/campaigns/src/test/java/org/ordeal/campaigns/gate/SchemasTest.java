@@ -1,0 +1,115 @@
+package org.ordeal.campaigns.gate;
+
+import org.ordeal.verdict.Judge;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.run.RunSpec;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.ordeal.campaigns.Trials;
+import org.ordeal.checks.CheckBudget;
+import java.util.stream.Stream;
+import java.util.List;
+import org.ordeal.runner.plan.ScheduleFile;
+import java.util.Set;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.MethodSource;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import org.ordeal.model.failure.UsageException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.model.run.FaultRequest;
+import java.io.IOException;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.model.store.RunDirectory;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.nio.file.Files;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+/** The published schemas agree with the parsers, and with files that Ordeal writes. */
+class SchemasTest {
+  private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
+
+  @TempDir Path scratch;
+
+  private static String schema(String name) throws IOException {
+    return Files.readString(HOME.resolve("docs/schemas/" + name + ".schema.json"));
+  }
+
+  private static Set<?> errors(String name, String text) throws IOException {
+    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+        .getSchema(schema(name))
+        .validate(text, name.equals("policy") ? InputFormat.YAML : InputFormat.JSON);
+  }
+
+  @Test
+  void shouldHaveTheKeysOfThePolicyParser() throws IOException {
+    JsonNode policy = new ObjectMapper().readTree(schema("policy")).get("properties");
+    Map.of(
+            "promises", Stream.concat(Scope.KEYS.stream(), PromiseDemand.KEYS.stream()).toList(),
+            "controls", Stream.concat(Scope.KEYS.stream(), ControlDemand.KEYS.stream()).toList(),
+            "explorations", ExplorationDemand.KEYS,
+            "conformance", ConformanceDemand.KEYS,
+            "known", KnownFinding.KEYS)
+        .forEach(
+            (list, keys) ->
+                assertThat(policy.at("/" + list + "/items/properties").properties())
+                    .extracting(Map.Entry::getKey)
+                    .containsExactlyInAnyOrderElementsOf(keys));
+  }
+
+  static Stream<String> policies() throws IOException {
+    String first = Gate.firstPolicy("rocketmq:5.5.1");
+    return Stream.of(
+        first,
+        first.replaceAll("(?m)^( *)# (?=[ -]|\\w+:$)", "$1"),
+        Files.readString(HOME.resolve("harness/policies/release.yaml")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("policies")
+  void shouldAcceptThePoliciesThatComeWithOrdeal(String text) throws IOException {
+    assertThat(Policy.parse("p", text).demands()).isNotEmpty();
+    assertThat(errors("policy", text)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{trial: 1}", "{runs: 0}", "{bound: 1}", "{p99: 5}", "{properties: a}"})
+  void shouldRefuseThePoliciesThatTheParserRefuses(String demand) throws IOException {
+    String text = "promises: [" + demand + "]";
+    assertThatThrownBy(() -> Policy.parse("p", text)).isInstanceOf(UsageException.class);
+    assertThat(errors("policy", text)).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"seed, seed", "seed, sed", "atMillis, at", "nodes, roles", "target, fault", "healed, heald", "delayMillis, delay"})
+  void shouldAgreeWithTheParserOfSchedules(String word, String other) throws IOException {
+    RunSpec spec = RunSpec.of("durability").withFaults(List.of(FaultRequest.MIXED), Duration.ofMinutes(5));
+    String text = ScheduleFile.text(Trials.plan(spec).schedule()).replace('"' + word + '"', '"' + other + '"');
+    Path file = Files.writeString(scratch.resolve("schedule.json"), text);
+
+    assertThat(errors("schedule", text).isEmpty())
+        .isEqualTo(catchThrowable(() -> ScheduleFile.read(file)) == null)
+        .isEqualTo(word.equals(other));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "harness/verdict/src/test/runs/queue",
+        "harness/campaigns/src/test/resources/org/ordeal/campaigns/gate/all-lost"
+      })
+  void shouldDescribeTheResultsOfRealRuns(String run) throws IOException {
+    String text = Documents.text(Judge.of(new RunDirectory(HOME.resolve(run))).judge(CheckBudget.standard()));
+
+    assertThat(errors("results", text)).isEmpty();
+    assertThat(errors("results", text.replace("\"verdict\"", "\"result\""))).isNotEmpty();
+  }
+}
