@@ -122,8 +122,7 @@ public final class Gate {
 
   /** Returns whether a value of {@code --baseline} names a system, and not stored results. */
   public static boolean isSystem(String baseline) {
-    return baseline.matches("\\d+(\\.\\d+)+")
-        || Systems.providers().stream().anyMatch(each -> Scope.names(each.scheme(), baseline));
+    return Systems.providers().stream().anyMatch(each -> Scope.names(each.scheme(), baseline));
   }
 
   /** Returns whether there is a result at or below a path. */

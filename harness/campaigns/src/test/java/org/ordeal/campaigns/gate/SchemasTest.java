@@ -1,37 +1,37 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.verdict.Judge;
-import org.ordeal.model.store.Documents;
-import org.ordeal.model.run.RunSpec;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.ordeal.campaigns.Trials;
-import org.ordeal.checks.CheckBudget;
-import java.util.stream.Stream;
-import java.util.List;
-import org.ordeal.runner.plan.ScheduleFile;
-import java.util.Set;
-import java.nio.file.Path;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.MethodSource;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import org.ordeal.model.failure.UsageException;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.model.run.FaultRequest;
-import java.io.IOException;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.model.store.RunDirectory;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.nio.file.Files;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.campaigns.Trials;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.verdict.Judge;
 
 /** The published schemas agree with the parsers, and with files that Ordeal writes. */
 class SchemasTest {
@@ -81,7 +81,8 @@ class SchemasTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "{trial: 1}", "{runs: 0}", "{bound: 1}", "{p99: 5}", "{properties: a}"})
+  @ValueSource(
+      strings = {"", "{trial: 1}", "{runs: 0}", "{bound: 1}", "{p99: 5}", "{properties: a}"})
   void shouldRefuseThePoliciesThatTheParserRefuses(String demand) throws IOException {
     String text = "promises: [" + demand + "]";
     assertThatThrownBy(() -> Policy.parse("p", text)).isInstanceOf(UsageException.class);
@@ -89,10 +90,21 @@ class SchemasTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"seed, seed", "seed, sed", "atMillis, at", "nodes, roles", "target, fault", "healed, heald", "delayMillis, delay"})
+  @CsvSource({
+    "seed, seed",
+    "seed, sed",
+    "atMillis, at",
+    "nodes, roles",
+    "target, fault",
+    "healed, heald",
+    "delayMillis, delay"
+  })
   void shouldAgreeWithTheParserOfSchedules(String word, String other) throws IOException {
-    RunSpec spec = RunSpec.of("durability").withFaults(List.of(FaultRequest.MIXED), Duration.ofMinutes(5));
-    String text = ScheduleFile.text(Trials.plan(spec).schedule()).replace('"' + word + '"', '"' + other + '"');
+    RunSpec spec =
+        RunSpec.of("durability").withFaults(List.of(FaultRequest.MIXED), Duration.ofMinutes(5));
+    String text =
+        ScheduleFile.text(Trials.plan(spec).schedule())
+            .replace('"' + word + '"', '"' + other + '"');
     Path file = Files.writeString(scratch.resolve("schedule.json"), text);
 
     assertThat(errors("schedule", text).isEmpty())
@@ -107,7 +119,8 @@ class SchemasTest {
         "harness/campaigns/src/test/resources/org/ordeal/campaigns/gate/all-lost"
       })
   void shouldDescribeTheResultsOfRealRuns(String run) throws IOException {
-    String text = Documents.text(Judge.of(new RunDirectory(HOME.resolve(run))).judge(CheckBudget.standard()));
+    String text =
+        Documents.text(Judge.of(new RunDirectory(HOME.resolve(run))).judge(CheckBudget.standard()));
 
     assertThat(errors("results", text)).isEmpty();
     assertThat(errors("results", text.replace("\"verdict\"", "\"result\""))).isNotEmpty();
