@@ -40,6 +40,15 @@ class AvailabilityTest {
     assertThat(availability.unavailability().getFirst().key()).isEqualTo("*");
   }
 
+  @Test
+  void shouldTellAWindowThatNoSuccessEnds() throws IOException {
+    LogHistory dead = outage().at(4000).invoke(4, "send", "4.0", null);
+
+    assertThat(Availability.of(dead.source()).unavailability().getFirst().windows())
+        .extracting(Unavailability.Window::unended)
+        .containsExactly(false, true);
+  }
+
   /** A stalled disk makes sends wait, and lets them succeed before their time is over. */
   @Test
   void shouldMeasureATimeInWhichSendsWaitAndNoneFails() throws IOException {

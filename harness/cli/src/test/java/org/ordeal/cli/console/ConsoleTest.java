@@ -1,0 +1,46 @@
+package org.ordeal.cli.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.Results;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.verdict.Judge;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+final class ConsoleTest {
+
+  @Test
+  void shouldBeginWithTheHeadlineAndCountFromTheEffectOfAFault() {
+    assertThat(outcome("waived-power-loss"))
+        .containsSubsequence(
+            "pass: 22 of 780 acknowledged messages were lost, as these settings permit. Producers",
+            " sends: 780 acknowledged",
+            "fault 1, power-loss: pass; writes resumed after 11.3 s")
+        .doesNotContain("failed ");
+  }
+
+  @Test
+  void shouldSumUpWhatHeldInAWorkloadOfManyKinds() {
+    assertThat(outcome("application"))
+        .containsPattern("\\d+ messages are still served and \\d+ other acknowledgements held");
+  }
+
+  private static String outcome(String recorded) {
+    RunDirectory run = new RunDirectory(Path.of("../verdict/src/test/runs", recorded));
+    Results results = Judge.of(run).judge(new CheckBudget(Duration.ofMinutes(5), 1L << 30));
+    StringWriter out = new StringWriter();
+    CommandLine command = new CommandLine(CommandSpec.create()).setOut(new PrintWriter(out));
+    Console.of(command.getCommandSpec(), false)
+        .outcome(new RunOutcome(run, results, ExitCode.PASS));
+    return out.toString();
+  }
+}
