@@ -74,6 +74,7 @@ class DocumentationTest {
         "README",
         "docs/index",
         "docs/choosing",
+        "docs/findings",
       })
   void shouldHaveTranslatedThePresentText(String page) throws IOException {
     CRC32 sum = new CRC32();

@@ -12,7 +12,7 @@
   anomaly: lost
   broken: rocketmq:5.1.0
   sound: rocketmq:5.5.0
-  note: "Here every sync fails. Where a later sync succeeds, as it does on Linux, 5.5.0 [loses messages too](../findings.md#messages-are-acknowledged-after-a-failed-sync); we know no release that does not."
+  note: "Here every sync fails. Where a later sync succeeds, as it does on Linux, 5.5.0 [loses messages too](../findings.md#failed-sync); by default, every release does."
 
 - name: rocketmq-5752
   summary: Asked for the offset of a time after the last message, the broker names the last message.

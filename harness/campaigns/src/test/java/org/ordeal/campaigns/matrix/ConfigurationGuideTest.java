@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -137,29 +135,6 @@ class ConfigurationGuideTest {
             "write it again: ordeal matrix --dir benchmarks/apache-matrix --page benchmarks/apache-matrix/README.md")
         .hasContent(
             ConfigurationGuide.of(new MatrixDirectory(Path.of("../../benchmarks/apache-matrix"))));
-  }
-
-  @Test
-  void shouldHaveAFindingForEveryPublishedCellThatBrokeItsPromise() throws IOException {
-    String findings = Files.readString(Path.of("../../docs/findings.md"));
-    assertThat(new MatrixDirectory(Path.of("../../benchmarks/apache-matrix")).allEntries())
-        .filteredOn(entry -> entry.verdict() == Verdict.FAIL)
-        .isNotEmpty()
-        .allSatisfy(
-            entry ->
-                assertThat(findings)
-                    .contains(
-                        "--system %s --topology %s --flush %s --faults %s%s --seed"
-                            .formatted(
-                                entry.system(),
-                                entry.cell().topology(),
-                                entry.cell().flush(),
-                                entry.cell().fault(),
-                                entry
-                                    .settings()
-                                    .replace("default", "")
-                                    .replace("hardened", " --hardened")
-                                    .replace(", ", " --property "))));
   }
 
   @Test

@@ -13,23 +13,25 @@
   remedy:
     text: Set minInSyncReplicas=2, which limits the loss to the sends in flight. No setting is known to prevent it.
     properties: {minInSyncReplicas: "2"}
-    trial: Runs lost 1 to 167.
+    trial: With it, our runs lost 1 to 167 messages.
   analysis:
     effect: A master that is cut off answers `SEND_OK` to all waiting sends after 20 s, although no slave has them.
     cause: "`AutoSwitchHAService.removeConnection` shrinks the master's SyncStateSet before a controller agrees. 5.3.3 changed only a copy."
     seen: Seen in 21 of 21 runs of 5.5.0.
     command: ordeal run durability --system rocketmq:5.5.1 --topology controller --flush sync --hardened --faults partition:leader-site --time 15s --rate 20 --nameservers 1 --clients 2 --seed 1
     diagram: |
-      Master-xSlave: copy
+      Producer->>Master: send
+      Master-xSlave: copy is cut off
+      Note over Master: drops the slave after 20 s
       Master->>Producer: SEND_OK
-      Slave->>Master: elected, truncate
+      Slave->>Master: I am master, truncate
     chinese:
       title: 被隔离的 Master 独自确认消息
       effect: 被网络隔离的 Master 在 20 秒后对所有等待中的发送返回 `SEND_OK`，但没有任何 Slave 拥有这些消息。
       cause: "`AutoSwitchHAService.removeConnection` 在 Controller 同意之前就缩小了 Master 的 SyncStateSet。5.3.3 只修改副本。"
       seen: 5.5.0 的 21 次运行全部出现。
       remedy: 设置 minInSyncReplicas=2，可把损失限制在发送中的消息。尚无已知配置能完全避免。
-      trial: 各次运行丢失 1 至 167 条。
+      trial: 设置后，各次运行丢失 1 至 167 条。
 
 - id: dledger-unsynced
   title: DLedger mode acknowledges before any disk has the message
@@ -51,9 +53,10 @@
     seen: 38 of 40 runs with slowed syncs lost messages.
     command: ordeal run durability --system rocketmq:5.5.0 --topology dledger --flush sync --faults power-loss:all,slow-fsync --time 12s --rate 300 --nameservers 1 --clients 1 --seed 1
     diagram: |
-      Follower->>Leader: in memory
+      Leader->>Follower: copy
+      Follower->>Leader: have it, in memory
       Leader->>Producer: SEND_OK
-      Leader-xDisk: power loss
+      Note over Leader,Follower: power loss, message gone
     chinese:
       title: DLedger 模式在消息落盘之前就确认
       effect: SYNC_FLUSH 不起作用。所有 Broker 断电时，最新的已确认消息会丢失。
@@ -77,9 +80,10 @@
     seen: Seen in 5 of 20 runs of 5.1.0, and 3 of 43 of 5.5.0.
     command: ordeal run durability --system rocketmq:5.1.0 --topology dledger --flush sync --faults power-loss:majority,slow-fsync --time 12s --rate 300 --nameservers 1 --clients 1 --seed 5
     diagram: |
-      A-xA: power loss
+      Note over A,B: power loss, logs shorter
       B->>A: vote
-      A->>Intact: truncate
+      A->>C: I am leader, truncate
+      Note over C: deletes the last copy
     chinese:
       title: 最后一份完整副本被删除
       effect: Broker 断电后带着较短的日志恢复，并从中选出 Leader。完好的 Broker 随之截断自己的日志。
@@ -103,9 +107,10 @@
     seen: Seen in 2 of 6 runs.
     command: ordeal run durability --system rocketmq:5.5.0 --topology controller --flush sync --hardened --faults power-loss:all@setup=durable --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
     diagram: |
-      Slave->>Master: in memory
-      Slave-xSlave: power loss
-      Slave->>Master: elected, truncate
+      Slave->>Master: have it, in memory
+      Master->>Producer: synced, SEND_OK
+      Note over Slave,Master: power loss
+      Slave->>Master: I am master, truncate
     chinese:
       title: 已刷盘的消息在断电后被截断
       effect: 所有 Broker 断电。日志较短的 Slave 当选，原 Master 截断自己的日志。
@@ -122,7 +127,10 @@
       - anomalies: [lost]
         fault: {effects: [fails-syncs], hits: LEADER, fact: dropped-by-failed-sync, lostSinceSeconds: 1}
   remedy:
-    text: No remedy is known. Remove a broker that logs "Error occurred when force data to disk".
+    text: From 5.4.0, set enableRunningFlagsInFlush=true and writeWithoutMmap=true. The broker then refuses writes after the error.
+    properties: {enableRunningFlagsInFlush: "true", writeWithoutMmap: "true"}
+    prevents: true
+    trial: With both, one run lost nothing.
   analysis:
     effect: "`fsync` fails, and Linux drops the pages. The next `fsync` succeeds, and the broker answers `SEND_OK`."
     cause: "`DefaultMappedFile.flush` catches the error and goes on."
@@ -130,14 +138,16 @@
     command: ordeal run durability --system rocketmq:5.5.1 --topology single --flush sync --faults disk-error --time 10s --rate 100 --nameservers 1 --clients 1 --seed 1
     diagram: |
       Broker-xDisk: fsync fails
-      Broker->>Disk: empty fsync
+      Note over Disk: pages dropped
+      Broker->>Disk: fsync succeeds, writes nothing
       Broker->>Producer: SEND_OK
     chinese:
       title: 刷盘失败后消息仍被确认
       effect: "`fsync` 失败，Linux 丢弃这些页。下一次 `fsync` 成功，Broker 返回 `SEND_OK`。"
       cause: "`DefaultMappedFile.flush` 捕获错误后继续运行。"
       seen: 10 次运行全部出现。
-      remedy: 尚无已知对策。日志中出现 "Error occurred when force data to disk" 时请下线该 Broker。
+      remedy: 从 5.4.0 起，设置 enableRunningFlagsInFlush=true 和 writeWithoutMmap=true。出错后 Broker 将拒绝写入。
+      trial: 一次运行没有丢失消息。
 
 - id: dropped-timers
   title: Timers are dropped while the disk is nearly full
@@ -147,25 +157,26 @@
     runs:
       - anomalies: [never-delivered]
         check: delay
+        examples: still in a broker's log
         fault: {effects: [stops-writes], hits: LEADER}
   remedy:
     text: Set timerEnableRetryUntilSuccess=true.
     properties: {timerEnableRetryUntilSuccess: "true"}
     prevents: true
-    trial: One run delivered all 1,097.
+    trial: With it, one run delivered all 1,097 timers.
   analysis:
     effect: A broker whose disk is over 90 % full never delivers the timers that come due.
     cause: Since apache/rocketmq#8980, `TimerMessageStore` gives up after three tries.
-    seen: One run dropped 26 of 1,111.
+    seen: Each of two runs dropped 26 timers.
     command: ordeal run timers --system rocketmq:5.5.1 --topology single --flush sync --faults disk-nearly-full --time 20s --rate 20 --nameservers 1 --clients 1 --seed 1
     diagram: |
-      Timer-xLog: refused thrice
-      Timer->>Timer: drop
+      Timers-xLog: deliver, refused three times
+      Note over Timers: drops the message
     chinese:
       title: 磁盘将满时定时消息被丢弃
       effect: 磁盘使用率超过 90 % 时，到期的定时消息永远不会投递。
       cause: 自 apache/rocketmq#8980 起，`TimerMessageStore` 重试三次后就放弃。
-      seen: 一次运行的 1,111 条中丢弃了 26 条。
+      seen: 两次运行各丢弃了 26 条。
       remedy: 设置 timerEnableRetryUntilSuccess=true。
       trial: 一次运行投递了全部 1,097 条。
 
@@ -193,8 +204,10 @@
     seen: Also seen on a real ext4.
     command: ordeal explore --system rocketmq:5.5.1 --flush sync --time 600s --seed 1
     diagram: |
-      Broker-xQueue: half an entry
-      Queue-xConsumer: wrong tag
+      Broker->>Queue: position and size
+      Broker-xQueue: tag, on the next page
+      Note over Broker,Queue: power loss
+      Queue-xConsumer: tag does not match
     chinese:
       title: 按 Tag 订阅的消费者漏掉已确认的消息
       effect: 断电撕裂了 20 字节的队列条目，使其 Tag 变为零。在 DLedger 模式下还出现过位置变为零，此时所有消费者都读不到该消息。
@@ -205,7 +218,7 @@
 
 - id: slave-ahead
   title: A slave that was ahead never catches up
-  releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0]}
+  releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
   configuration: {topologies: [async-master, sync-master]}
   signatures:
     runs:
@@ -219,9 +232,10 @@
     seen: Seen in 49 of 54 runs.
     command: ordeal run durability --system rocketmq:5.5.1 --topology sync-master --flush sync --faults disk-loss:leader --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
     diagram: |
-      Master->>Slave: A
-      Master-xMaster: loses A
-      Master-xSlave: B, same position
+      Master->>Slave: A at position 100
+      Note over Master: loses A, stores B there
+      Slave->>Master: I have position 100
+      Note over Slave: serves A for good
     chinese:
       title: 曾领先的 Slave 永远无法追平
       effect: Master 断电或丢失磁盘。Slave 的日志更长，此后它提供的消息与 Master 不同。
@@ -240,27 +254,27 @@
         fault: {effects: [ends-process], hits: LEADER}
   remedy:
     text: No remedy is known but a release before 5.2.0.
-    trial: 5.1.0 passed.
+    trial: 5.1.0 passed the same test.
   analysis:
     effect: After a kill, some offsets return another queue's message, or none.
     cause: Since apache/rocketmq#7599, `dledgerRecoverAbnormally` queues the log's uncommitted end. The entries outlive its truncation.
-    seen: Seen in 5 of 6 runs.
-    command: ordeal run durability --system rocketmq:5.5.1 --topology dledger --flush sync --faults kill:leader --time 20s --rate 200 --clients 1 --nameservers 1 --seed 1
+    seen: Seen in 5 of 6 runs of 5.5.0, not in one of 5.5.1.
+    command: ordeal run durability --system rocketmq:5.5.0 --topology dledger --flush sync --faults kill:leader --time 30s --rate 500 --seed 1
     diagram: |
-      Log->>Queue: uncommitted entry
-      Leader->>Log: truncate, overwrite
-      Queue->>Consumer: wrong message
+      Log->>Queue: entry for uncommitted A
+      Note over Log: A is truncated, B takes its place
+      Queue->>Consumer: B, of another queue
     chinese:
       title: 重启后的 Leader 返回其他队列的消息
       effect: 进程被杀后，某些位点返回其他队列的消息，或什么也不返回。
       cause: 自 apache/rocketmq#7599 起，`dledgerRecoverAbnormally` 会为日志中未提交的尾部建立队列条目。尾部被截断后，这些条目仍然保留。
-      seen: 6 次运行中出现 5 次。
+      seen: 5.5.0 的 6 次运行中出现 5 次，5.5.1 的一次运行未出现。
       remedy: 除使用 5.2.0 之前的版本外，尚无已知对策。
       trial: 5.1.0 通过了测试。
 
 - id: stale-queue-entries
   title: Entries of a queue outlive their messages
-  releases: {since: 5.5.1, seen: [5.5.1]}
+  releases: {since: 5.5.0, seen: [5.5.1]}
   configuration: {topologies: [dledger]}
   signatures:
     images:
@@ -275,8 +289,9 @@
     seen: Seen in explorations.
     command: ordeal explore --system rocketmq:5.5.1 --topology dledger --flush sync --time 600s --seed 1
     diagram: |
-      Log-xLog: end lost
-      Queue->>Log: stale position
+      Log->>Queue: entry for A
+      Note over Log: power loss takes A, B takes its place
+      Queue->>Consumer: B, at the offset of A
     chinese:
       title: 队列条目比其消息存活得更久
       effect: 断电使日志尾部丢失，但对应的队列条目仍在。它们随后指向其他消息。
@@ -286,7 +301,7 @@
 
 - id: epoch-file
   title: A new broker does not start after a power loss
-  releases: {since: 5.0.0, seen: [5.5.0]}
+  releases: {since: 5.0.0, seen: [5.5.0, 5.5.1]}
   configuration: {topologies: [controller]}
   signatures:
     runs:
@@ -299,16 +314,17 @@
   analysis:
     effect: A power loss within 30 s of joining leaves `epochFileCheckpoint` empty. Every start then fails.
     cause: "`CheckpointFile` does not sync, and cannot read an empty file."
-    seen: Seen in 5 of 5 runs, only in such young clusters.
+    seen: Seen in 6 of 6 runs, only in such young clusters.
     command: ordeal run durability --system rocketmq:5.5.1 --topology controller --flush sync --faults power-loss:all --time 6s --rate 50 --recovery 20s --nameservers 1 --clients 1 --seed 1
     diagram: |
-      Broker-xDisk: epoch, unsynced
-      Disk->>Broker: empty file
+      Broker->>Disk: write the epoch, no sync
+      Note over Broker,Disk: power loss
+      Disk-xBroker: empty file, exception
     chinese:
       title: 新加入的 Broker 断电后无法启动
       effect: 加入后 30 秒内断电会使 `epochFileCheckpoint` 为空。此后每次启动都失败。
       cause: "`CheckpointFile` 不刷盘，也无法读取空文件。"
-      seen: 5 次运行全部出现，仅见于这样的新集群。
+      seen: 6 次运行全部出现，仅见于这样的新集群。
       remedy: Broker 加入后，在其机器上执行 sync。
       trial: 此后 6 次运行中 Broker 都能重启。
 
@@ -322,21 +338,24 @@
         lacks: [the name or size of the commit log]
         shows: (?s)exit code 255.*empty dledger-\w+/(data|index)/\d+
   remedy:
-    text: No remedy is known.
+    text: Delete the empty file in DLedger's folder data or index.
+    trial: One such store then kept everything.
   analysis:
     effect: A crash, even a kill, between creating and sizing a log file stops every later start.
     cause: DLedger's `MmapFileList` refuses the file, and `DLedgerMmapFileStore.load` exits.
     seen: Seen in one exploration.
     command: ordeal explore --system rocketmq:5.5.1 --topology dledger --flush sync --time 600s --seed 1
     diagram: |
-      Broker-xDisk: create, crash
-      Disk->>Broker: empty file
+      Broker->>Disk: create a file
+      Note over Broker: crash before sizing it
+      Disk-xBroker: length 0, exit
     chinese:
       title: 空文件使 DLedger Broker 无法启动
       effect: 在创建日志文件与设置其大小之间崩溃（即使只是进程被杀），此后每次启动都会失败。
       cause: DLedger 的 `MmapFileList` 拒绝该文件，`DLedgerMmapFileStore.load` 随即退出进程。
       seen: 在一次探索中出现。
-      remedy: 尚无已知对策。
+      remedy: 删除 DLedger 的 data 或 index 目录中的空文件。
+      trial: 一个这样的存储随后保住了全部数据。
 
 - id: vanished-topic
   title: A new topic vanishes at a fail-over
@@ -355,8 +374,9 @@
     command: ordeal run churn --system rocketmq:5.5.0 --topology controller --hardened --faults kill:leader --time 20s --rate 100 --nameservers 1 --clients 1 --seed 1
     issue: 9984
     diagram: |
-      Admin->>Master: create
-      Slave->>Master: elected, older list
+      Admin->>Master: create a topic
+      Note over Master: killed, returns as a slave
+      Slave->>Master: I am master, take my older list
     chinese:
       title: 新 Topic 在故障切换时消失
       effect: 最近 12 秒内创建的 Topic 和消费组消失，其消息无法读取。
@@ -380,8 +400,9 @@
     seen: Seen in 4 of 6 runs.
     command: ordeal run durability --system rocketmq:5.5.0 --topology controller --flush sync --hardened --faults power-loss:all@setup=durable --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
     diagram: |
-      Master->>Consumer: message
-      Master-xDisk: power loss
+      Producer->>Master: send
+      Master->>Consumer: message, not synced
+      Note over Master: power loss, message gone
     chinese:
       title: 消息在落盘之前就被投递
       effect: 消费者收到一条尚未确认的消息，随后断电将其抹去。
@@ -408,8 +429,9 @@
     seen: Seen in explorations.
     command: ordeal explore --system rocketmq:5.5.1 --flush sync --time 600s --seed 1
     diagram: |
-      Broker-xDisk: body only
-      Disk->>Consumer: body, zeros
+      Broker->>Disk: header and body
+      Broker-xDisk: properties, on the next page
+      Disk->>Consumer: valid checksum, no properties
     chinese:
       title: 被撕裂的消息在缺少属性的情况下被投递
       effect: 断电后，一条未确认消息的 Tag、Key 或属性变为零。
@@ -440,8 +462,9 @@
     seen: Seen in explorations.
     command: ordeal explore --system rocketmq:5.5.1 --flush sync --time 600s --seed 1
     diagram: |
-      Recovery-xIndex: delete
-      Log->>Index: newest keys
+      Note over Broker: killed, starts again
+      Broker->>Index: delete the unfinished file
+      Broker->>Index: add only the newest keys
     chinese:
       title: 进程被杀后，较早的消息从 Key 索引中消失
       effect: 非正常停止后，按 Key 查询只能找到最新的消息。
@@ -457,13 +480,14 @@
   signatures: {}
   remedy:
     text: Use a property instead of the flag.
-    trial: Properties arrived.
+    trial: Properties arrived in our runs.
   analysis:
     effect: A message that is committed after a check-back has `getFlag()` 0.
     cause: "`TransactionalMessageBridge.renewHalfMessageInner` does not copy it."
     seen: No run fails for it.
     diagram: |
-      Producer->>Broker: flag 7
+      Producer->>Broker: half message, flag 7
+      Note over Broker: stores it again to check back
       Broker->>Consumer: flag 0
     chinese:
       title: 被回查的事务消息丢失 flag
@@ -472,6 +496,28 @@
       seen: 运行不会因此失败。
       remedy: 用属性代替 flag。
       trial: 属性能够送达。
+
+- id: proxy-drops-checks
+  title: The proxy never resolves open transactions of a named broker
+  releases: {since: 5.0.0, seen: [5.5.1]}
+  configuration: {}
+  signatures: {}
+  remedy:
+    text: No remedy is known. By the source, an IP address in brokerIP1 avoids it.
+  analysis:
+    effect: If `brokerIP1` is a host name, a separate proxy drops every check-back.
+    cause: "`ProxyClientRemotingProcessor` looks the broker up by its socket's address."
+    seen: Seen in one run; Ordeal patches this call.
+    diagram: |
+      Broker->>Proxy: check back
+      Note over Proxy: knows the name, not the address
+      Proxy-xProducer: never asked
+    chinese:
+      title: Proxy 永不回查使用主机名的 Broker 的未决事务
+      effect: 如果 `brokerIP1` 是主机名，独立部署的 Proxy 会丢弃每一次回查。
+      cause: "`ProxyClientRemotingProcessor` 按套接字地址查找 Broker。"
+      seen: 在一次运行中出现；Ordeal 对该调用打了补丁。
+      remedy: 尚无已知对策。从源码看，在 brokerIP1 中使用 IP 地址可以避免。
 
 - id: group-offsets
   title: A fail-over loses the offsets of consumer groups
@@ -482,7 +528,7 @@
       - anomalies: [group-offset-regression]
         fault: {effects: [deposes-leader, cuts-network, silences], hits: FAIL_OVER}
   remedy:
-    text: Use 5.4.0.
+    text: Upgrade to 5.5.1.
     trial: One run passed.
   analysis:
     effect: Slaves stop copying offsets once a consumer has pulled.
@@ -491,14 +537,15 @@
     command: ordeal run queue --system rocketmq:5.5.0 --topology controller --hardened --faults kill:leader --time 30s --rate 100 --nameservers 1 --clients 1 --seed 1
     issue: 10284
     diagram: |
-      Master-xSlave: offsets
+      Master-xSlave: offsets, cannot be parsed
+      Note over Slave: becomes master
       Slave->>Consumer: no offset
     chinese:
       title: 故障切换丢失消费组的位点
       effect: 一旦有消费者拉取过消息，Slave 就不再复制位点。
       cause: fastjson2 无法解析 `pullOffsetTable` 中不带引号的键。
       seen: 在一次运行中出现。
-      remedy: 使用 5.4.0。
+      remedy: 升级到 5.5.1。
       trial: 一次运行通过。
 
 - id: deleted-group
@@ -520,8 +567,9 @@
     seen: Seen in 4 of 4 runs.
     command: ordeal run churn --system rocketmq:5.5.0 --topology single --faults none --time 8s --rate 100 --clients 1 --seed 1
     diagram: |
-      Admin->>Broker: delete
-      Broker->>Broker: create
+      Admin->>Broker: delete a group
+      Note over Broker: deletes, looks up, creates
+      Broker->>Admin: success
     chinese:
       title: 已删除的消费组立即重现
       effect: 删除消费组的请求又把它创建了出来。
@@ -547,8 +595,9 @@
     seen: Seen in 2 of 2 runs.
     command: ordeal matrix --system rocketmq:5.1.0 --topology controller --flush sync --faults kill:leaders --seed 1 --seeds 1 --time 15s --full-load
     diagram: |
-      Controller->>Slave: elected
-      Controller->>Master: id 0
+      Master->>Controller: restarted, register
+      Controller->>Slave: you are master
+      Controller->>Master: be a slave, with id 0
     chinese:
       title: 原 Master 保留 id 0，永不复制
       effect: 被杀的 Master 在选举之前恢复，从此一直脱离复制。

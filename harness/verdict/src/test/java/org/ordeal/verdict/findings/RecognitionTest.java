@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
@@ -24,6 +25,8 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.Judge;
 
 /** Each folder of {@code src/test/findings} has the shortened documents of a real run. */
 class RecognitionTest {
@@ -63,6 +66,10 @@ class RecognitionTest {
       Files.writeString(directory.resolve(name), other);
     }
     assertThat(changed).as("%s has %s", run, pattern).isTrue();
+    return changedIds();
+  }
+
+  private List<String> changedIds() {
     return ids(
         Documents.read(directory.resolve("run.json"), RunInfo.class),
         Documents.read(directory.resolve("results.json"), Results.class));
@@ -129,12 +136,54 @@ class RecognitionTest {
           failed-sync      | "flush":"sync"              | "flush":"async"
           failed-sync      | dropped-by-failed-sync      | ended
           failed-sync      | "role":"leader"             | "role":"follower"
+          slave-ahead      | "topology":"sync-master"    | "topology":"controller"
+          slave-ahead      | ,"loses-disk"               | ''
+          slave-ahead      | "role":"leader"             | "role":"follower"
+          epoch-file       | CheckpointFile              | MappedFile
+          epoch-file       | ,"drops-unsynced"           | ''
+          dropped-timers   | "check":"delay"             | "check":"pops"
+          dropped-timers   | It is still in a            | It is in no
+          dropped-timers   | 5\\.5\\.1                   | 5.3.1
           deleted-group    | 5\\.5\\.0                   | 5.5.1
           deleted-group    | group/                      | topic/
           deleted-group    | "brokerSettings":\\{        | "brokerSettings":{"autoCreateSubscriptionGroup":"false",
           """)
   void shouldCallANearMissNew(String run, String pattern, String replacement) throws IOException {
     assertThat(ids(run, pattern, replacement)).containsExactly("new");
+  }
+
+  @Test
+  void shouldBeAskedByTheJudge() {
+    Results judged =
+        Judge.of(new RunDirectory(RUNS.resolve("deleted-group"))).judge(CheckBudget.standard());
+
+    assertThat(judged.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(judged.recognition()).singleElement().asString().contains("(deleted-group)");
+  }
+
+  /** No run of these is stored: the loss of another run is moved to their circumstances. */
+  @ParameterizedTest
+  @CsvSource({
+    "dledger, 3, dledger-unsynced",
+    "dledger, 5, last-copy",
+    "controller, 3, truncated-synced",
+    "controller, 5, new",
+    "single, 3, new"
+  })
+  void shouldTellLossesOfPowerApart(String topology, int groupSize, String id) throws IOException {
+    Results cut = results("epoch-file");
+    long start = cut.faults().getFirst().startNanos();
+    Failure.Span lastSecond = new Failure.Span(start - 1_000_000_000, start);
+    Failure lost = new Failure("Gone.", Map.of(AnomalyKind.LOST, 5L), List.of(), lastSecond);
+    String info = Files.readString(RUNS.resolve("epoch-file/run.json"));
+    String results = Documents.text(cut.withFailures(List.of(lost)));
+    Files.writeString(
+        directory.resolve("run.json"), info.replace("\"controller\"", '"' + topology + '"'));
+    Files.writeString(
+        directory.resolve("results.json"),
+        results.replace("\"groupSize\" : 3", "\"groupSize\" : " + groupSize));
+
+    assertThat(changedIds()).containsExactly(id);
   }
 
   @ParameterizedTest
