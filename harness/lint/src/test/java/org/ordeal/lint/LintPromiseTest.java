@@ -56,6 +56,21 @@ class LintPromiseTest {
     assertThat(ofRole(new Lint("").check(List.of(directory)).getFirst())).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"5.3.3, true, false", "5.4.0, true, true", "'', true, true", "5.3.3, false, true"})
+  void shouldSayWhetherAMasterThatIsCutOffLoses(String release, boolean allAck, boolean loses)
+      throws IOException {
+    for (int broker = 0; broker < 3; broker++) {
+      Files.writeString(
+          directory.resolve(broker + ".conf"),
+          GROUP + "enableControllerMode=true\nminInSyncReplicas=2\nallAckInSyncStateSet=" + allAck);
+    }
+
+    Lint.Report report = new Lint(release).check(List.of(directory)).getFirst();
+
+    assertThat(report.cluster().orElseThrow().contains("the master is cut off")).isEqualTo(loses);
+  }
+
   private static List<String> ofRole(Lint.Report report) {
     return report.findings().stream()
         .filter(finding -> finding.key().equals("brokerRole"))

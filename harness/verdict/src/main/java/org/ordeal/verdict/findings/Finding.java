@@ -1,6 +1,6 @@
 package org.ordeal.verdict.findings;
 
-import java.util.Arrays;
+import java.lang.module.ModuleDescriptor.Version;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,13 +54,7 @@ public record Finding(
     }
 
     private static boolean isBefore(String release, String other) {
-      return Arrays.compare(numbers(release), numbers(other)) < 0;
-    }
-
-    /** Lint may be told a line of releases, such as 5.2, which begins with 5.2.0. */
-    private static int[] numbers(String release) {
-      int[] given = Arrays.stream(release.split("\\.")).mapToInt(Integer::parseInt).toArray();
-      return Arrays.copyOf(given, 3);
+      return Version.parse(release).compareTo(Version.parse(other)) < 0;
     }
   }
 
