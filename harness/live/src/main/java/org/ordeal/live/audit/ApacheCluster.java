@@ -290,7 +290,11 @@ final class ApacheCluster implements LiveCluster {
         wire.createGroup(master.address(), consumers, CHANGE_MILLIS);
       }
     } catch (RemotingException | MQBrokerException e) {
-      throw refusal(master.name(), "create the consumer group " + consumers, e);
+      // An account with the least rights may not list groups. If its own is missing, reads fail.
+      if (!(e instanceof MQBrokerException no
+          && no.getResponseCode() == ResponseCode.NO_PERMISSION)) {
+        throw refusal(master.name(), "create the consumer group " + consumers, e);
+      }
     }
   }
 

@@ -22,6 +22,6 @@ interface LiveCluster {
   void createTopic(Broker master, String topic, int queues)
       throws IOException, InterruptedException;
 
-  /** Creates a consumer group, unless it is there. */
+  /** Creates a consumer group, unless it is there or the account may not manage groups. */
   void createGroup(Broker master, String name) throws IOException, InterruptedException;
 }
