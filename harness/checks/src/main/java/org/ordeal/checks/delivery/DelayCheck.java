@@ -177,15 +177,10 @@ public final class DelayCheck extends DescribedCheck {
       long due = send.time() + delay * 1_000_000;
       Operation witness = DeliveryAnomalies.only(read, List.of(pair));
       if (read.time() < due - EARLY_TOLERANCE.toNanos()) {
-        sightings.end(acknowledged.get(value), Ending.broken(AnomalyKind.EARLY_DELIVERY));
-        sightings.add(
-            AnomalyKind.EARLY_DELIVERY,
-            read.key(),
-            "Message %s was seen %s before its delay of %d ms was over."
-                .formatted(value, millis(due - read.time()), delay),
-            Map.of("value", value),
-            send,
-            witness);
+        String what =
+            "was seen %s before its delay of %d ms was over"
+                .formatted(millis(due - read.time()), delay);
+        broken(AnomalyKind.EARLY_DELIVERY, value, what, send, witness);
         return;
       }
       Operation completed = acknowledged.get(value);
@@ -201,16 +196,8 @@ public final class DelayCheck extends DescribedCheck {
       long late = read.time() - Math.max(dueAtLatest, disturbedNanos);
       worstLateNanos = Math.max(worstLateNanos, late);
       if (late > LATE_BOUND.toNanos()) {
-        sightings.end(completed, Ending.broken(AnomalyKind.LATE_DELIVERY));
-        sightings.add(
-            AnomalyKind.LATE_DELIVERY,
-            read.key(),
-            "Message %s was seen %s after it was due, in quiet times."
-                .formatted(value, millis(late)),
-            Map.of("value", value),
-            send,
-            completed,
-            witness);
+        String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
+        broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, witness);
       } else {
         onTime++;
         // A level is a number of seconds; the timers of a workload are not.
@@ -236,18 +223,17 @@ public final class DelayCheck extends DescribedCheck {
       }
       long late = found.invoked.time() - Math.max(dueAtLatest, found.disturbedNanos);
       if (late > LATE_BOUND.toNanos()) {
-        sightings.end(completed, Ending.broken(AnomalyKind.LATE_DELIVERY));
-        sightings.add(
-            AnomalyKind.LATE_DELIVERY,
-            drain.key(),
-            "Message %s was not there %s after it was due, in quiet times."
-                .formatted(value, millis(late)),
-            Map.of("value", value),
-            send,
-            completed,
-            found.invoked,
-            drain);
+        String what = "was not there %s after it was due, in quiet times".formatted(millis(late));
+        broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, found.invoked, drain);
       }
+    }
+
+    /** Reports a message that came at a wrong time; the last witness is the read. */
+    private void broken(AnomalyKind kind, String value, String what, Operation... witnesses) {
+      String key = witnesses[witnesses.length - 1].key();
+      String summary = "Message %s %s.".formatted(value, what);
+      sightings.end(acknowledged.get(value), Ending.broken(kind));
+      sightings.add(kind, key, summary, Map.of("value", value), witnesses);
     }
 
     private static String millis(long nanos) {
