@@ -48,7 +48,7 @@ nav:
       - reference/faults.md
       - reference/workloads.md
       - reference/anomalies.md
-      - reference/schemas.md
+      - schemas.md
       - glossary.md
       - troubleshooting.md
   - Developers:
