@@ -143,10 +143,14 @@ public final class Trials {
       throws InterruptedException {
     stopIfAsked();
     RunOutcome run = prepare(plan, Progress.onlyVerdicts(say)).execute(invocation);
-    List<Results> rounds = Judge.of(run.directory()).rounds(CheckBudget.standard());
-    return counted(run.results(), rounds).stream()
+    return rounds(run).stream()
         .map(round -> new RunOutcome(run.directory(), round, ExitCode.of(round.verdict())))
         .toList();
+  }
+
+  /** Returns the results of the rounds that a run began; its own where it began none. */
+  public static List<Results> rounds(RunOutcome run) {
+    return counted(run.results(), Judge.of(run.directory()).rounds(CheckBudget.standard()));
   }
 
   /**

@@ -25,7 +25,7 @@ import org.ordeal.cli.run.ExploreCommand;
 import org.ordeal.cli.run.MatrixCommand;
 import org.ordeal.cli.run.ReproduceCommand;
 import org.ordeal.cli.run.RunCommand;
-import org.ordeal.cli.run.SmokeCommand;
+import org.ordeal.cli.run.TestCommand;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
@@ -63,12 +63,12 @@ public final class Main implements Callable<Integer> {
   /** In the order in which help lists them. */
   private static final List<Class<?>> COMMANDS =
       List.of(
+          TestCommand.class,
           RunCommand.class,
           ExploreCommand.class,
           ConformanceCommand.class,
           LintCommand.class,
           AuditCommand.class,
-          SmokeCommand.class,
           MatrixCommand.class,
           GateCommand.class,
           ShowCommand.class,

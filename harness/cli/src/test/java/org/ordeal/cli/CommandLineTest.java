@@ -34,7 +34,7 @@ class CommandLineTest {
         "check",
         "gate",
         "reproduce",
-        "smoke",
+        "test",
         "show",
         "cluster",
         "lint",
@@ -70,7 +70,7 @@ class CommandLineTest {
         "dev detect",
         "dev detect --blind",
         "run durability --system mutant:x",
-        "smoke --system=mutant:x"
+        "test --system=mutant:x"
       })
   void shouldSayThatAReleaseHasNoMutants(String words) {
     assertThat(inARelease(words.split(" "))).isEqualTo(75);

@@ -28,7 +28,7 @@ class FaultNamesTest {
           "LaggingReplicas",
           "MatrixCell",
           "OlderFaults",
-          "SmokeSchedule",
+          "Event",
           "TestCluster",
           "Variants");
 

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Note;
+import org.ordeal.model.configuration.UntestedFeature;
+import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 import picocli.CommandLine.Model.CommandSpec;
@@ -89,5 +92,20 @@ public final class LikeOption {
   /** Returns the reasons why a result may not hold for the cluster of the files. */
   public List<String> caveats() {
     return likeness == null ? List.of() : likeness.caveats();
+  }
+
+  /**
+   * Returns the reasons why a verdict may not hold for the cluster of {@code --like}.
+   *
+   * @param settings what the servers of the run are told
+   */
+  public List<Note> notes(RunPlan plan, Map<String, String> settings) {
+    return likeness == null
+        ? UntestedFeature.notes(settings).stream()
+            .map(sentence -> new Note(Note.Kind.SETTING, sentence))
+            .toList()
+        : likeness.caveats(plan, settings).stream()
+            .map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence))
+            .toList();
   }
 }

@@ -206,13 +206,6 @@ public final class RunOptions {
    * @param settings what the servers of the run are told
    */
   public List<Note> caveats(RunPlan plan, Map<String, String> settings) {
-    Likeness likeness = like.likeness;
-    return likeness == null
-        ? UntestedFeature.notes(settings).stream()
-            .map(sentence -> new Note(Note.Kind.SETTING, sentence))
-            .toList()
-        : likeness.caveats(plan, settings).stream()
-            .map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence))
-            .toList();
+    return like.notes(plan, settings);
   }
 }

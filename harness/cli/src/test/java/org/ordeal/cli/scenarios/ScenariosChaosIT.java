@@ -91,10 +91,10 @@ class ScenariosChaosIT {
   }
 
   @Test
-  void shouldPassTheSmokeTest() {
+  void shouldSurviveTheEventsOfTest() {
     assertPasses(
         CommandRun.of(
-            "smoke",
+            "test",
             "--system=" + System.getProperty("ordeal.system", "reference"),
             "--store=" + System.getProperty("ordeal.store", "target/store")));
   }

@@ -1,0 +1,154 @@
+package org.ordeal.campaigns.events;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.reports.Headline;
+import org.ordeal.reports.WritesAfterFault;
+import org.ordeal.reports.html.Figures;
+
+/**
+ * The effect of one event on a cluster. Immutable.
+ *
+ * @param what what became of the messages, or why that is not known
+ * @param writes what producers saw; empty where that was not measured
+ * @param missing acknowledged messages that the master's consumers do not get
+ * @param outageNanos time in which the cluster took no writes
+ * @param advice for each failure: which known finding it is and what to do, or that it is new
+ * @param remedy the properties that the known findings among the failures ask for
+ * @param report the page of its run, relative to the store; empty where there is none
+ */
+public record EventResult(
+    Event event,
+    Outcome outcome,
+    String what,
+    String writes,
+    long missing,
+    long outageNanos,
+    List<String> advice,
+    Map<String, String> remedy,
+    String report) {
+
+  /** The classes of results; the first four from best to worst. */
+  public enum Outcome {
+    KEPT("kept", "good", Verdict.PASS),
+    /** Nothing was lost this time, but the settings permit a loss. */
+    AT_RISK("at risk", "unsure", Verdict.PASS),
+    /** Harm that the settings permit. */
+    LOST("lost", "loss", Verdict.PASS),
+    FAILED("FAILED", "bad", Verdict.FAIL),
+    UNPROVEN("unproven", "plain", Verdict.UNKNOWN),
+    NOT_TRIED("not tried", "plain", Verdict.UNKNOWN);
+
+    public final String word;
+
+    /** The class of its colour on a page. */
+    public final String tone;
+
+    public final Verdict verdict;
+
+    Outcome(String word, String tone, Verdict verdict) {
+      this.word = word;
+      this.tone = tone;
+      this.verdict = verdict;
+    }
+  }
+
+  public EventResult {
+    advice = List.copyOf(advice);
+    remedy = Map.copyOf(remedy);
+  }
+
+  /** Returns the result of an event of which nothing is known. */
+  static EventResult open(Event event, Outcome outcome, String why, String report) {
+    return new EventResult(event, outcome, why, "", 0, 0, List.of(), Map.of(), report);
+  }
+
+  /**
+   * Reads the results of an event's round.
+   *
+   * @param promised whether the settings promise to keep every message under the event
+   * @param elects whether another broker could take the master's place
+   */
+  static EventResult of(
+      Event event, Results round, boolean promised, boolean elects, String report) {
+    if (round.verdict() == Verdict.UNKNOWN) {
+      return open(event, Outcome.UNPROVEN, round.reason(), report);
+    }
+    long missing = round.messages().lost() + round.messages().unreadable() + round.followerOnly();
+    String all = Figures.count(round.messages().acknowledged());
+    Outcome outcome = promised ? Outcome.KEPT : Outcome.AT_RISK;
+    String what =
+        "lost none of " + all + (promised ? "" : " this time, but these settings permit a loss");
+    if (round.verdict() == Verdict.FAIL) {
+      outcome = Outcome.FAILED;
+      what = Headline.all(round).stream().map(Headline::what).collect(Collectors.joining("; "));
+      if (round.messages().lost() > 0 && !round.broken().contains("lost")) {
+        what += "; also lost %s of %s".formatted(Figures.count(round.messages().lost()), all);
+      }
+    } else if (round.messages().lost() > 0) {
+      outcome = Outcome.LOST;
+      what =
+          "lost %s of %s, as these settings permit"
+              .formatted(Figures.count(round.messages().lost()), all);
+    } else if (missing > 0 || round.obligations().count(Obligations.State.WAIVED) > 0) {
+      outcome = missing > 0 ? Outcome.LOST : Outcome.AT_RISK;
+      what = Headline.of(round).what();
+    }
+    List<String> writes = new ArrayList<>();
+    List<WritesAfterFault> outages = WritesAfterFault.of(round);
+    outages.stream().map(WritesAfterFault::words).filter(w -> !w.isEmpty()).forEach(writes::add);
+    boolean deposes = elects && event != Event.RESTART && event != Event.POWER_ALL;
+    if (deposes && round.proven().stream().noneMatch(FaultProof::leaderChanged)) {
+      writes.add("no other broker took over");
+    }
+    Map<String, String> remedy = new TreeMap<>();
+    for (Results.Failure failure : round.failures()) {
+      if (failure.known() != null) {
+        remedy.putAll(failure.known().properties());
+      }
+    }
+    long outage = outages.stream().mapToLong(WritesAfterFault::nanos).max().orElse(0);
+    return new EventResult(
+        event,
+        outcome,
+        what,
+        String.join("; ", writes),
+        missing,
+        outage,
+        round.recognition(),
+        remedy,
+        report);
+  }
+
+  /** Returns whether the event did harm, or may do so another time. */
+  boolean unsafe() {
+    return outcome != Outcome.KEPT && outcome.verdict != Verdict.UNKNOWN;
+  }
+
+  /**
+   * Returns whether this is better than the same event before a change. A loss that merely did not
+   * happen again is no improvement; a smaller one counts if it is less than half.
+   */
+  boolean betterThan(EventResult before) {
+    boolean harmed = outcome == Outcome.LOST || outcome == Outcome.FAILED;
+    return before.unsafe()
+        && (outcome == Outcome.KEPT || (harmed && missing > 0 && missing < before.missing / 2));
+  }
+
+  /** Returns the result in a line, and below it a line for each piece of advice. */
+  List<String> lines(String label) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "  %-22s %-9s %s%s"
+            .formatted(label, outcome.word, what, writes.isEmpty() ? "" : "; " + writes));
+    advice.forEach(sentence -> lines.add(" ".repeat(35) + sentence));
+    return lines;
+  }
+}

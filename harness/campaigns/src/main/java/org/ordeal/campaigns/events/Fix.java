@@ -1,0 +1,116 @@
+package org.ordeal.campaigns.events;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.ordeal.campaigns.Trials;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.verdict.findings.KnownFindings;
+
+/**
+ * A change of settings against the harm that a test saw. It has the settings that the table of
+ * promises needs to keep messages under these events, and the remedies of the known findings that
+ * the test met. It never adds a broker or a controller. Immutable.
+ *
+ * @param settings as lines of a property file; empty where no setting helps
+ */
+public record Fix(Map<String, String> settings) {
+
+  /** The key of the only setting that slaves do not share with their master. */
+  public static final String ROLE = "brokerRole";
+
+  private static final String FLUSH = "flushDiskType";
+
+  public Fix {
+    settings = Map.copyOf(settings);
+  }
+
+  /** Returns the change for the results of a cluster. */
+  public static Fix of(RunSpec cluster, List<EventResult> results) {
+    Set<Event> unsafe = EnumSet.noneOf(Event.class);
+    results.stream().filter(EventResult::unsafe).forEach(result -> unsafe.add(result.event()));
+    RunPlan plan = Trials.plan(cluster);
+    List<Map<String, String>> steps = steps(plan);
+    long best = join(steps).promised(cluster, unsafe);
+    for (Map<String, String> step : List.copyOf(steps)) {
+      List<Map<String, String>> fewer = steps.stream().filter(s -> !s.equals(step)).toList();
+      steps = join(fewer).promised(cluster, unsafe) == best ? fewer : steps;
+    }
+    Map<String, String> settings = new TreeMap<>(join(steps).settings);
+    results.forEach(result -> settings.putAll(result.remedy()));
+    settings.entrySet().removeIf(one -> has(plan.configuration(), one.getKey(), one.getValue()));
+    return new Fix(settings);
+  }
+
+  /** Returns the changes that may strengthen a promise, the dearest first. */
+  private static List<Map<String, String>> steps(RunPlan plan) {
+    Configuration now = plan.configuration();
+    List<Map<String, String>> steps = new ArrayList<>();
+    Configuration synced = new Configuration(now.topology(), Flush.SYNC, now.properties());
+    if (!now.sync()
+        && KnownFindings.of(plan.traits(), synced).stream()
+            .noneMatch(finding -> finding.id().equals("dledger-unsynced"))) {
+      steps.add(Map.of(FLUSH, Flush.SYNC.property()));
+    }
+    if (RunPlan.groups(plan.spec()).getFirst().size() > 1) {
+      boolean async = now.topology() == Topology.ASYNC_MASTER;
+      Map<String, String> copies =
+          new TreeMap<>((async ? Topology.SYNC_MASTER : now.topology()).hardened());
+      copies.putAll(async ? Map.of(ROLE, "SYNC_MASTER") : Map.of());
+      copies.entrySet().removeIf(one -> has(now, one.getKey(), one.getValue()));
+      steps.add(copies);
+    }
+    List.of(Configuration.UNCLEAN_ELECTION, "transientStorePoolEnable").stream()
+        .filter(now::on)
+        .forEach(key -> steps.add(Map.of(key, "false")));
+    return steps;
+  }
+
+  /** Returns whether a configuration has a value already, or a larger number. */
+  private static boolean has(Configuration now, String key, String value) {
+    return value.equals(now.properties().get(key))
+        || (value.matches("\\d{1,2}") && now.number(key, 0) > Integer.parseInt(value));
+  }
+
+  private static Fix join(List<Map<String, String>> steps) {
+    Map<String, String> all = new TreeMap<>();
+    steps.forEach(all::putAll);
+    return new Fix(all);
+  }
+
+  private long promised(RunSpec cluster, Set<Event> events) {
+    return events.stream().filter(event -> event.plan(apply(cluster)).promise().keeps()).count();
+  }
+
+  /** Returns a run with the change. */
+  public RunSpec apply(RunSpec run) {
+    RunSpec.Cluster old = run.cluster();
+    Map<String, String> properties = new TreeMap<>(old.properties());
+    properties.putAll(settings);
+    properties.keySet().removeAll(Set.of(ROLE, FLUSH));
+    return run.withCluster(
+        new RunSpec.Cluster(
+            settings.containsKey(ROLE) ? Topology.SYNC_MASTER : old.topology(),
+            settings.containsKey(FLUSH) ? Flush.SYNC : old.flush(),
+            old.nodes(),
+            old.groups(),
+            old.nameServers(),
+            old.proxies(),
+            old.runtime(),
+            properties));
+  }
+
+  /** Returns the settings in a line, sorted. */
+  public String words() {
+    return new TreeMap<>(settings)
+        .entrySet().stream().map(Object::toString).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,152 @@
+package org.ordeal.campaigns.events;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.events.EventResult.Outcome;
+import org.ordeal.campaigns.events.EventTrials.Tested;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.store.RunCost;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.html.Templates;
+
+/**
+ * The answer of {@code ordeal test}, as text and as a page. Immutable.
+ *
+ * @param before the results of the settings as they are
+ * @param diff the fix as a change of the user's files
+ * @param after the results with the fix; null where it was not run
+ */
+public record TestReport(
+    Subject subject, Tested before, Fix fix, List<String> diff, @Nullable Tested after) {
+
+  /**
+   * The cluster under test.
+   *
+   * @param title the cluster in a line
+   * @param command the command that tests it, quoted for a shell
+   * @param broken whether its files have errors, which the test's own cluster does not have
+   * @param caveats mistakes in the files, and reasons why the results may not hold for them
+   */
+  public record Subject(String title, String command, boolean broken, List<String> caveats) {}
+
+  /** Returns the verdict of the settings as they are; files with errors never pass. */
+  @JsonProperty
+  public Verdict verdict() {
+    return before.verdict().and(subject.broken ? Verdict.UNKNOWN : Verdict.PASS);
+  }
+
+  /** Returns the answer in a sentence, the worst news first. */
+  @JsonProperty
+  public String headline() {
+    List<String> parts = new ArrayList<>();
+    count(parts, "broke a promise", Outcome.FAILED);
+    count(parts, "lost messages, as these settings permit", Outcome.LOST);
+    count(parts, "may lose messages", Outcome.AT_RISK);
+    count(parts, "proved nothing", Outcome.UNPROVEN);
+    count(parts, "could not be tried", Outcome.NOT_TRIED);
+    if (subject.broken) {
+      parts.add("the files have errors");
+    }
+    String all = parts.isEmpty() ? "no acknowledged message was lost" : String.join("; ", parts);
+    return Character.toUpperCase(all.charAt(0)) + all.substring(1) + ".";
+  }
+
+  private void count(List<String> parts, String words, Outcome outcome) {
+    long count = before.events().stream().filter(one -> one.outcome() == outcome).count();
+    int all = before.events().size();
+    if (count > 0) {
+      String of = parts.isEmpty() ? " of %d event%s".formatted(all, all == 1 ? "" : "s") : "";
+      parts.add(count + of + " " + words);
+    }
+  }
+
+  /** Returns what to change, or what the change did and what it cost. */
+  @JsonProperty
+  public List<String> advice() {
+    if (after == null) {
+      if (before.events().stream().noneMatch(EventResult::unsafe)) {
+        return List.of();
+      }
+      return List.of(
+          fix.settings().isEmpty()
+              ? "No setting is known that makes one of these lines better."
+              : "To keep more: %s.  Try it: %s --fix".formatted(fix.words(), subject.command));
+    }
+    List<EventResult> now = after.events();
+    List<String> better =
+        IntStream.range(0, now.size())
+            .filter(i -> now.get(i).betterThan(before.events().get(i)))
+            .mapToObj(i -> now.get(i).event().title())
+            .toList();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        better.isEmpty()
+            ? "%s made no line better in this test.".formatted(fix.words())
+            : "Better with %s: %s.".formatted(fix.words(), String.join(", ", better)));
+    List<String> left =
+        now.stream().filter(r -> r.outcome() != Outcome.KEPT).map(r -> r.event().title()).toList();
+    if (!left.isEmpty()) {
+      lines.add("Not shown to be safe with it: %s.".formatted(String.join(", ", left)));
+    }
+    lines.add(cost(before, after));
+    return lines;
+  }
+
+  private static String cost(Tested before, Tested after) {
+    String cost =
+        "Cost, in one run on this machine: longest outage %s -> %s"
+            .formatted(Figures.duration(outage(before)), Figures.duration(outage(after)));
+    RunCost old = before.cost();
+    RunCost now = after.cost();
+    if (old == null || now == null) {
+      return cost + ".";
+    }
+    if (old.quietP99Millis() != null && now.quietP99Millis() != null) {
+      cost +=
+          "; 99th percentile of sends %s -> %s"
+              .formatted(
+                  Figures.duration(old.quietP99Millis() * 1e6),
+                  Figures.duration(now.quietP99Millis() * 1e6));
+    }
+    return old.carriedPerSecond() == null
+        ? cost + ". --full-load also measures throughput."
+        : cost + "; sends a second %d -> %d.".formatted(old.carriedPerSecond(), now.carriedPerSecond());
+  }
+
+  private static long outage(Tested tested) {
+    return tested.events().stream().mapToLong(EventResult::outageNanos).max().orElse(0);
+  }
+
+  /** Returns the lines for a terminal. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>(List.of(subject.title));
+    for (int i = 0; i < before.events().size(); i++) {
+      EventResult result = before.events().get(i);
+      lines.addAll(result.lines(result.event().title()));
+      lines.addAll(after == null ? List.of() : after.events().get(i).lines("  with the fix"));
+    }
+    lines.addAll(advice());
+    return lines;
+  }
+
+  /** Writes the page; its links to runs work if it lies directly in their store. */
+  public Path write(Path file) throws IOException {
+    Outcome worst =
+        Stream.of(Outcome.FAILED, Outcome.LOST, Outcome.AT_RISK)
+            .filter(bad -> before.events().stream().anyMatch(one -> one.outcome() == bad))
+            .findFirst()
+            .orElse(verdict() == Verdict.PASS ? Outcome.KEPT : Outcome.UNPROVEN);
+    long longest = Math.max(outage(before), after == null ? 0 : outage(after));
+    return Templates.write(
+        file,
+        "campaigns/events/test.html",
+        Map.of("test", this, "tone", worst.tone, "longest", Math.max(1, longest)));
+  }
+}

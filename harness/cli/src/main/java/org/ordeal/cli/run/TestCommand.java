@@ -1,0 +1,204 @@
+package org.ordeal.cli.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.events.Event;
+import org.ordeal.campaigns.events.EventTrials;
+import org.ordeal.campaigns.events.EventTrials.Tested;
+import org.ordeal.campaigns.events.Fix;
+import org.ordeal.campaigns.events.TestReport;
+import org.ordeal.campaigns.reproduce.ShellWords;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.options.LikeOption;
+import org.ordeal.cli.options.SizeOptions;
+import org.ordeal.cli.options.StoreOption;
+import org.ordeal.cli.options.SystemOptions;
+import org.ordeal.cli.options.TrialOptions;
+import org.ordeal.cluster.systems.RocketmqProvider;
+import org.ordeal.history.Note;
+import org.ordeal.lint.Lint;
+import org.ordeal.lint.rules.Finding;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.run.Invocation;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordeal test}: the one command for an operator. */
+@Command(
+    name = "test",
+    description = {
+      "Says what a cluster like yours loses when things go wrong.",
+      "Lints the files, and starts a cluster like them on Apache RocketMQ: the version that they"
+          + " name, else the newest. Then it kills the master, cuts it off, restarts all brokers in"
+          + " turn, cuts the power of the master and of all, and empties the master's disk.",
+      "Exit code, for the settings as they are: 0 no promise was broken (they may still permit"
+          + " losses), 1 one was, 2 an event was not tried or proved nothing, or the files have errors."
+    },
+    footer = {
+      "  ordeal test conf/",
+      "  ordeal test conf/ --fix",
+      "  ordeal test --system 5.5.1 --topology controller --flush async"
+    })
+public final class TestCommand extends Subcommand {
+
+  private static final String WORKLOAD = "durability";
+
+  @Parameters(
+      paramLabel = "CONF",
+      description =
+          "Property files or manifests of one cluster, or their folder. Default: the cluster of"
+              + " --system and --topology.")
+  private List<Path> conf = List.of();
+
+  @Option(
+      names = "--fix",
+      description =
+          "Also test the settings that keep more, and show the change and its cost. Your files are"
+              + " never written.")
+  private boolean tryFix;
+
+  @Option(
+      names = "--events",
+      paramLabel = "EVENT",
+      split = ",",
+      description = "Only some of: ${COMPLETION-CANDIDATES}.")
+  private List<Event> events = List.of(Event.values());
+
+  @Mixin private SystemOptions tested;
+  @Mixin private LikeOption like;
+  @Mixin private SizeOptions size;
+  @Mixin private TrialOptions trial;
+  @Mixin private StoreOption store;
+
+  @Option(names = "--seed", paramLabel = "N", description = "Seed of the runs. Default: 1.")
+  private long seed = 1;
+
+  @Option(names = "--json", description = "Print the results as JSON to standard output.")
+  private boolean json;
+
+  @Override
+  public Integer call() {
+    like.files = Stream.concat(conf.stream(), like.files.stream()).toList();
+    TestedFiles files = TestedFiles.read(like.files);
+    if (!like.files.isEmpty() && !given("--system")) {
+      tested.system = RocketmqProvider.nameOf(files.version());
+    }
+    Map<String, String> properties = like.adopt(tested, size, WORKLOAD, Event.LOAD);
+    RunSpec cluster =
+        RunSpec.of(WORKLOAD)
+            .withSystem(tested.system)
+            .withCluster(size.cluster(tested, trial.runtime, properties))
+            .withClients(2) // one on each side of a partition
+            .withRate(trial.rate)
+            .withFullLoad(trial.fullLoad)
+            .withRecovery(trial.recovery)
+            .withSeed(seed);
+    RunPlan plan = Trials.plan(cluster);
+    Console console = Console.of(spec, json);
+    Trials trials = console.trials();
+    TestReport.Subject subject = subject(plan, trials);
+    console.say(subject.title());
+    Stream.concat(like.sentences().stream(), subject.caveats().stream()).forEach(console::say);
+    EventTrials runs =
+        new EventTrials(
+            trials,
+            console.progress(),
+            new Invocation(commandLine(), store.path()),
+            series -> notes(series, trials));
+    return console.interruptible(
+        "The test was interrupted.",
+        () -> {
+          Tested before = runs.run(cluster, events);
+          Fix fix = Fix.of(cluster, before.events());
+          TestReport report = new TestReport(subject, before, fix, files.diff(fix), null);
+          if (tryFix && !fix.settings().isEmpty() && !trials.interrupted()) {
+            console.progress().end();
+            console.summary("Testing this change; your files stay as they are:");
+            report.diff().forEach(console::summary);
+            Tested after = runs.run(fix.apply(cluster), events);
+            report = new TestReport(subject, before, fix, report.diff(), after);
+          }
+          return print(report, console);
+        });
+  }
+
+  private List<Note> notes(RunPlan plan, Trials trials) {
+    Map<String, String> settings = new TreeMap<>(plan.spec().nameServerProperties());
+    settings.putAll(trials.system(plan.request()).settings(plan.spec()));
+    return like.notes(plan, settings);
+  }
+
+  private TestReport.Subject subject(RunPlan plan, Trials trials) {
+    String release = plan.traits().release();
+    List<Finding> mistakes =
+        like.files.isEmpty()
+            ? List.of()
+            : new Lint(release.matches("[45](\\.\\d+)*") ? release : "")
+                .check(like.files).stream()
+                    .flatMap(report -> report.findings().stream())
+                    .filter(finding -> finding.severity() != Finding.Severity.NOTE)
+                    .toList();
+    List<String> caveats = new ArrayList<>(mistakes.stream().map(Finding::text).toList());
+    notes(plan, trials).forEach(note -> caveats.add(note.sentence()));
+    int brokers = size.groups * RunPlan.groups(plan.spec()).getFirst().size();
+    return new TestReport.Subject(
+        "%s, %s mode, %d broker%s%s, %s%s"
+            .formatted(
+                plan.traits().title(),
+                tested.topology,
+                brokers,
+                brokers == 1 ? "" : "s",
+                size.groups == 1 ? "" : " in %d groups".formatted(size.groups),
+                tested.flush.property(),
+                like.files.isEmpty()
+                    ? ""
+                    : like.files.stream()
+                        .map(Path::toString)
+                        .collect(Collectors.joining(" ", " (", ")"))),
+        Secrets.hidden(commandLine()).stream()
+            .filter(word -> !word.equals("--fix"))
+            .map(ShellWords::quoted)
+            .collect(Collectors.joining(" ")),
+        mistakes.stream().anyMatch(finding -> finding.severity() == Finding.Severity.ERROR),
+        caveats);
+  }
+
+  private ExitCode print(TestReport report, Console console) {
+    console.progress().end();
+    console.summary("");
+    report.subject().caveats().forEach(caveat -> console.summary("note: " + caveat));
+    report.lines().forEach(console::summary);
+    console.verdict(report.verdict(), report.headline());
+    if (json) {
+      console.result(Documents.text(report));
+    }
+    String name = "test-%1$tY%1$tm%1$td-%1$tH%1$tM%1$tS.html";
+    try {
+      Path page =
+          Files.createDirectories(store.path())
+              .resolve(name.formatted(LocalDateTime.now(ZoneOffset.UTC)));
+      console.summary("page " + report.write(page));
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException("cannot write the page into " + store.path(), unwritable);
+    }
+    return ExitCode.of(report.verdict());
+  }
+}
