@@ -1,0 +1,164 @@
+package org.ordeal.campaigns.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.events.EventResult.Outcome;
+import org.ordeal.campaigns.events.EventTrials.Tested;
+import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+import org.ordeal.runner.plan.Series;
+
+class EventsTest {
+
+  @ParameterizedTest
+  @EnumSource(Topology.class)
+  void shouldPlanEachEventAsARoundOfOneCluster(Topology topology) {
+    assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
+    RunSpec cluster = apache(topology);
+    RunSpec series =
+        Series.join(cluster, Stream.of(Event.values()).map(e -> e.plan(cluster).schedule()).toList());
+
+    assertThat(Trials.plan(series).series().size()).isEqualTo(Event.values().length);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          CONTROLLER   | KILL      | allAckInSyncStateSet=true, minInSyncReplicas=2
+          CONTROLLER   | POWER_ALL | allAckInSyncStateSet=true, flushDiskType=SYNC_FLUSH, minInSyncReplicas=2
+          ASYNC_MASTER | DISK      | brokerRole=SYNC_MASTER, inSyncReplicas=2
+          SINGLE       | POWER_ONE | flushDiskType=SYNC_FLUSH
+          SINGLE       | DISK      | ''
+          DLEDGER      | POWER_ALL | ''
+          """)
+  void shouldProposeOnlySettingsThatHelp(Topology topology, Event event, String settings) {
+    assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
+    RunSpec cluster = apache(topology);
+
+    assertThat(Fix.of(cluster, List.of(result(event, Verdict.PASS, 5, false))).words())
+        .isEqualTo(settings);
+    assertThat(Fix.of(cluster, List.of(result(event, Verdict.PASS, 0, true))).settings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PASS, 0, true, KEPT, 'lost none of 9,310'",
+    "PASS, 0, false, AT_RISK, these settings permit a loss",
+    "PASS, 21, false, LOST, 'lost 21 of 9,310, as these settings permit'",
+    "FAIL, 21, true, FAILED, New: this failure",
+    "UNKNOWN, 0, true, UNPROVEN, the reason"
+  })
+  void shouldCallOnlyAKeptPromiseSafe(
+      Verdict verdict, long lost, boolean promised, Outcome outcome, String words) {
+    EventResult result = result(Event.KILL, verdict, lost, promised);
+
+    assertThat(result.outcome()).isEqualTo(outcome);
+    assertThat(String.join("\n", result.lines("x"))).contains(words);
+    assertThat(report(false, result).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void shouldNotPassWithAnEventLeftOutOrWithErrorsInTheFiles() {
+    EventResult kept = result(Event.KILL, Verdict.PASS, 0, true);
+    TestReport partial =
+        report(false, kept, EventResult.open(Event.POWER_ALL, Outcome.NOT_TRIED, "No FUSE.", ""));
+
+    assertThat(partial.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(partial.headline()).isEqualTo("1 of 2 events could not be tried.");
+    assertThat(report(true, kept).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldKeepAFailureThatNoRoundOwns() {
+    List<Results> rounds = List.of(round(Verdict.PASS, 0), round(Verdict.UNKNOWN, 0));
+    Results failed = round(Verdict.FAIL, 1);
+
+    assertThat(EventTrials.withFailureOf(failed, rounds)).endsWith(failed);
+    assertThat(EventTrials.withFailureOf(round(Verdict.UNKNOWN, 0), rounds)).isEqualTo(rounds);
+  }
+
+  @Test
+  void shouldNotTakeLuckOrDoubtForAnImprovement() {
+    EventResult lost = result(Event.KILL, Verdict.PASS, 21, false);
+
+    assertThat(result(Event.KILL, Verdict.PASS, 0, true).betterThan(lost)).isTrue();
+    assertThat(result(Event.KILL, Verdict.PASS, 0, false).betterThan(lost)).isFalse();
+    assertThat(result(Event.KILL, Verdict.UNKNOWN, 0, true).betterThan(lost)).isFalse();
+  }
+
+  @Test
+  void shouldShowBeforeAndAfterOnAnEscapedPage(@TempDir Path store) throws IOException {
+    TestReport first = report(false, result(Event.KILL, Verdict.PASS, 21, false));
+    Tested after = new Tested(List.of(result(Event.KILL, Verdict.PASS, 0, true)), null);
+    TestReport both =
+        new TestReport(first.subject(), first.before(), first.fix(), List.of("+a=b"), after);
+
+    assertThat(first.advice()).containsExactly("To keep more: a=b.  Try it: ordeal test --fix");
+    assertThat(both.write(store.resolve("test.html")))
+        .content()
+        .contains("&lt;title&gt;", "Better with a=b: master killed.", "lost none of", "./r/x.html");
+    assertThat(first.write(store.resolve("test.html"))).content().doesNotContain("with the fix");
+    assertThat(Documents.text(both)).contains("\"verdict\"", "\"headline\"");
+  }
+
+  private static RunSpec apache(Topology topology) {
+    return RunSpec.of("durability")
+        .withSystem("rocketmq:5.5.1")
+        .withClients(2)
+        .withCluster(RunSpec.Cluster.of(topology, Flush.ASYNC));
+  }
+
+  private static TestReport report(boolean broken, EventResult... results) {
+    return new TestReport(
+        new TestReport.Subject("<title>", "ordeal test", broken, List.of("A caveat.")),
+        new Tested(List.of(results), null),
+        new Fix(Map.of("a", "b")),
+        List.of(),
+        null);
+  }
+
+  private static EventResult result(Event event, Verdict verdict, long lost, boolean promised) {
+    return EventResult.of(event, round(verdict, lost), promised, true, "r/x.html");
+  }
+
+  private static Results round(Verdict verdict, long lost) {
+    return new Results(
+        verdict,
+        verdict.exitCode(),
+        "the reason",
+        MessageCounts.of(Map.of("acknowledged", 9_310L, "lost", lost)),
+        Obligations.NONE,
+        List.of(),
+        List.of(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        verdict == Verdict.FAIL
+            ? List.of(new Results.Failure("lost", Map.of(AnomalyKind.LOST, lost)))
+            : List.of(),
+        List.of(),
+        List.of());
+  }
+}
