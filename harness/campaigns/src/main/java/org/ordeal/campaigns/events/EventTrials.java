@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
@@ -91,7 +92,7 @@ public record EventTrials(
       List<Results> rounds = withFailureOf(run.results(), Trials.rounds(run));
       for (int i = 0; i < rounds.size(); i++) {
         Event event = order.get(i);
-        RunPlan plan = waiting.remove(event);
+        RunPlan plan = Objects.requireNonNull(waiting.remove(event));
         String report = report(run.directory());
         results.put(
             event,

@@ -117,7 +117,9 @@ public record TestReport(
     }
     return old.carriedPerSecond() == null
         ? cost + ". --full-load also measures throughput."
-        : cost + "; sends a second %d -> %d.".formatted(old.carriedPerSecond(), now.carriedPerSecond());
+        : cost
+            + "; sends a second %d -> %d."
+                .formatted(old.carriedPerSecond(), now.carriedPerSecond());
   }
 
   private static long outage(Tested tested) {

@@ -36,7 +36,8 @@ class EventsTest {
     assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
     RunSpec cluster = apache(topology);
     RunSpec series =
-        Series.join(cluster, Stream.of(Event.values()).map(e -> e.plan(cluster).schedule()).toList());
+        Series.join(
+            cluster, Stream.of(Event.values()).map(e -> e.plan(cluster).schedule()).toList());
 
     assertThat(Trials.plan(series).series().size()).isEqualTo(Event.values().length);
   }

@@ -11,7 +11,6 @@ import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.LoadShape;

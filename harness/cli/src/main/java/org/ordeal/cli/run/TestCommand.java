@@ -190,11 +190,10 @@ public final class TestCommand extends Subcommand {
     if (json) {
       console.result(Documents.text(report));
     }
-    String name = "test-%1$tY%1$tm%1$td-%1$tH%1$tM%1$tS.html";
+    String name =
+        "test-%1$tY%1$tm%1$td-%1$tH%1$tM%1$tS.html".formatted(LocalDateTime.now(ZoneOffset.UTC));
     try {
-      Path page =
-          Files.createDirectories(store.path())
-              .resolve(name.formatted(LocalDateTime.now(ZoneOffset.UTC)));
+      Path page = Files.createDirectories(store.path()).resolve(name);
       console.summary("page " + report.write(page));
     } catch (IOException unwritable) {
       throw new UncheckedIOException("cannot write the page into " + store.path(), unwritable);
