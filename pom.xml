@@ -378,6 +378,26 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
         </plugin>
+        <plugin>
+          <!-- With -Parchive: lists the libraries of the two programs of a release, in target/bom.json. -->
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.1</version>
+          <configuration>
+            <outputFormat>json</outputFormat>
+            <includeProvidedScope>false</includeProvidedScope>
+            <skipAttach>true</skipAttach>
+          </configuration>
+          <executions>
+            <execution>
+              <id>bill-of-materials</id>
+              <phase>package</phase>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>

@@ -74,6 +74,35 @@
 
   <profiles>
     <profile>
+      <!-- The downloads of a release, in target/release: the archive with a Java runtime, and its SBOM. -->
+      <id>archive</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.5.1</version>
+            <executions>
+              <execution>
+                <id>downloads</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/make-downloads</executable>
+                  <arguments>
+                    <argument>${project.build.directory}/ordeal-${project.version}.tar.gz</argument>
+                    <argument>${project.build.directory}/release</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Maven Central asks for both beside every jar: the assembly is the source, docs/ the documentation. -->
       <id>release</id>
       <build>

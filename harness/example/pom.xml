@@ -11,10 +11,11 @@
   </parent>
 
   <artifactId>ordeal-example</artifactId>
-  <name>Ordeal: example of docs/tutorials/junit.md</name>
+  <name>Ordeal: examples for JUnit</name>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <spring-boot.version>3.5.7</spring-boot.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -24,6 +25,39 @@
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.rocketmq</groupId>
+      <artifactId>rocketmq-client-java</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <version>6.2.12</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Without a second copy of the classes that the gRPC client has. -->
+      <groupId>org.apache.rocketmq</groupId>
+      <artifactId>rocketmq-spring-boot</artifactId>
+      <version>2.3.4</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-acl</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.ordeal</groupId>
@@ -55,7 +89,6 @@
               </environmentVariables>
               <!-- Without ordeal.home: the example takes the release from its class path. -->
               <systemPropertyVariables combine.self="override">
-                <ordeal.store>${project.build.directory}/store</ordeal.store>
                 <rocketmq.log.root>${project.build.directory}/client-logs</rocketmq.log.root>
               </systemPropertyVariables>
             </configuration>

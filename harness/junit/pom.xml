@@ -30,9 +30,15 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
-      <!-- Writes tests for this module. -->
+      <!-- For OrdealContainer only. -->
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- Writes tests for this module, and is what its tests put into an image. -->
       <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-campaigns</artifactId>
+      <artifactId>ordeal-cli</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -41,4 +47,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The version is the tag of the image that OrdealContainer takes. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifest>
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,6 +1,6 @@
 # Sourced by mqnamesrv, mqbroker and mqadmin: finds the build and a JDK 25. Builds nothing.
 #
-#   JAVA_HOME    the JDK to use, if it is 25 or newer
+#   JAVA_HOME    the JDK to use, if it is 25 or newer and this is no release with a runtime of its own
 #   JAVA_OPT     further JVM options; they come last, so they win
 
 script="$(basename "$0")"
@@ -42,7 +42,7 @@ is_jdk_25() {
 
 find_jdk() {
   local candidate on_path
-  local -a candidates=("${ORDEAL_JAVA_HOME:-}" "${JAVA_HOME:-}")
+  local -a candidates=("${ORDEAL_JAVA_HOME:-}" "$(dirname "$home")/runtime" "${JAVA_HOME:-}")
   if on_path="$(command -v java)"; then
     on_path="$(readlink -f "$on_path" 2>/dev/null || printf '%s' "$on_path")"
     candidates+=("$(dirname "$(dirname "$on_path")")")

@@ -27,7 +27,7 @@ public final class ContainerDoctor {
             .orElse(
                 ok(
                     "image tools",
-                    "jlink and ldd are there: images can be made without a registry."));
+                    "ldd is there: images can be made without a registry."));
     Optional<String> unreachable = Engine.unreachable();
     if (unreachable.isPresent()) {
       return List.of(missing(RUNTIME, unreachable.get()), tools, toxiproxy(Optional.empty()));

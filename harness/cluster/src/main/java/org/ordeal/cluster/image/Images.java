@@ -21,7 +21,7 @@ import org.ordeal.model.failure.EnvironmentException;
 
 /**
  * The images that Ordeal makes, and what is in each. Every method throws {@link
- * EnvironmentException} if the machine lacks {@code jlink} or {@code ldd}, or the disk is full.
+ * EnvironmentException} if the machine lacks {@code ldd}, or the disk is full.
  *
  * @param cache directory in which runtimes and layers are kept between uses; need not exist
  */
@@ -143,9 +143,6 @@ public record Images(Path cache) {
 
   /** Returns why this machine cannot make images, as a sentence; empty if it can. */
   public static Optional<String> missing() {
-    if (!RuntimeLayer.linkable()) {
-      return Optional.of("No image can be made without jlink: run Ordeal on a JDK, not a runtime.");
-    }
     return Machine.program("ldd").isPresent()
         ? Optional.empty()
         : Optional.of("No image can be made without ldd: install the package libc-bin.");

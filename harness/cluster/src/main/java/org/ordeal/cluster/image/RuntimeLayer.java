@@ -1,5 +1,6 @@
 package org.ordeal.cluster.image;
 
+import java.io.UncheckedIOException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -37,39 +38,23 @@ final class RuntimeLayer {
         "jdk.management",
         "jdk.net",
         "jdk.unsupported"),
-    /**
-     * Modules for the harness and Apache RocketMQ as well; {@code java.desktop} only for {@code
-     * java.beans}, so its window-system libraries stay out.
-     */
-    FULL(
-        "java.base",
-        "java.compiler",
-        "java.desktop",
-        "java.instrument",
-        "java.logging",
-        "java.management",
-        "java.management.rmi",
-        "java.naming",
-        "java.net.http",
-        "java.rmi",
-        "java.scripting",
-        "java.security.jgss",
-        "java.sql",
-        "java.xml",
-        "jdk.attach",
-        "jdk.crypto.ec",
-        "jdk.httpserver",
-        "jdk.jcmd",
-        "jdk.management",
-        "jdk.net",
-        "jdk.unsupported",
-        "jdk.zipfs");
+    /** Modules for the harness and Apache RocketMQ as well: those of the release archive. */
+    FULL(listed("modules.txt"));
 
     /** Returns the module names, separated by commas. */
     private final String modules;
 
     Extent(String... modules) {
       this.modules = String.join(",", modules);
+    }
+
+    private static String[] listed(String resource) {
+      try (InputStream in = RuntimeLayer.class.getResourceAsStream(resource)) {
+        String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        return text.lines().filter(line -> !line.startsWith("#")).toArray(String[]::new);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 
@@ -115,7 +100,11 @@ final class RuntimeLayer {
     if (!Files.exists(runtime)) {
       Path scratch = Files.createTempDirectory(cache, "linking");
       try {
-        jlink(scratch.resolve("jre"), extent);
+        if (Files.isExecutable(program())) {
+          jlink(scratch.resolve("jre"), extent);
+        } else {
+          copyOwnRuntime(scratch.resolve("jre"));
+        }
         for (String name : WINDOW_SYSTEM) {
           Files.deleteIfExists(scratch.resolve("jre/lib").resolve(name));
         }
@@ -146,9 +135,14 @@ final class RuntimeLayer {
         .directory("/data", "755", USER);
   }
 
-  /** Returns whether this JVM belongs to a JDK, which has {@code jlink}. */
-  static boolean linkable() {
-    return Files.isExecutable(program());
+  /** Copies the runtime of a release, which was linked already and has no {@code jlink}. */
+  private static void copyOwnRuntime(Path output) throws IOException {
+    Path home = Path.of(System.getProperty("java.home")).toRealPath();
+    try (Stream<Path> files = Files.walk(home)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, output.resolve(home.relativize(file)));
+      }
+    }
   }
 
   private static Path program() {
