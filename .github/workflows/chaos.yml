@@ -145,6 +145,27 @@ jobs:
       - if: always()
         run: cat store/reach/reach.md >> "$GITHUB_STEP_SUMMARY"
 
+  knossos:
+    # The repository variable CLOJARS_URL is the address of Clojars' Maven repository.
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    env:
+      ORDEAL_CLOJARS_URL: ${{ vars.CLOJARS_URL }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: "25", cache: maven }
+      - name: Fetch it as a user does, and ask both engines
+        run: |
+          echo '[{:process 0 :type :invoke :f :write :value 1} {:process 0 :type :ok :f :write :value 1}]' >history.edn
+          ./ordeal check history.edn --model register --engine both
+      - name: Its tests, of which none may be skipped
+        run: |
+          mvn -B test -Pknossos -Dclojars.url="$ORDEAL_CLOJARS_URL" -pl harness/checks -am \
+            -Dtest=KnossosTest -Dsurefire.failIfNoSpecifiedTests=false
+          grep -q '<testsuite .* skipped="0"' harness/checks/target/surefire-reports/TEST-*.KnossosTest.xml
+
   track-record:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     needs: build

@@ -81,9 +81,6 @@ class KnossosTest {
     assertThatThrownBy(() -> Knossos.load(empty.toString()))
         .isInstanceOf(KnossosMissingException.class)
         .hasMessageContaining(empty.toString())
-        .hasMessageContaining("mvn -Pknossos")
-        // Without a phase that packages, Maven does not find this project's own modules.
-        .hasMessageContaining("package dependency:copy-dependencies")
         .hasMessageContaining("--knossos-classpath");
   }
 

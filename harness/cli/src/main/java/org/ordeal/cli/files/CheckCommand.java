@@ -24,6 +24,7 @@ import org.ordeal.checks.file.FileCheck;
 import org.ordeal.checks.knossos.KnossosMissingException;
 import org.ordeal.checks.linearizability.Models;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cluster.systems.KnossosJars;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Results;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Parameters;
       "  ordeal check history.jsonl --model register",
       "  ordeal check store/latest",
       "  ordeal check store/latest --model log --json",
-      "  ordeal check *.edn --model cas-register --engine both --knossos-classpath knossos/"
+      "  ordeal check *.edn --model cas-register --engine both"
     })
 public final class CheckCommand extends Subcommand {
 
@@ -91,7 +92,7 @@ public final class CheckCommand extends Subcommand {
   @Option(
       names = "--knossos-classpath",
       paramLabel = "PATH",
-      description = "Folders and jars with Knossos and Clojure.")
+      description = "Folders and jars with Knossos and Clojure. Default: fetched on first use.")
   private @Nullable String knossosClasspath;
 
   @Option(
@@ -130,7 +131,7 @@ public final class CheckCommand extends Subcommand {
               engine(),
               conventions(),
               CheckBudget.ofTime(budget),
-              knossosClasspath);
+              knossos());
       return request
           .run(
               answer -> {
@@ -146,6 +147,14 @@ public final class CheckCommand extends Subcommand {
     } catch (KnossosMissingException e) {
       throw new EnvironmentException(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Returns the class path of Knossos, which is fetched if it is needed and not given. */
+  private @Nullable String knossos() {
+    return knossosClasspath != null || engine() == Engine.NATIVE
+        ? knossosClasspath
+        : KnossosJars.classPath(
+            System.getenv().getOrDefault(KnossosJars.REPOSITORY, ""), err()::println);
   }
 
   /** Joins the errors of a file and of each other file that could not be judged. */

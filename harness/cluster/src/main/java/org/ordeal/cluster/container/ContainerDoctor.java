@@ -24,10 +24,7 @@ public final class ContainerDoctor {
     Finding tools =
         Images.missing()
             .map(sentence -> missing("image tools", sentence))
-            .orElse(
-                ok(
-                    "image tools",
-                    "ldd is there: images can be made without a registry."));
+            .orElse(ok("image tools", "ldd is there: images can be made without a registry."));
     Optional<String> unreachable = Engine.unreachable();
     if (unreachable.isPresent()) {
       return List.of(missing(RUNTIME, unreachable.get()), tools, toxiproxy(Optional.empty()));

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.maven.model.building.DefaultModelProcessor;
 import org.apache.maven.model.io.DefaultModelReader;
 import org.apache.maven.model.superpom.DefaultSuperPomProvider;
@@ -52,7 +53,10 @@ final class MavenCentral implements AutoCloseable {
   private final CloseableSession session;
   private final List<RemoteRepository> repositories;
 
-  MavenCentral(Consumer<String> progress) {
+  /**
+   * @param first repositories to ask before Maven Central
+   */
+  MavenCentral(Consumer<String> progress, RemoteRepository... first) {
     Settings settings = settings();
     system = new RepositorySystemSupplier().get();
     SessionBuilder builder = new SessionBuilderSupplier(system).get();
@@ -63,7 +67,9 @@ final class MavenCentral implements AutoCloseable {
     builder.setAuthenticationSelector(authentication(settings));
     builder.setTransferListener(new Downloads(progress));
     session = builder.build();
-    repositories = system.newResolutionRepositories(session, defaults());
+    repositories =
+        system.newResolutionRepositories(
+            session, Stream.concat(Stream.of(first), defaults().stream()).toList());
   }
 
   /** Returns the repositories that every Maven project inherits from Maven's super POM. */
