@@ -11,7 +11,7 @@
       - anomalies: [lost]
         fault: {effects: [cuts-network], hits: FAIL_OVER, lostSinceSeconds: 0}
   remedy:
-    text: Set minInSyncReplicas=2, which limits the loss to the sends in flight. No setting is known to prevent it.
+    text: No setting is known to prevent it. minInSyncReplicas=2 limits the loss to the sends in flight.
     properties: {minInSyncReplicas: "2"}
     trial: With it, our runs lost 1 to 167 messages.
   analysis:
@@ -30,7 +30,7 @@
       effect: 被网络隔离的 Master 在 20 秒后对所有等待中的发送返回 `SEND_OK`，但没有任何 Slave 拥有这些消息。
       cause: "`AutoSwitchHAService.removeConnection` 在 Controller 同意之前就缩小了 Master 的 SyncStateSet。5.3.3 只修改副本。"
       seen: 5.5.0 的 21 次运行全部出现。
-      remedy: 设置 minInSyncReplicas=2，可把损失限制在发送中的消息。尚无已知配置能完全避免。
+      remedy: 尚无已知配置能完全避免。minInSyncReplicas=2 可把损失限制在发送中的消息。
       trial: 设置后，各次运行丢失 1 至 167 条。
 
 - id: dledger-unsynced
