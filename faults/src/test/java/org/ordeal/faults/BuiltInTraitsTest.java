@@ -21,7 +21,7 @@ class BuiltInTraitsTest {
             fault -> {
               FaultTraits traits = fault.traits(Map.of());
               assertThat(traits.effects()).as(fault.name()).doesNotContain(Trait.UNKNOWN);
-              assertThat(traits.wording()).as(fault.name()).contains("{nodes}");
+              assertThat(traits.wording()).as(fault.name()).containsAnyOf("{nodes}", "{cut}");
             });
   }
 
