@@ -298,19 +298,27 @@ final class ApacheCluster implements LiveCluster {
     }
   }
 
-  /** Deletes a topic of an audit on the masters, and its route. */
+  /** Deletes a topic of an audit on the masters, and then its routes, also if one refuses. */
   void deleteTopic(String topic) throws IOException, InterruptedException {
-    try {
-      for (Broker broker : look(topic).brokers()) {
-        if (broker.leads()) {
-          wire.deleteTopic(broker.address(), topic, CHANGE_MILLIS);
-        }
+    List<String> masters =
+        look(topic).brokers().stream().filter(Broker::leads).map(Broker::address).toList();
+    Question<Boolean> delete =
+        address -> {
+          if (masters.contains(address)) {
+            wire.deleteTopic(address, topic, CHANGE_MILLIS);
+          } else {
+            wire.deleteRoute(address, topic, CHANGE_MILLIS);
+          }
+          return true;
+        };
+    Map<String, Reply<Boolean>> replies = askAll(masters, delete);
+    replies.putAll(askAll(nameServers, delete));
+    for (Map.Entry<String, Reply<Boolean>> reply : replies.entrySet()) {
+      if (reply.getValue().value() == null) {
+        throw new IOException(
+            "%s did not confirm the deletion of %s: %s."
+                .formatted(reply.getKey(), topic, reply.getValue().silence()));
       }
-      for (String server : nameServers) {
-        wire.deleteRoute(server, topic, CHANGE_MILLIS);
-      }
-    } catch (RemotingException | MQBrokerException e) {
-      throw refusal("The cluster " + name, "delete the topic " + topic, e);
     }
   }
 

@@ -158,7 +158,7 @@ public final class Canary {
         periods.release(released);
       }
     } catch (IOException | EnvironmentException refused) {
-      progress.say("A topic of the audit stays: " + refused.getMessage());
+      progress.say("A topic of the audit may be left: " + refused.getMessage());
     }
     if (oldest != null) {
       FileTree.discard(oldest.directory().path());
