@@ -17,8 +17,8 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -53,11 +53,7 @@ public final class BatchCheck extends DescribedCheck {
   public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
     long start = System.nanoTime();
     Pass pass = new Pass();
-    String cut;
-    try (OperationStream operations = history.open()) {
-      operations.forEachRemaining(pass::take);
-      cut = operations.truncated().orElse(null);
-    }
+    String cut = HistoryReader.readAll(history, (event, at) -> pass.take(event)).orElse(null);
     return pass.result(name(), cut, start);
   }
 

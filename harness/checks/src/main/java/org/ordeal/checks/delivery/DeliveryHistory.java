@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.delivery.ReceivedOffsets.Place;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.log.ReplicaDrains;
 import org.ordeal.history.AnomalyKind;
@@ -56,8 +57,6 @@ final class DeliveryHistory {
 
   /** By value: the queues and offsets at which drains returned it. */
   private final Map<String, Set<Place>> stored = new HashMap<>();
-
-  private record Place(String queue, long offset) {}
 
   /** The queues that anybody has read, or tried to. */
   private final Set<String> keys = new HashSet<>();
@@ -269,10 +268,10 @@ final class DeliveryHistory {
             } else if (read == null) {
               absent.accept(value, send);
             }
-          } else if (places.stream().anyMatch(at -> unread(at.queue).isPresent())) {
+          } else if (places.stream().anyMatch(at -> unread(at.queue()).isPresent())) {
             end(value, Ending.untested(MessageCounts.PARTLY_SERVED));
           } else if (places.stream()
-              .anyMatch(at -> replicas.onEveryReplica(at.queue, at.offset, value))) {
+              .anyMatch(at -> replicas.onEveryReplica(at.queue(), at.offset(), value))) {
             end(value, Ending.MET);
           } else {
             end(value, Ending.broken(AnomalyKind.DIVERGENCE, MessageCounts.PARTLY_SERVED));

@@ -30,7 +30,7 @@ final class ReceivedOffsets {
     }
   }
 
-  private record Place(String queue, long offset) {}
+  record Place(String queue, long offset) {}
 
   private final Map<Place, Sighting> received = new HashMap<>();
   private final List<Conflict> conflicts = new ArrayList<>();

@@ -14,6 +14,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -31,9 +32,7 @@ public final class TagCheck extends DescribedCheck {
   public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
     long start = System.nanoTime();
     Map<Object, Operation> skipped = new LinkedHashMap<>();
-    try (OperationStream operations = history.open()) {
-      operations.forEachRemaining(read -> noteSkipped(read, skipped));
-    }
+    HistoryReader.readAll(history, (read, at) -> noteSkipped(read, skipped));
     Map<Object, Operation> acknowledged = new LinkedHashMap<>();
     // The commands of a register are messages too, but are not recorded as sends.
     Set<Object> sent = new HashSet<>();

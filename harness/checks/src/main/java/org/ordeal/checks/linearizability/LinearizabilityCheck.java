@@ -26,7 +26,6 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Endings;
 import org.ordeal.history.Endings.Ending;
-import org.ordeal.history.Explanation;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.Verdict;
@@ -174,10 +173,9 @@ public class LinearizabilityCheck implements HistoryCheck {
     List<Anomaly> anomalies =
         new ArrayList<>(timed.subList(0, Math.min(timed.size(), MOST_ANOMALIES)));
     Map<String, Long> counts = new TreeMap<>();
-    if (!failures.isEmpty()) {
-      List<Anomaly> invented =
-          InventedValues.find(
-              history, compiled, failures.stream().map(Failure::partition).toList());
+    List<Partition> failed = failures.stream().map(Failure::partition).toList();
+    if (!failed.isEmpty()) {
+      List<Anomaly> invented = InventedValues.find(history, compiled, failed);
       counts.put(AnomalyKind.NOT_LINEARIZABLE.id(), (long) failures.size());
       invented.forEach(anomaly -> counts.merge(anomaly.kind().id(), 1L, Long::sum));
       anomalies.addAll(invented.subList(0, Math.min(invented.size(), MOST_ANOMALIES)));
@@ -205,7 +203,9 @@ public class LinearizabilityCheck implements HistoryCheck {
         counts,
         anomalies,
         details,
-        explanations(history, compiled, failures, limits),
+        failed.isEmpty()
+            ? List.of()
+            : new LossesOfObjects(history, compiled).explain(failed, limits),
         times.list(),
         verdict == Verdict.FAIL && !unknown.isEmpty() ? "undecided: " + unknown : null,
         unknown.isEmpty() ? writes(timed) : null);
@@ -226,20 +226,6 @@ public class LinearizabilityCheck implements HistoryCheck {
               : Optional.of(Ending.MET)
                   .filter(met -> against.isEmpty() || write.index() < against.get(0).index());
         });
-  }
-
-  /** Explains failures by the faults of the history. */
-  private static List<Explanation> explanations(
-      HistorySource history,
-      CompiledHistory compiled,
-      List<Failure> failures,
-      RemainingBudget limits)
-      throws IOException {
-    if (failures.isEmpty()) {
-      return List.of();
-    }
-    List<Partition> failed = failures.stream().map(Failure::partition).toList();
-    return new LossesOfObjects(history, compiled).explain(failed, limits);
   }
 
   private static String forKey(Partition partition) {

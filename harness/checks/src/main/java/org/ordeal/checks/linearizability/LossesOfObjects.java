@@ -15,8 +15,8 @@ import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.checks.log.LongList;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.OperationStream;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -40,11 +40,7 @@ final class LossesOfObjects {
   /** Reads the faults of a history. */
   LossesOfObjects(HistorySource history, CompiledHistory compiled) throws IOException {
     this.compiled = compiled;
-    try (OperationStream stream = history.open()) {
-      for (long position = 0; stream.hasNext(); position++) {
-        faults.take(stream.next(), position);
-      }
-    }
+    HistoryReader.readAll(history, faults::take);
   }
 
   /** Returns the explanations of the objects that failed. */

@@ -1,31 +1,34 @@
 package org.ordeal.checks.linearizability;
 
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 
 /** The models by name: those of Ordeal, and those that other jars bring. */
 public final class Models {
 
-  private static final Set<String> BUILT_IN =
-      Set.of(
-          "register",
-          "cas-register",
-          "cas-register-strict",
-          "mutex",
-          "kv-append",
-          "fifo-queue",
-          "unordered-queue",
-          "log");
+  /** By name: makes the model from that name and an initial value. */
+  private static final Map<String, BiFunction<String, @Nullable Object, ObjectModel>> BUILT_IN =
+      Map.of(
+          "register", (name, first) -> new RegisterModel(name, false, false, first),
+          "cas-register", (name, first) -> new RegisterModel(name, true, false, first),
+          "cas-register-strict", (name, first) -> new RegisterModel(name, true, true, first),
+          "log", (name, first) -> new LogModel(base(first)),
+          "mutex", (name, first) -> withoutInitial(new MutexModel(), first),
+          "kv-append", (name, first) -> withoutInitial(new KvAppendModel(), first),
+          "fifo-queue", (name, first) -> withoutInitial(new QueueModel(name, true), first),
+          "unordered-queue", (name, first) -> withoutInitial(new QueueModel(name, false), first));
 
   private Models() {}
 
   /** All names, in alphabetical order. */
   public static Set<String> names() {
-    Set<String> names = new TreeSet<>(BUILT_IN);
+    Set<String> names = new TreeSet<>(BUILT_IN.keySet());
     for (SequentialModel model : ServiceLoader.load(SequentialModel.class)) {
       names.add(model.name());
     }
@@ -47,20 +50,9 @@ public final class Models {
    * @throws IllegalArgumentException if there is no such model, or it has no such initial value
    */
   static ObjectModel find(String name, @Nullable Object initial) {
-    ObjectModel model =
-        switch (name) {
-          case "register" -> new RegisterModel(name, false, false, initial);
-          case "cas-register" -> new RegisterModel(name, true, false, initial);
-          case "cas-register-strict" -> new RegisterModel(name, true, true, initial);
-          case "log" -> new LogModel(base(initial));
-          case "mutex" -> withoutInitial(new MutexModel(), initial);
-          case "kv-append" -> withoutInitial(new KvAppendModel(), initial);
-          case "fifo-queue" -> withoutInitial(new QueueModel(name, true), initial);
-          case "unordered-queue" -> withoutInitial(new QueueModel(name, false), initial);
-          default -> null;
-        };
-    if (model != null) {
-      return model;
+    var builtIn = BUILT_IN.get(name);
+    if (builtIn != null) {
+      return builtIn.apply(name, initial);
     }
     for (SequentialModel candidate : ServiceLoader.load(SequentialModel.class)) {
       if (candidate.name().equals(name)) {

@@ -15,7 +15,6 @@ import org.ordeal.checks.linearizability.search.ValueTable;
  */
 final class MutexModel extends ObjectModel {
 
-  static final byte ACQUIRE = 0;
   static final byte RELEASE = 1;
 
   MutexModel() {

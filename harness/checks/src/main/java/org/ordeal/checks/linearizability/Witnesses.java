@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.log.LongList;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
+import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -35,11 +35,7 @@ final class Witnesses {
   }
 
   void read(HistorySource history) throws IOException {
-    try (OperationStream stream = history.open()) {
-      for (long position = 0; stream.hasNext(); position++) {
-        wanted.replace(position, stream.next());
-      }
-    }
+    HistoryReader.readAll(history, (event, position) -> wanted.replace(position, event));
   }
 
   /** The event at a position of a partition. */

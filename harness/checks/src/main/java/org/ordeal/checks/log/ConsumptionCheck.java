@@ -1,11 +1,11 @@
 package org.ordeal.checks.log;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
@@ -44,6 +44,9 @@ public final class ConsumptionCheck extends DescribedCheck {
             + " committed.");
   }
 
+  private static final Set<String> JUDGED =
+      Set.of(LogOperations.POLL, LogOperations.COMMIT, LogOperations.COMMITTED);
+
   private record Open(String key, @Nullable Object asked, int position) {}
 
   /** Bytes that one offset in a set takes, roughly. */
@@ -60,7 +63,8 @@ public final class ConsumptionCheck extends DescribedCheck {
       while (undecided.isEmpty() && operations.hasNext()) {
         pass.take(operations.next());
         if (pass.position % BUDGET_EVERY == 0) {
-          undecided = spent(pass, budget, start);
+          long bytes = pass.offsets.size() * BYTES_PER_OFFSET;
+          undecided = Optional.ofNullable(LogAnalysis.spent(pass.position, bytes, budget, start));
         }
       }
       if (undecided.isEmpty()) {
@@ -71,19 +75,6 @@ public final class ConsumptionCheck extends DescribedCheck {
       undecided = Optional.of("The heap of this process is too small for this history.");
     }
     return result(history, pass, undecided, start);
-  }
-
-  private static Optional<String> spent(Pass pass, CheckBudget budget, long start) {
-    if (Duration.ofNanos(System.nanoTime() - start).compareTo(budget.time()) > 0) {
-      return Optional.of(
-          "After %d events the time of %s was used up.".formatted(pass.position, budget.time()));
-    }
-    if (pass.offsets.size() * BYTES_PER_OFFSET > budget.bytes()) {
-      return Optional.of(
-          "After %d events the memory of %d bytes was used up."
-              .formatted(pass.position, budget.bytes()));
-    }
-    return Optional.empty();
   }
 
   private static String cutShort(String told) {
@@ -117,19 +108,10 @@ public final class ConsumptionCheck extends DescribedCheck {
     }
 
     private void invoked(Operation operation) {
-      String key = operation.key();
-      switch (operation.f()) {
-        case LogOperations.POLL, LogOperations.COMMIT, LogOperations.COMMITTED -> {
-          if (key == null) {
-            throw new IllegalArgumentException(
-                "The %s at index %d names no queue: its key is missing."
-                    .formatted(operation.f(), operation.index()));
-          }
-        }
-        default -> {
-          return;
-        }
+      if (!JUDGED.contains(operation.f())) {
+        return;
       }
+      String key = LogPass.keyOf(operation);
       open.put(operation.process(), new Open(key, operation.value(), position));
       if (operation.f().equals(LogOperations.COMMIT)) {
         offsets.tried(key, whole(operation.value(), operation));

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.CheckResult;
@@ -41,7 +42,7 @@ record LogAnalysis(String check, boolean drainRequired) {
         Operation operation = operations.next();
         pass.take(operation);
         if (pass.positions() % BUDGET_EVERY == 0) {
-          spent = spent(pass, budget, start);
+          spent = spent(pass.positions(), pass.bytes(), budget, start);
         }
       }
       truncated = spent == null ? operations.truncated() : Optional.empty();
@@ -55,7 +56,7 @@ record LogAnalysis(String check, boolean drainRequired) {
     List<QueueLog> undrained = undrained(pass, coverage);
     Verdict verdict = verdict(pass, undrained);
     if (!whole && verdict == Verdict.PASS) {
-      return undecided(pass, start, timeIsUp(pass, budget));
+      return undecided(pass, start, timeIsUp(pass.positions(), budget));
     }
     if (verdict == Verdict.PASS && truncated.isPresent()) {
       return undecided(
@@ -88,7 +89,7 @@ record LogAnalysis(String check, boolean drainRequired) {
       boolean whole,
       CheckBudget budget) {
     if (!whole) {
-      return timeIsUp(pass, budget);
+      return timeIsUp(pass.positions(), budget);
     }
     long undecided = pass.findings.count(MessageCounts.UNDECIDED);
     if (undecided > 0 && undrained.isEmpty()) {
@@ -98,28 +99,23 @@ record LogAnalysis(String check, boolean drainRequired) {
     return undecided > 0 ? reason(pass, Verdict.UNKNOWN, coverage, undrained) : null;
   }
 
-  private static @Nullable String spent(LogPass pass, CheckBudget budget, long start) {
+  /** Returns a sentence where the time or the memory is used up after so many events. */
+  static @Nullable String spent(long events, long bytes, CheckBudget budget, long start) {
     if (System.nanoTime() - start > nanos(budget)) {
-      return timeIsUp(pass, budget);
+      return timeIsUp(events, budget);
     }
-    if (pass.bytes() > budget.bytes()) {
-      return "After %d events the memory of %d bytes was used up."
-          .formatted(pass.positions(), budget.bytes());
-    }
-    return null;
+    return bytes > budget.bytes()
+        ? "After %d events the memory of %d bytes was used up.".formatted(events, budget.bytes())
+        : null;
   }
 
   /** A quarter of what can be counted, so that a sum does not overflow: 73 years. */
   private static long nanos(CheckBudget budget) {
-    try {
-      return Math.min(budget.time().toNanos(), Long.MAX_VALUE / 4);
-    } catch (ArithmeticException longerThanThreeCenturies) {
-      return Long.MAX_VALUE / 4;
-    }
+    return Math.min(TimeUnit.NANOSECONDS.convert(budget.time()), Long.MAX_VALUE / 4);
   }
 
-  private static String timeIsUp(LogPass pass, CheckBudget budget) {
-    return "After %d events the time of %s was used up.".formatted(pass.positions(), budget.time());
+  private static String timeIsUp(long events, CheckBudget budget) {
+    return "After %d events the time of %s was used up.".formatted(events, budget.time());
   }
 
   private CheckResult undecided(LogPass pass, long start, String reason) {

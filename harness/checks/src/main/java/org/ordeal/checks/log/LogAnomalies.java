@@ -9,8 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Explanations;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -50,22 +52,17 @@ final class LogAnomalies {
       TreeSet<Integer> positions,
       Map<String, Object> details) {}
 
-  /** Builds the sentence only for anomalies that are kept. */
-  @FunctionalInterface
-  interface Summary {
-    String text();
-  }
-
   /**
    * Notes an anomaly.
    *
+   * @param summary called only for anomalies that are kept
    * @param positions of its witnesses in the history; {@link ValueRecords#NONE} is skipped
    */
   void add(
       AnomalyKind name,
       String key,
       Map<String, Object> details,
-      Summary summary,
+      Supplier<String> summary,
       int... positions) {
     counts.merge(name.id(), 1L, Long::sum);
     if (Occurrences.timed(name)) {
@@ -76,12 +73,8 @@ final class LogAnomalies {
     List<Kept> ofName = kept.computeIfAbsent(name, n -> new ArrayList<>());
     if (ofName.size() < KEPT) {
       TreeSet<Integer> witnesses = new TreeSet<>();
-      for (int position : positions) {
-        if (position >= 0) {
-          witnesses.add(position);
-        }
-      }
-      ofName.add(new Kept(name, key, summary.text(), witnesses, details));
+      Arrays.stream(positions).filter(position -> position >= 0).forEach(witnesses::add);
+      ofName.add(new Kept(name, key, summary.get(), witnesses, details));
     }
   }
 
@@ -156,13 +149,12 @@ final class LogAnomalies {
     List<Anomaly> anomalies = new ArrayList<>();
     for (List<Kept> ofName : kept.values()) {
       for (Kept anomaly : ofName) {
-        List<Operation> operations = new ArrayList<>();
-        for (Integer position : anomaly.positions) {
-          Operation operation = found.get(position);
-          if (operation != null) {
-            operations.add(trim(operation, anomaly.details.get("offset")));
-          }
-        }
+        List<Operation> operations =
+            anomaly.positions.stream()
+                .map(found::get)
+                .filter(Objects::nonNull)
+                .map(operation -> trim(operation, anomaly.details.get("offset")))
+                .toList();
         anomalies.add(
             new Anomaly(anomaly.name, anomaly.key, anomaly.summary, operations, anomaly.details));
       }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -94,7 +95,7 @@ final class LogPass {
       return;
     }
     if (operation.type() == OperationType.INVOKE) {
-      invoke(operation, queue(required(operation.key(), operation)));
+      invoke(operation, queue(keyOf(operation)));
       return;
     }
     Open invoked = open.remove(operation.process());
@@ -116,7 +117,8 @@ final class LogPass {
   }
 
   /** Rejects an operation that names no queue: it would otherwise be ignored silently. */
-  private static String required(@Nullable String key, Operation operation) {
+  static String keyOf(Operation operation) {
+    String key = operation.key();
     if (key == null) {
       throw new IllegalArgumentException(
           "The %s at index %d names no queue: its key is missing."
@@ -267,7 +269,15 @@ final class LogPass {
       case LogOperations.READ -> {
         CompletionReader.Pair pair = CompletionReader.pair(operation.value(), operation);
         if (elsewhere(invoked, pair.offset())) {
-          answeredElsewhere(queue, pair.offset(), invoked);
+          findings.add(
+              AnomalyKind.INCONSISTENT_OFFSET,
+              queue.key,
+              Map.of("offset", pair.offset()),
+              () ->
+                  "A read was answered with offset %d, which it had not asked for."
+                      .formatted(pair.offset()),
+              invoked.position,
+              position);
         }
         if (pair.value() == null) {
           EndProof proof = EndProof.beyond(invoked.proof, pair.offset());
@@ -327,16 +337,6 @@ final class LogPass {
     return asked instanceof Long wanted && wanted != offset;
   }
 
-  private void answeredElsewhere(QueueLog queue, long offset, Open invoked) {
-    findings.add(
-        AnomalyKind.INCONSISTENT_OFFSET,
-        queue.key,
-        Map.of("offset", offset),
-        () -> "A read was answered with offset %d, which it had not asked for.".formatted(offset),
-        invoked.position,
-        position);
-  }
-
   private void consumed(QueueLog queue, CompletionReader.Pair pair, @Nullable String node) {
     int value = values.number(java.util.Objects.requireNonNull(pair.value()));
     values.set(value, ValueRecords.CONSUMED);
@@ -367,7 +367,7 @@ final class LogPass {
       long offset,
       EndProof proof,
       Map<String, Object> details,
-      LogAnomalies.Summary summary) {
+      Supplier<String> summary) {
     consequences.add(
         new PossibleConsequences.Candidate(
             kind,

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
 
@@ -37,7 +38,7 @@ final class PossibleConsequences {
       Suspects faults,
       int position,
       Map<String, Object> details,
-      LogAnomalies.Summary summary,
+      Supplier<String> summary,
       List<Integer> witnesses) {}
 
   private static final long BYTES_EACH = 400;

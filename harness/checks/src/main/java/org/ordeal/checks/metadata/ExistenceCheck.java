@@ -20,8 +20,8 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -48,11 +48,7 @@ public final class ExistenceCheck extends DescribedCheck {
   public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
     long start = System.nanoTime();
     Pass pass = new Pass();
-    String cut;
-    try (OperationStream operations = history.open()) {
-      operations.forEachRemaining(pass::take);
-      cut = operations.truncated().orElse(null);
-    }
+    String cut = HistoryReader.readAll(history, (event, at) -> pass.take(event)).orElse(null);
     return pass.result(name(), cut, start);
   }
 

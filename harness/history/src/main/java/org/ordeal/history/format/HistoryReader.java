@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Operation;
@@ -291,6 +292,22 @@ public final class HistoryReader implements OperationStream {
     @Override
     public @Nullable String truncated() {
       return truncated;
+    }
+  }
+
+  /**
+   * Reads a history to its end.
+   *
+   * @param each takes every event in order, with its position from 0
+   * @return see {@link OperationStream#truncated}
+   */
+  public static Optional<String> readAll(HistorySource history, ObjLongConsumer<Operation> each)
+      throws IOException {
+    try (OperationStream operations = history.open()) {
+      for (long position = 0; operations.hasNext(); position++) {
+        each.accept(operations.next(), position);
+      }
+      return operations.truncated();
     }
   }
 }

@@ -1,6 +1,7 @@
 package org.ordeal.checks.linearizability.search;
 
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ordeal.checks.CheckBudget;
 
@@ -25,7 +26,7 @@ public final class RemainingBudget {
   private final AtomicLong bytes = new AtomicLong();
 
   public RemainingBudget(CheckBudget budget) {
-    this(System.nanoTime(), nanos(budget), budget.bytes());
+    this(System.nanoTime(), TimeUnit.NANOSECONDS.convert(budget.time()), budget.bytes());
   }
 
   private RemainingBudget(long startNanos, long timeNanos, long maxBytes) {
@@ -34,18 +35,9 @@ public final class RemainingBudget {
     this.maxBytes = maxBytes;
   }
 
-  private static long nanos(CheckBudget budget) {
-    try {
-      return budget.time().toNanos();
-    } catch (ArithmeticException longerThanThreeCenturies) {
-      return Long.MAX_VALUE;
-    }
-  }
-
   /** A budget within this one: at most the given time, at most what is left. */
   RemainingBudget part(long nanos) {
-    long left = timeNanos - (System.nanoTime() - startNanos);
-    return new RemainingBudget(System.nanoTime(), Math.min(left, nanos), maxBytes);
+    return new RemainingBudget(System.nanoTime(), Math.min(leftNanos(), nanos), maxBytes);
   }
 
   /** Time that is left, in nanoseconds; may be negative. */
