@@ -59,16 +59,13 @@ public final class DeliveryAnomalies {
       String summary,
       Map<String, Object> details,
       @Nullable Operation... witnesses) {
-    Arrays.stream(witnesses)
-        .filter(Objects::nonNull)
+    List<Operation> given = Arrays.stream(witnesses).filter(Objects::nonNull).toList();
+    given.stream()
         .max(Comparator.comparingLong(Operation::time))
         .ifPresent(shown -> times.add(kind, shown));
     if (counts.merge(kind.id(), 1L, Long::sum) <= KEPT) {
       List<Operation> operations =
-          Arrays.stream(witnesses)
-              .filter(Objects::nonNull)
-              .sorted(Comparator.comparingLong(Operation::index))
-              .toList();
+          given.stream().sorted(Comparator.comparingLong(Operation::index)).toList();
       kept.add(new Anomaly(kind, key, summary, operations, details));
     }
   }

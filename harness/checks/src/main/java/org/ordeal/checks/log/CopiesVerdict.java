@@ -81,27 +81,18 @@ final class CopiesVerdict {
     long offset = there.get(there.size() - 1).offset();
     Map<String, Object> details =
         Map.of("value", values.value(value), "offset", offset, "copies", there.size());
-    if (possible == 0) {
-      findings.add(
-          AnomalyKind.ABORTED_READ,
-          queue.key,
-          details,
-          () ->
-              "%s was read at offset %d, though every send of it to this queue was said to have failed for certain."
-                  .formatted(values.value(value), offset),
-          values.sentAt[value],
-          values.seenAt[value]);
-    } else {
-      findings.add(
-          AnomalyKind.DUPLICATE,
-          queue.key,
-          details,
-          () ->
-              "%s was read at %d offsets, %d the last of them, but at most %d of its sends can have stored it."
-                  .formatted(values.value(value), there.size(), offset, possible),
-          values.sentAt[value],
-          values.seenAt[value]);
-    }
+    findings.add(
+        possible == 0 ? AnomalyKind.ABORTED_READ : AnomalyKind.DUPLICATE,
+        queue.key,
+        details,
+        () ->
+            possible == 0
+                ? "%s was read at offset %d, though every send of it to this queue was said to have failed for certain."
+                    .formatted(values.value(value), offset)
+                : "%s was read at %d offsets, %d the last of them, but at most %d of its sends can have stored it."
+                    .formatted(values.value(value), there.size(), offset, possible),
+        values.sentAt[value],
+        values.seenAt[value]);
   }
 
   /** As for values that were sent once: an offset is beyond all acknowledged before the send. */

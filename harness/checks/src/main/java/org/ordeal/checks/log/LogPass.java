@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,17 @@ import org.ordeal.history.OperationType;
  * depends on the order of events.
  */
 final class LogPass {
+
+  private static final Set<String> KNOWN =
+      Set.of(
+          LogOperations.SEND,
+          LogOperations.APPEND,
+          LogOperations.READ,
+          LogOperations.MAX_OFFSET,
+          LogOperations.POLL,
+          LogOperations.DRAIN,
+          LogOperations.DRAIN_END,
+          LogOperations.FOUND_IN_FILES);
 
   /** An operation under way; {@code proof} is what had been proved when it was invoked. */
   private record Open(
@@ -91,7 +103,7 @@ final class LogPass {
     }
     faults.take(operation, position);
     expiry.take(operation, position);
-    if (operation.byNemesis() || !known(operation.f())) {
+    if (operation.byNemesis() || !KNOWN.contains(operation.f())) {
       return;
     }
     if (operation.type() == OperationType.INVOKE) {
@@ -125,21 +137,6 @@ final class LogPass {
               .formatted(operation.f(), operation.index()));
     }
     return key;
-  }
-
-  private static boolean known(String f) {
-    return switch (f) {
-      case LogOperations.SEND,
-          LogOperations.APPEND,
-          LogOperations.READ,
-          LogOperations.MAX_OFFSET,
-          LogOperations.POLL,
-          LogOperations.DRAIN,
-          LogOperations.DRAIN_END,
-          LogOperations.FOUND_IN_FILES ->
-          true;
-      default -> false;
-    };
   }
 
   private QueueLog queue(String key) {
