@@ -1,8 +1,11 @@
 package org.ordeal.checks.linearizability;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.Partition;
@@ -181,11 +184,7 @@ final class LogSweep {
   }
 
   private @Nullable Decision fillGaps() {
-    int gaps = 0;
-    for (int offset = 0; offset < needed; offset++) {
-      gaps += appender[offset] == NONE ? 1 : 0;
-    }
-    if (gaps == 0) {
+    if (Arrays.stream(appender).noneMatch(row -> row == NONE)) {
       return null;
     }
     boolean[] used = new boolean[partition.size];
@@ -216,45 +215,35 @@ final class LogSweep {
 
   /** Gaps whose value a read tells take the latest append of this value that is early enough. */
   private @Nullable Decision fillKnown(boolean[] used) {
-    Map<Integer, int[]> byValue = new HashMap<>();
-    Map<Integer, Integer> counts = new HashMap<>();
+    Map<Integer, Spares> byValue = new HashMap<>();
     for (int offset = 0; offset < needed; offset++) {
       if (appender[offset] == NONE && witness[offset] != NONE) {
-        byValue.put(partition.a[witness[offset]], new int[4]);
+        byValue.computeIfAbsent(partition.a[witness[offset]], value -> new Spares());
       }
     }
     for (int row = 0; row < partition.size; row++) {
-      int[] rows = spare(row) && !used[row] ? byValue.get(partition.a[row]) : null;
-      if (rows != null) {
-        int count = counts.merge(partition.a[row], 1, Integer::sum);
-        if (count > rows.length) {
-          rows = Arrays.copyOf(rows, count * 2);
-          byValue.put(partition.a[row], rows);
-        }
-        rows[count - 1] = row;
+      Spares spares = spare(row) && !used[row] ? byValue.get(partition.a[row]) : null;
+      if (spares != null) {
+        spares.later.add(row);
       }
     }
     // Deadlines never fall from one offset to the next, so one walk over the rows of a value does:
     // what is early enough for one offset is so for all that follow.
-    Map<Integer, Stack> early = new HashMap<>();
     for (int offset = 0; offset < needed; offset++) {
       if (appender[offset] != NONE || witness[offset] == NONE) {
         continue;
       }
-      int value = partition.a[witness[offset]];
-      int count = counts.getOrDefault(value, 0);
-      Stack stack = early.computeIfAbsent(value, v -> new Stack(count));
-      int[] rows = byValue.getOrDefault(value, new int[0]);
-      while (stack.next < count && partition.call[rows[stack.next]] < before(offset)) {
-        stack.rows[stack.size++] = rows[stack.next++];
+      Spares spares = Objects.requireNonNull(byValue.get(partition.a[witness[offset]]));
+      while (!spares.later.isEmpty() && partition.call[spares.later.getFirst()] < before(offset)) {
+        spares.early.push(spares.later.removeFirst());
       }
-      if (stack.size == 0) {
+      if (spares.early.isEmpty()) {
         return Decision.fail(
             NAME,
             "a value was read that nobody appended, or not yet, or not as often",
             rowsAt(offset));
       }
-      int row = stack.rows[--stack.size];
+      int row = spares.early.pop();
       used[row] = true;
       appender[offset] = row;
       release(offset, row);
@@ -262,15 +251,10 @@ final class LogSweep {
     return null;
   }
 
-  /** Appends of one value that are early enough and not used, the latest on top. */
-  private static final class Stack {
-    private final int[] rows;
-    private int size;
-    private int next;
-
-    Stack(int capacity) {
-      rows = new int[capacity];
-    }
+  /** Unused appends of one value: those that are early enough, the latest on top, and the rest. */
+  private static final class Spares {
+    private final Deque<Integer> early = new ArrayDeque<>(1);
+    private final Deque<Integer> later = new ArrayDeque<>(1);
   }
 
   /** Gaps that nobody ever read take what is left, first come, first served. */

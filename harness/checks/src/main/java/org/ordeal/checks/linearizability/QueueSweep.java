@@ -1,6 +1,7 @@
 package org.ordeal.checks.linearizability;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.Partition;
@@ -134,14 +135,10 @@ final class QueueSweep {
   }
 
   private int[] rowsOf(int value, int until) {
-    int[] rows = new int[MOST_WITNESSES];
-    int count = 0;
-    for (int row = 0; row < partition.size && count < MOST_WITNESSES; row++) {
-      if (partition.a[row] == value && partition.call[row] <= until) {
-        rows[count++] = row;
-      }
-    }
-    return Arrays.copyOf(rows, count);
+    return IntStream.range(0, partition.size)
+        .filter(row -> partition.a[row] == value && partition.call[row] <= until)
+        .limit(MOST_WITNESSES)
+        .toArray();
   }
 
   /** The first two patterns; fills {@link #goneFrom}. */
