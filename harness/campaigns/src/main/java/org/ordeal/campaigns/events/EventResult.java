@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
@@ -88,7 +87,9 @@ public record EventResult(
         "lost none of " + all + (promised ? "" : " this time, but these settings permit a loss");
     if (round.verdict() == Verdict.FAIL) {
       outcome = Outcome.FAILED;
-      what = Headline.all(round).stream().map(Headline::what).collect(Collectors.joining("; "));
+      List<Headline> kinds = Headline.all(round);
+      what = kinds.getFirst().what();
+      what += kinds.size() == 1 ? "" : " (and %d more in the report)".formatted(kinds.size() - 1);
       if (round.messages().lost() > 0 && !round.broken().contains("lost")) {
         what += "; also lost %s of %s".formatted(Figures.count(round.messages().lost()), all);
       }

@@ -99,6 +99,12 @@ public record EventTrials(
             EventResult.of(
                 event, rounds.get(i), plan.promise().keeps(), plan.canFailOver(), report));
       }
+      if (!waiting.isEmpty()) { // The next cluster takes minutes.
+        order.subList(0, rounds.size()).stream()
+            .flatMap(
+                event -> Objects.requireNonNull(results.get(event)).lines(event.title()).stream())
+            .forEach(progress::say);
+      }
       if (!begun && !trials.interrupted()) {
         ended = "The cluster did not get as far as its first event.";
         break;

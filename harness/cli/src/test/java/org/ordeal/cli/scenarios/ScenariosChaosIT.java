@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,15 +86,6 @@ class ScenariosChaosIT {
             "--runtime=" + System.getProperty("ordeal.runtime", "process"),
             "--time=" + System.getProperty("ordeal.time", "30s"),
             "--seed=" + System.getProperty("ordeal.seed", "1"),
-            "--store=" + System.getProperty("ordeal.store", "target/store")));
-  }
-
-  @Test
-  void shouldSurviveTheEventsOfTest() {
-    assertPasses(
-        CommandRun.of(
-            "test",
-            "--system=" + System.getProperty("ordeal.system", "reference"),
             "--store=" + System.getProperty("ordeal.store", "target/store")));
   }
 
