@@ -167,6 +167,14 @@ class LintForeignFilesTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"hunter2 # ours", "it's hunter2 # ours"})
+  void shouldNotShowASecret(String value) throws IOException {
+    write("a.conf", "innerClientAuthenticationCredentials=" + value + "\nbrokerName=a\n");
+
+    assertThat(problems("")).isNotEmpty().asString().doesNotContain("hunter2");
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "storePathRootDir=D:\\develop\\store, single backslashes",
     "storePathCommitLog=${deleteWhen}/log, does not expand",

@@ -2,6 +2,7 @@ package org.ordeal.lint.rules;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
+import org.ordeal.model.configuration.Secrets;
 
 /**
  * A setting in a property file that will not work as its author expects.
@@ -15,6 +16,13 @@ import java.util.Locale;
  */
 public record Finding(
     Severity severity, String file, int line, String key, String what, String advice) {
+
+  /** Hides the quoted values of a secret key: findings reach logs and pages. */
+  public Finding {
+    if (Secrets.isSecret(key)) {
+      what = what.replaceFirst("(?s)'.*'", "'" + Secrets.HIDDEN + "'");
+    }
+  }
 
   public enum Severity {
     /** The setting does not do what it says, or the process will not start. */
