@@ -45,6 +45,23 @@ class PruneTest {
   }
 
   @Test
+  void shouldKeepTheResultsOfAnotherTool() throws IOException {
+    Path foreign = run("benchmarks", 1, "pass");
+    Files.delete(foreign.resolve("run.json"));
+
+    assertThat(prune(0)).contains("nothing to delete");
+    assertThat(foreign).exists();
+  }
+
+  @Test
+  void shouldKeepAnAuditHoweverItsFolderIsNamed() throws IOException {
+    Path audit = run("audit", 1, "pass");
+
+    assertThat(CommandRun.of("show", "--store=" + store + "/audit/.", "--prune=0").code()).isZero();
+    assertThat(audit).exists();
+  }
+
+  @Test
   void shouldKeepWhatIsStillNeeded(@TempDir Path elsewhere) throws IOException {
     Path unfinished = run("log", 1, "pass");
     Files.delete(unfinished.resolve("results.json"));

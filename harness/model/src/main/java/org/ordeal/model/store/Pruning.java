@@ -40,15 +40,16 @@ public record Pruning(Path run, Verdict verdict, boolean indexed) {
         Stream.of("results.json", "exploration.json", "conformance.json")
             .map(directory::resolve)
             .filter(Files::isRegularFile)
+            // Other tools write a results.json, too.
+            .filter(file -> !file.endsWith("results.json") || isRun(directory))
             .findFirst();
     if (results.isPresent()
         && String.valueOf(directory.getFileName()).matches("\\d{8}T\\d{6}[.\\d]*")) {
-      if (!directory.endsWith(Path.of("audit").resolve(directory.getFileName()))
+      if (!directory.toRealPath().endsWith(Path.of("audit").resolve(directory.getFileName()))
           && (!indexed || Files.exists(directory.resolve("nodes")))) {
         runs.add(new Pruning(directory, read(results.get()), indexed));
       }
-    } else if (!Files.exists(directory.resolve("nodes"))
-        && !Files.exists(directory.resolve("run.json"))) {
+    } else if (!Files.exists(directory.resolve("nodes")) && !isRun(directory)) {
       boolean index =
           indexed
               || Stream.of("entries", "trials")
@@ -60,6 +61,10 @@ public record Pruning(Path run, Verdict verdict, boolean indexed) {
         }
       }
     }
+  }
+
+  private static boolean isRun(Path directory) {
+    return Files.exists(directory.resolve("run.json"));
   }
 
   private static Verdict read(Path results) {
