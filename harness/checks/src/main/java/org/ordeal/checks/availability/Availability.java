@@ -164,9 +164,8 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
       Unavailability.Window last = end < 0 ? null : windows.get(end);
       if (last != null && window.fromNanos() <= last.toNanos()) {
         long to = Math.max(window.toNanos(), last.toNanos());
-        windows.set(
-            end,
-            new Unavailability.Window(last.fromNanos(), to, last.unended() || window.unended()));
+        boolean unended = last.unended() || window.unended();
+        windows.set(end, new Unavailability.Window(last.fromNanos(), to, unended));
       } else {
         windows.add(window);
       }

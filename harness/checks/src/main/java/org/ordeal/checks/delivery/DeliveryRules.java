@@ -308,7 +308,7 @@ final class DeliveryRules {
         delivery.steps.stream().filter(s -> !s.ok() && s.nanos() < dead.time()).toList();
     long last = failures.isEmpty() ? dead.time() : failures.get(failures.size() - 1).nanos();
     if (failures.size() <= subscription.retries()
-        && !model.mayHaveSpent(group, message, dead.time())
+        && !model.mayHaveSpent(subscription, message, dead.time())
         && (failures.isEmpty() || isCalm(failures.get(0).nanos(), dead.time()))) {
       report(
           AnomalyKind.UNEXPECTED,

@@ -274,7 +274,7 @@ final class GroupModel {
       String value = String.valueOf(step.ended.value());
       Message message = messages.get(value);
       Delivery delivery = group.deliveries.get(message);
-      if (delivery == null && message != null && mayHaveSpent(group, message, now)) {
+      if (delivery == null && message != null && mayHaveSpent(group.subscription, message, now)) {
         group.spent.add(message);
       } else if (delivery == null) {
         unexpected(step.ended, value, "is a dead letter of a group that never had it");
@@ -295,8 +295,9 @@ final class GroupModel {
   }
 
   /** Returns whether a fault may have used up attempts: a pop counts even if its answer is lost. */
-  boolean mayHaveSpent(Group group, Message message, long until) {
-    return group.subscription.kind() == Kind.PUSH_POP && faults.within(message.send.time(), until);
+  boolean mayHaveSpent(Subscription by, Message message, long until) {
+    boolean popped = by.kind() == Kind.PUSH_POP && by.wants(message.value, message.send.key());
+    return popped && faults.within(message.send.time(), until);
   }
 
   private void consumed(Step step) {

@@ -127,6 +127,19 @@ class GroupsCheckTest {
     assertFinds(anomaly);
   }
 
+  @Test
+  void shouldLetNoFaultExcuseADeadLetterThatTheFilterExcludes() {
+    join(Kind.PUSH_POP, Filter.TAGS, false, 1);
+    List<String> values = List.of("abcdefghijklmnop".split(""));
+    String wanted = values.stream().filter(Filter.TAGS::passes).findFirst().orElseThrow();
+    String other = values.stream().filter(v -> !Filter.TAGS.passes(v)).findFirst().orElseThrow();
+    send(1, wanted, other);
+    consume(1.5, wanted);
+    kill(2, 3);
+    bury(30, other);
+    assertFinds("unexpected");
+  }
+
   @ParameterizedTest
   @CsvSource({"30,", "200, double-ownership"})
   void shouldLetTheHoldOfAnOrderlyPopLapseOnlyNearAFault(int second, String anomaly) {
