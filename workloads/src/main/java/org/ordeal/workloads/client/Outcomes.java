@@ -65,7 +65,8 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  *
  * <table>
  * <caption>Codes of the proxy</caption>
- * <tr><td>40000 to 49999</td><td>not stored: validation, access control, no route or no writable
+ * <tr><td>40800</td><td>indeterminate: REQUEST_TIMEOUT</td></tr>
+ * <tr><td>other 4xxxx</td><td>not stored: validation, access control, no route or no writable
  *     queue; 42900 is SYSTEM_BUSY, or the proxy's full queue</td></tr>
  * <tr><td>50002, 50401, 50402</td><td>weaker: the three statuses above</td></tr>
  * <tr><td>any other</td><td>indeterminate: 50001 stands for most codes of a broker, 50400 for a
@@ -135,6 +136,7 @@ public final class Outcomes {
     String remark = answer.group(2);
     Kind kind =
         switch (code) {
+          case 40_800 -> Kind.INDETERMINATE;
           case 50_002, 50_401, 50_402 -> Kind.WEAKER;
           default ->
               remark.startsWith(NOT_STORED)

@@ -23,6 +23,7 @@ class OutcomesTest {
   @ParameterizedTest
   @CsvSource({
     "40300, no writable queue, FAILED",
+    "40800, time-out, INDETERMINATE",
     "42900, busy, FAILED",
     "42900, [OUTCOME_UNKNOWN] busy, INDETERMINATE",
     "50001, [NOT_STORED] no leader, FAILED",
