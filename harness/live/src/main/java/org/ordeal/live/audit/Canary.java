@@ -41,7 +41,7 @@ public final class Canary {
               && results.doubts().size() == 1
               && results.doubts().getFirst().kind() == Doubt.Kind.NOTHING_AT_STAKE
               && results.messages().undecided() == 0
-              && results.messages().lost() == 0;
+              && missing(results) == 0;
       return switch (results.verdict()) {
         case PASS -> PASS;
         case FAIL -> FAIL;
@@ -114,8 +114,13 @@ public final class Canary {
     long failed = metrics.periods(Outcome.FAIL);
     return new Summary(
         failed > 0 ? Verdict.FAIL : unknown > 0 || passed == 0 ? Verdict.UNKNOWN : Verdict.PASS,
-        "Periods: %d failed, %d unknown, %d passed, and %d in which nothing happened to the cluster."
-            .formatted(failed, unknown, passed, metrics.periods(Outcome.QUIET)));
+        "Periods: %d failed, %d unknown, %d passed, and %d in which nothing happened to the cluster. Acknowledged messages found missing: %d."
+            .formatted(failed, unknown, passed, metrics.periods(Outcome.QUIET), metrics.missing()));
+  }
+
+  /** Counts the acknowledged messages that consumers do not get, permitted or not. */
+  private static long missing(Results results) {
+    return results.messages().lost() + results.messages().unreadable() + results.followerOnly();
   }
 
   private void period(long number) throws InterruptedException {
@@ -133,7 +138,7 @@ public final class Canary {
     }
     Results results = period.results();
     Outcome outcome = Outcome.of(results);
-    metrics.ended(outcome, results.messages().lost() + results.messages().unreadable());
+    metrics.ended(outcome, missing(results));
     progress.proved(
         "period %d %s: %s (%s)"
             .formatted(

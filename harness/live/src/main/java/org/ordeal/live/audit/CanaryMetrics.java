@@ -59,7 +59,7 @@ final class CanaryMetrics {
     }
   }
 
-  /** Counts a period, and the acknowledged messages that no broker served at its end. */
+  /** Counts a period, and the acknowledged messages that no master served at its end. */
   synchronized void ended(Outcome outcome, long missingMessages) {
     periods.merge(outcome, 1L, Long::sum);
     missing += missingMessages;
@@ -73,6 +73,10 @@ final class CanaryMetrics {
     return periods.getOrDefault(outcome, 0L);
   }
 
+  synchronized long missing() {
+    return missing;
+  }
+
   synchronized String text() {
     long now = clock.nanos();
     StringBuilder text =
@@ -81,7 +85,7 @@ final class CanaryMetrics {
             # HELP ordeal_acknowledged_total Messages that were acknowledged.
             # TYPE ordeal_acknowledged_total counter
             ordeal_acknowledged_total %s
-            # HELP ordeal_missing_total Acknowledged messages that no broker served.
+            # HELP ordeal_missing_total Acknowledged messages that no master served.
             # TYPE ordeal_missing_total counter
             ordeal_missing_total %s
             # HELP ordeal_unconfirmed_age_seconds Age of the oldest message not yet read back.

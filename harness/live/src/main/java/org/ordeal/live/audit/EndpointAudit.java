@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
@@ -192,6 +193,7 @@ final class EndpointAudit {
     BreakerCommand breaker = null;
     long start = clock.nanos();
     long unacknowledged = 0;
+    long beforeBreaker = 0;
     try {
       for (long settledAt = 0; ; clock.sleep(LOOK_INTERVAL)) {
         Reply.Progress now = sends.progress();
@@ -202,6 +204,7 @@ final class EndpointAudit {
         Audit.tick(progress, elapsed, load.time(), now, disturbed);
         if (command != null && breaker == null && now.acknowledged() >= ENOUGH) {
           progress.say("run " + command);
+          beforeBreaker = unacknowledged;
           breaker =
               BreakerCommand.start(
                   command, run.file("during.log"), run.file("faults.log"), System.getenv());
@@ -219,12 +222,8 @@ final class EndpointAudit {
         }
       }
       sends.stop(2 * order.sendTimeoutMillis());
-      if (unacknowledged == 0) {
-        String why =
-            "No send failed, so nothing shows that anything happened behind the endpoint. "
-                + (breaker == null ? "" : breaker.failure().orElse(""));
-        doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why.strip()));
-      }
+      unshown(unacknowledged, beforeBreaker, breaker == null ? Optional.empty() : breaker.failure())
+          .ifPresent(why -> doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why)));
     } finally {
       progress.end();
       if (breaker != null) {
@@ -232,6 +231,18 @@ final class EndpointAudit {
       }
       sends.end();
     }
+  }
+
+  /**
+   * Returns why the failed sends show no fault. A send may also fail because it is throttled, so it
+   * does not vouch for a breaker command that began later, or that failed.
+   */
+  static Optional<String> unshown(
+      long failed, long beforeBreaker, Optional<String> breakerFailure) {
+    String none =
+        "No send failed%s, so nothing shows that anything happened behind the endpoint. %s"
+            .formatted(failed > 0 ? " after --during began" : "", breakerFailure.orElse(""));
+    return failed > beforeBreaker ? breakerFailure : Optional.of(none.strip());
   }
 
   private final class Sends extends QueueTraffic {

@@ -69,6 +69,15 @@ class CanaryTest extends AuditFixture {
   }
 
   @Test
+  void shouldTellOfAPermittedLoss() throws Exception {
+    RunOutcome lossy = auditALossAtAPowerLossOf(0);
+    long lost = lossy.results().messages().lost();
+    assertThat(lost).isPositive();
+    assertThat(summary(List.of(lossy), false).sentence())
+        .contains("1 passed", "found missing: " + lost);
+  }
+
+  @Test
   void shouldKeepOnlyTheNewestDirectories() throws Exception {
     RunOutcome one = audit(forget(3));
     Path old = Files.createDirectory(store.resolve("old"));
@@ -94,6 +103,10 @@ class CanaryTest extends AuditFixture {
   }
 
   private Verdict run(List<RunOutcome> outcomes, boolean thenBroken) {
+    return summary(outcomes, thenBroken).verdict();
+  }
+
+  private Canary.Summary summary(List<RunOutcome> outcomes, boolean thenBroken) {
     Iterator<RunOutcome> next = outcomes.iterator();
     Interruption interruption = new Interruption();
     Canary.Periods periods =
@@ -116,7 +129,6 @@ class CanaryTest extends AuditFixture {
           }
         };
     return new Canary(periods, metrics, Progress.silent(), interruption, clock)
-        .run(Duration.ofDays(1))
-        .verdict();
+        .run(Duration.ofDays(1));
   }
 }

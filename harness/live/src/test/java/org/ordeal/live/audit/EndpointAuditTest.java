@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -89,6 +90,13 @@ class EndpointAuditTest {
   @Test
   void shouldProveNothingWithoutADisturbance() {
     assertThat(assertVerdict(Verdict.UNKNOWN).reason()).contains("No send failed");
+  }
+
+  @Test
+  void shouldNotCreditTheCommandWithEarlierFailuresOrIfItFailed() {
+    assertThat(EndpointAudit.unshown(3, 2, Optional.empty())).isEmpty();
+    assertThat(EndpointAudit.unshown(2, 2, Optional.empty()).orElseThrow()).contains("--during");
+    assertThat(EndpointAudit.unshown(3, 2, Optional.of("Exit 1."))).contains("Exit 1.");
   }
 
   @Test
