@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.events.EventResult.Outcome;
@@ -47,7 +48,10 @@ public record EventTrials(
 
     /** Returns the worst verdict; an event that was not tried or proved nothing is no pass. */
     public Verdict verdict() {
-      return events.stream().map(one -> one.outcome().verdict).reduce(Verdict.PASS, Verdict::and);
+      return events.stream()
+          .map(one -> one.outcome().verdict)
+          .reduce(Verdict::and)
+          .orElse(Verdict.UNKNOWN);
     }
   }
 
@@ -114,6 +118,20 @@ public record EventTrials(
       results.put(event, EventResult.open(event, Outcome.NOT_TRIED, ended, ""));
     }
     return new Tested(List.copyOf(results.values()), cost);
+  }
+
+  /** Runs the events with a fix; a cluster that cannot start does not void the earlier results. */
+  public static Tested orNotTried(Tested before, Supplier<Tested> after) {
+    try {
+      return after.get();
+    } catch (ImpossibleException | EnvironmentException cannot) {
+      String why = String.valueOf(cannot.getMessage());
+      return new Tested(
+          before.events.stream()
+              .map(one -> EventResult.open(one.event(), Outcome.NOT_TRIED, why, ""))
+              .toList(),
+          null);
+    }
   }
 
   /** Gives a failure that no round owns to the last round, so that it cannot get lost. */

@@ -54,7 +54,14 @@ public record TestReport(
     if (subject.broken) {
       parts.add("the files have errors");
     }
-    String all = parts.isEmpty() ? "no acknowledged message was lost" : String.join("; ", parts);
+    int tried = before.events().size();
+    int known = Event.values().length;
+    String none =
+        "no acknowledged message was lost"
+            + (tried < known
+                ? " in %d of %d events; the rest was not tried".formatted(tried, known)
+                : "");
+    String all = parts.isEmpty() ? none : String.join("; ", parts);
     return Character.toUpperCase(all.charAt(0)) + all.substring(1) + ".";
   }
 
@@ -95,8 +102,17 @@ public record TestReport(
     if (!left.isEmpty()) {
       lines.add("Not shown to be safe with it: %s.".formatted(String.join(", ", left)));
     }
-    lines.add(cost(before, after));
+    // An event without a result has no outage, which would read as a gain.
+    boolean measured = decided(before).equals(decided(after));
+    lines.add(measured ? cost(before, after) : "The cost is not known: an event has no result.");
     return lines;
+  }
+
+  private static List<Event> decided(Tested tested) {
+    return tested.events().stream()
+        .filter(one -> one.outcome().verdict != Verdict.UNKNOWN)
+        .map(EventResult::event)
+        .toList();
   }
 
   private static String cost(Tested before, Tested after) {

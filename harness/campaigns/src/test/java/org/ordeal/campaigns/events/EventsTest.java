@@ -24,6 +24,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.plan.Series;
@@ -92,6 +93,31 @@ class EventsTest {
   }
 
   @Test
+  void shouldSayThatOnlySomeEventsWereAskedFor() {
+    assertThat(report(false, result(Event.KILL, Verdict.PASS, 0, true)).headline())
+        .endsWith("lost in 1 of 6 events; the rest was not tried.");
+    assertThat(report(false).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldKeepTheFailureAndNameNoCostIfTheFixCannotBeTried() {
+    TestReport first = report(false, result(Event.KILL, Verdict.FAIL, 21, true));
+    Tested after =
+        EventTrials.orNotTried(
+            first.before(),
+            () -> {
+              throw new EnvironmentException("No broker started.");
+            });
+    TestReport both =
+        new TestReport(first.subject(), first.before(), first.fix(), List.of(), after);
+
+    assertThat(both.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(String.join("\n", both.lines()))
+        .contains("No broker started.", "The cost is not known")
+        .doesNotContain("longest outage");
+  }
+
+  @Test
   void shouldKeepAFailureThatNoRoundOwns() {
     List<Results> rounds = List.of(round(Verdict.PASS, 0), round(Verdict.UNKNOWN, 0));
     Results failed = round(Verdict.FAIL, 1);
@@ -119,7 +145,12 @@ class EventsTest {
     assertThat(first.advice()).containsExactly("To keep more: a=b.  Try it: ordeal test --fix");
     assertThat(both.write(store.resolve("test.html")))
         .content()
-        .contains("&lt;title&gt;", "Better with a=b: master killed.", "lost none of", "./r/x.html");
+        .contains(
+            "&lt;title&gt;",
+            "Better with a=b: master killed.",
+            "lost none of",
+            "./r/x.html",
+            "longest outage");
     assertThat(first.write(store.resolve("test.html"))).content().doesNotContain("with the fix");
     assertThat(Documents.text(both)).contains("\"verdict\"", "\"headline\"");
   }

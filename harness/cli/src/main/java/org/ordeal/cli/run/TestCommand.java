@@ -133,7 +133,8 @@ public final class TestCommand extends Subcommand {
             console.progress().end();
             console.summary("Testing this change; your files stay as they are:");
             report.diff().forEach(console::summary);
-            Tested after = runs.run(fix.apply(cluster), events);
+            Tested after =
+                EventTrials.orNotTried(before, () -> runs.run(fix.apply(cluster), events));
             report = new TestReport(subject, before, fix, report.diff(), after);
           }
           return print(report, console);
