@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.Finding;
+import org.ordeal.explore.check.Symptom;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.results.FailureGroup.Standing;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Results;
@@ -30,6 +32,9 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
           Doubt.Kind.NOT_DRAINED,
           Doubt.Kind.UNDECIDED_CHECK,
           Doubt.Kind.FAULT_WITHOUT_EVIDENCE);
+
+  private static final Set<Symptom> LOSSES =
+      Set.of(Symptom.LOST, Symptom.TIMER_LOST, Symptom.HALF_LOST);
 
   /** Returns what stands against the release, and its accepted failures. */
   List<Finding> review() {
@@ -102,7 +107,14 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
     if (explored.verdict() == Verdict.FAIL) {
       List<String> defects =
           explored.groups().stream().filter(FailureGroup::fails).map(KnownFinding::id).toList();
-      List<String> against = objections(defects, 0);
+      // An image does not count its messages; a loss costs at least one.
+      boolean lost =
+          explored.groups().stream()
+              .anyMatch(group -> group.fails() && LOSSES.contains(group.finding().symptom()));
+      List<String> against = new ArrayList<>(objections(defects, lost ? 1 : 0));
+      explored.groups().stream()
+          .filter(group -> group.standing() == Standing.PROPOSED && !group.finding().permitted())
+          .forEach(group -> against.add("no process has tried this proposal: " + group.sentence()));
       return Optional.of(
           against.isEmpty()
               ? new Finding(0, Status.KNOWN, sentence + ids(defects), path)

@@ -241,7 +241,11 @@ public final class Gate {
     List<StoredRun> runs = earlier.runs().stream().filter(r -> !own.contains(r.info())).toList();
     String system = named.baseline();
     Store others = new Store(runs, earlier.explorations(), earlier.conformance(), List.of());
-    return (system == null ? Build.newest("", runs) : Optional.of(present(system, runs)))
+    // Other runs of the release, in a store that is kept, must not take the earlier build's place.
+    List<StoredRun> foreign = runs.stream().filter(run -> !release.build().made(run)).toList();
+    return (system == null
+            ? Build.newest("", foreign.isEmpty() ? runs : foreign)
+            : Optional.of(present(system, runs)))
         .map(build -> Tested.of(build, true, others, this::judge))
         .orElse(Tested.NONE);
   }

@@ -54,7 +54,14 @@ final class Regression {
   private static List<JudgedRun> like(JudgedRun one, List<JudgedRun> runs) {
     return runs.stream()
         .filter(run -> !run.is(Verdict.UNKNOWN) && conditions(run).equals(conditions(one)))
+        .filter(run -> !longer(run, one) && !longer(one, run))
         .toList();
+  }
+
+  /** A longer run does more harm, and fails more often. The seed changes the length a little. */
+  private static boolean longer(JudgedRun run, JudgedRun other) {
+    return run.info().spec().load().time().toMillis()
+        > 1.5 * other.info().spec().load().time().toMillis();
   }
 
   private static List<Object> conditions(JudgedRun run) {
@@ -63,6 +70,7 @@ final class Regression {
         run.stored().kind(),
         spec.cluster(),
         spec.load().shape(),
+        spec.faults().rounds().size(),
         spec.requirement(),
         Objects.requireNonNullElse(spec.load().rate(), 0));
   }

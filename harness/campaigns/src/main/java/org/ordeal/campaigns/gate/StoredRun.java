@@ -25,11 +25,13 @@ record StoredRun(Path path, RunInfo info) {
 
   /**
    * Returns whether this run is a later try of another one. The cluster that takes over the last
-   * rounds of a series has the same command, but fewer faults.
+   * rounds of a series has the same command, but fewer faults; so may the runs of a campaign, but
+   * they are of other kinds.
    */
   boolean repeats(StoredRun other) {
     return info.systemDigest().equals(other.info.systemDigest())
         && arguments().equals(other.arguments())
+        && kind().equals(other.kind())
         && info.seed() == other.info.seed()
         && planned().size() >= other.planned().size()
         && info.origin().startedAt().compareTo(other.info.origin().startedAt()) > 0;

@@ -91,6 +91,7 @@ final class FakeRun {
   private Map<String, Long> lostInRounds = Map.of();
   private final List<Note> notes = new ArrayList<>();
   private long rate = 1_000;
+  private long seconds = 60;
   private double outageMillis = 900;
   private long latencyMillis;
   private final Map<String, CheckResult> checks = new TreeMap<>();
@@ -226,6 +227,11 @@ final class FakeRun {
     return this;
   }
 
+  FakeRun seconds(long ofLoad) {
+    seconds = ofLoad;
+    return this;
+  }
+
   FakeRun rate(long perSecond) {
     rate = perSecond;
     return this;
@@ -326,7 +332,7 @@ final class FakeRun {
                     .withNodes(nodes))
             .withFaults(
                 mixed ? List.of(FaultRequest.MIXED) : FaultRequest.parse(faults),
-                Duration.ofSeconds(60))
+                Duration.ofSeconds(seconds))
             .withRate((int) rate)
             .withRequirement(requirement)
             .withSeed(seed),

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +25,13 @@ import org.ordeal.campaigns.matrix.MatrixDirectory;
 import org.ordeal.campaigns.matrix.MatrixEntry;
 import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
+import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.check.Symptom;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationSpec;
+import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.explore.results.Timeline;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
@@ -34,6 +40,7 @@ import org.ordeal.history.Explanation;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Note;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
@@ -115,7 +122,8 @@ class GateTest {
             });
   }
 
-  private void explored(String digest, Verdict verdict, long images) throws IOException {
+  private void explored(String digest, Verdict verdict, long images, FailureGroup... groups)
+      throws IOException {
     Configuration single = new Configuration(Topology.SINGLE, Flush.SYNC, Map.of());
     var spec =
         new ExplorationSpec(
@@ -126,7 +134,34 @@ class GateTest {
         Files.createTempDirectory(
                 Files.createDirectories(store.resolve("ci/jobs/7/store")), "explored")
             .resolve(ExplorationResults.FILE),
-        new ExplorationResults(verdict, "", subject, effort, List.of(), List.of()));
+        new ExplorationResults(verdict, "", subject, effort, List.of(groups), List.of()));
+  }
+
+  private static FailureGroup group(
+      Symptom symptom, Standing standing, @Nullable KnownDefect known) {
+    var story = new FailureGroup.Story("", List.of(), new Timeline(0, 0, 0, List.of()));
+    return new FailureGroup(
+        new Outcome.Finding(symptom, false, "", -1),
+        standing,
+        List.of(),
+        1,
+        true,
+        story,
+        "",
+        known);
+  }
+
+  @Test
+  void shouldAcceptOfAnExplorationNoMoreThanIsKnown() throws IOException {
+    String known = POLICY + "known: [{finding: dledger-unsynced, messages: 1}]";
+    var defect = new KnownDefect("dledger-unsynced", "", "", Map.of());
+    FailureGroup loss = group(Symptom.LOST, Standing.CONFIRMED, defect);
+    explored("aa11", Verdict.FAIL, 500, loss, group(Symptom.HANGS, Standing.NOT_CONFIRMED, null));
+    assertThat(refusals(known)).isEmpty();
+    assertThat(refusals(known.replace(", messages: 1", ""))).hasSize(1);
+
+    explored("aa11", Verdict.FAIL, 500, loss, group(Symptom.HANGS, Standing.PROPOSED, null));
+    assertThat(refusals(known)).singleElement().matches(f -> f.sentence().contains("hangs"));
   }
 
   @Test

@@ -103,6 +103,14 @@ class LackingWorkTest {
   }
 
   @Test
+  void shouldNotTakeAnotherRunOfTheSameCampaignForARepetition() throws IOException {
+    new FakeRun().faults("pause").verdict(Verdict.UNKNOWN, 0).writeTo(store);
+    new FakeRun().system("reference", "aa11", LATER).writeTo(store);
+
+    assertThat(decide("promises: [{}]", null).open()).isFalse();
+  }
+
+  @Test
   void shouldNotJudgeAnotherBuildOrSystemInPlaceOfTheNamedOne() throws IOException {
     new FakeRun().system("reference", "cc33", LATER).writeTo(store);
     assertThat(decide("promises: [{}]", null).open()).isFalse();
@@ -133,6 +141,7 @@ class LackingWorkTest {
         arguments(new FakeRun().lost(1, 1).known("last-copy"), Status.FAIL, "lost by last-copy"),
         arguments(new FakeRun().lost(1, 1).faults("pause"), Status.FAIL, "no such run"),
         arguments(new FakeRun().lost(1, 1).cluster("dledger", "async"), Status.FAIL, "no such run"),
+        arguments(new FakeRun().lost(5, 1).seconds(6), Status.FAIL, "no such run"),
         arguments(new FakeRun().lost(1, 1).doubt("Cut."), Status.FAIL, "Cut."),
         arguments(new FakeRun().failedWithoutAnAnomaly(), Status.FAIL, "names no anomaly"));
   }

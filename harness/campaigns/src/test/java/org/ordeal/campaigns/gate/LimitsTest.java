@@ -70,6 +70,16 @@ class LimitsTest {
   }
 
   @Test
+  void shouldCompareWithTheEarlierBuildIfTheBaselineHasRunsOfTheReleaseToo() throws IOException {
+    Path kept = directory.resolve("kept");
+    new FakeRun().system("reference", "bb22", "2026-11-01T00:00:00Z").latency(10).writeTo(kept);
+    new FakeRun().seed(2).latency(100).writeTo(kept);
+    new FakeRun().latency(100).writeTo(directory.resolve("now"));
+
+    assertThat(decide(directory.resolve("now"), kept).open()).isFalse();
+  }
+
+  @Test
   void shouldCloseWhereTheSameLatencyWasReachedUnderHalfTheLoad() throws IOException {
     for (long rate : new long[] {1_000, 900, 500}) {
       new FakeRun().latency(10).rate(rate).writeTo(directory.resolve("at" + rate));

@@ -17,6 +17,7 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.verdict.evidence.Causes;
 
 /**
  * The ways in which a defect shows. One signature must fit with all its conditions; a condition
@@ -62,12 +63,16 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     }
 
     private boolean fits(CheckResult result, Set<AnomalyKind> kinds) {
-      return result.anomalies().stream()
-          .filter(example -> kinds.contains(example.kind()))
-          .allMatch(
-              example ->
-                  (check == null || check.equals(result.check()))
-                      && finds(examples, example.summary()));
+      return Causes.anomalies(result).stream()
+          .filter(kinds::contains)
+          .allMatch(kind -> (check == null || check.equals(result.check())) && shows(result, kind));
+    }
+
+    /** An anomaly that was only counted shows nothing. */
+    private boolean shows(CheckResult result, AnomalyKind kind) {
+      var found = result.anomalies().stream().filter(example -> example.kind() == kind).toList();
+      return examples == null
+          || (!found.isEmpty() && found.stream().allMatch(one -> finds(examples, one.summary())));
     }
   }
 

@@ -145,6 +145,7 @@ class RecognitionTest {
           dropped-timers   | It is still in a            | It is in no
           dropped-timers   | 5\\.5\\.1                   | 5.3.1
           deleted-group    | 5\\.5\\.0                   | 5.5.1
+          deleted-group    | "name":"resurrected"        | "name":"duplicate"
           deleted-group    | group/                      | topic/
           deleted-group    | "brokerSettings":\\{        | "brokerSettings":{"autoCreateSubscriptionGroup":"false",
           """)
