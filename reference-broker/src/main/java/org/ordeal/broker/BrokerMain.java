@@ -3,6 +3,7 @@ package org.ordeal.broker;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.security.Security;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -44,7 +45,17 @@ public final class BrokerMain {
     return BrokerSettings.from(amendment.apply(arguments.file()), arguments.value("-n")).listen();
   }
 
+  /**
+   * Lets this JVM look a name up again after a second, since a peer may come back at another
+   * address. By default it would dial the former one for 30 s. Must precede the first look-up.
+   */
+  public static void followAddresses() {
+    Security.setProperty("networkaddress.cache.ttl", "1");
+    Security.setProperty("networkaddress.cache.negative.ttl", "1");
+  }
+
   public static void main(String[] args) {
+    followAddresses();
     int code = run(args, System.out, System.err, Amendment.NONE);
     if (code != 0) {
       System.exit(code);

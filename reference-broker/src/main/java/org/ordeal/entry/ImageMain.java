@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ordeal.broker.BrokerMain;
 import org.ordeal.settings.SettingsException;
 
 /** Entry point of the image: {@code mqbroker}, {@code mqnamesrv} or {@code health}. */
@@ -30,6 +31,7 @@ public final class ImageMain {
   private ImageMain() {}
 
   public static void main(String[] args) {
+    BrokerMain.followAddresses();
     int code = run(args, System.out, System.err, new ContainerSettings(System.getenv()));
     if (code != 0) {
       System.exit(code);
