@@ -51,6 +51,7 @@
     <module>harness/explore</module>
     <module>harness/campaigns</module>
     <module>harness/live</module>
+    <module>harness/kubernetes</module>
     <module>harness/cli</module>
     <module>harness/detection</module>
     <module>harness/junit</module>
@@ -75,6 +76,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <errorprone.version>2.50.0</errorprone.version>
+    <fabric8.version>7.9.0</fabric8.version>
     <googlejavaformat.version>1.35.0</googlejavaformat.version>
     <guava.version>32.1.2-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

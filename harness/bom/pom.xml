@@ -101,6 +101,11 @@
       </dependency>
       <dependency>
         <groupId>org.ordeal</groupId>
+        <artifactId>ordeal-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ordeal</groupId>
         <artifactId>ordeal-model</artifactId>
         <version>${project.version}</version>
       </dependency>

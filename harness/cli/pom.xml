@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-live</artifactId>
+      <artifactId>ordeal-kubernetes</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ordeal</groupId>

@@ -46,7 +46,8 @@ class ArchitectureTest {
           Map.entry("explore", List.of("runner")),
           Map.entry("campaigns", List.of("explore", "conformance")),
           Map.entry("live", List.of("runner")),
-          Map.entry("cli", List.of("campaigns", "live", "lint")),
+          Map.entry("kubernetes", List.of("live")),
+          Map.entry("cli", List.of("campaigns", "kubernetes", "lint")),
           Map.entry("detection", List.of("cli")));
 
   private static final JavaClasses HARNESS = compiled(IMPORTS.keySet().stream());

@@ -37,6 +37,11 @@ public record Operation(
     return process == NEMESIS;
   }
 
+  /** Returns the same event with another name of its node. */
+  public Operation withNode(String name) {
+    return new Operation(index, time, process, type, f, value, key, name, error);
+  }
+
   /** Returns the same event with another value. */
   public Operation withValue(@Nullable Object other) {
     return new Operation(index, time, process, type, f, other, key, node, error);

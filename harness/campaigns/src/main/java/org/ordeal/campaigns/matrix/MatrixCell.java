@@ -37,7 +37,7 @@ public record MatrixCell(Topology topology, Flush flush, String fault) {
   }
 
   /** Returns whether its brokers run on fault disks. */
-  boolean needsFaultDisks() {
+  public boolean needsFaultDisks() {
     return FaultRequest.parse(words()).stream()
         .anyMatch(
             request ->

@@ -6,6 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.kubernetes.AuditJobOptions;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.Audits;
 import org.ordeal.model.configuration.Requirement;
@@ -22,13 +23,12 @@ import picocli.CommandLine.Option;
     description = {
       "Sends messages through a running cluster, whoever breaks it, and reports whether all that it"
           + " acknowledged are there in the end.",
-      "It creates one topic and one consumer group, and touches nothing else. An account comes from"
+      "It creates one topic and one consumer group, and but for --faults touches nothing else. An account comes from"
           + " the variables ORDEAL_ACCESS_KEY and ORDEAL_SECRET_KEY."
     },
     footer = {
       "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 30m",
-      "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 5m --during 'kubectl delete pod"
-          + " broker-0'",
+      "  ordeal audit --kubernetes rocketmq --faults delete-pod,partition,rolling-restart --time 5m",
       "  ordeal audit --endpoint rocketmq-proxy:8081 --topic audit --group audit --tls",
       "  ordeal audit resume store/latest"
     },
@@ -86,12 +86,15 @@ public final class AuditCommand extends Subcommand {
               + " Default: ${DEFAULT-VALUE}.")
   private Requirement require = Requirement.DOCUMENTED;
 
+  @Mixin private AuditJobOptions kubernetes;
+
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
   private boolean json;
 
   @Override
   public Integer call() {
     AuditRequest.Target target = where.target(System.getenv());
+    boolean asJob = kubernetes.asked(spec);
     String door = endpoint;
     if (door != null) {
       AuditTarget.checkAddress("--endpoint", "rocketmq-proxy:8081", door);
@@ -99,7 +102,7 @@ public final class AuditCommand extends Subcommand {
         throw new UsageException(
             "--endpoint shows no brokers, so it cannot be combined with --namesrv, --cluster or --fault-log.");
       }
-    } else if (target.nameServers().isEmpty()) {
+    } else if (target.nameServers().isEmpty() && !asJob) {
       throw new UsageException(
           "--namesrv names the cluster to audit, such as --namesrv HOST:9876; or give --endpoint HOST:8081.");
     }
@@ -118,6 +121,13 @@ public final class AuditCommand extends Subcommand {
             require,
             where.store);
     Console console = Console.of(spec, json);
+    return asJob
+        ? kubernetes.run(spec, console, request, pods -> audit(request.with(pods), console))
+        : audit(request, console);
+  }
+
+  private int audit(AuditRequest request, Console console) {
+    String door = endpoint;
     return console.interruptible(
         "The audit was interrupted.",
         () ->

@@ -25,6 +25,7 @@ import org.ordeal.campaigns.matrix.MatrixTrials;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
+import org.ordeal.cli.kubernetes.ShardOptions;
 import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.StoreOption;
@@ -32,6 +33,7 @@ import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cli.options.TrialOptions;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
+import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
@@ -54,6 +56,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  ordeal matrix --system reference --seeds 3",
+      "  ordeal matrix --system rocketmq:5.5.1 --kubernetes ordeal --shards 8",
       "  ordeal matrix --shard 2/4 --store shard2",
       "  ordeal matrix --merge shard1,shard2,shard3,shard4 --store whole",
       "  ordeal matrix --store whole --page choosing.md"
@@ -171,15 +174,18 @@ public final class MatrixCommand extends Subcommand {
           "Run nothing: compare all configurations measured in --store, as tables (FILE.md) or as a coloured grid (FILE.html).")
   private @Nullable Path page;
 
+  @Mixin private ShardOptions kubernetes;
+
   @Option(names = "--json", description = "Print matrix.json to standard output at the end.")
   private boolean json;
 
   @Override
   public Integer call() throws IOException {
     Path directory = store.directory(MATRIX);
-    Console console = Console.of(spec, json);
+    Console console = Console.of(spec, json || kubernetes.prints());
     MatrixSession session =
         new MatrixSession(console, new MatrixDirectory(directory), json, Instant.now());
+    boolean asJob = kubernetes.asked(spec);
     if (page != null) {
       MatrixDirectory all = new MatrixDirectory(directory);
       boolean grid = page.toString().endsWith(".html");
@@ -208,6 +214,9 @@ public final class MatrixCommand extends Subcommand {
         new MatrixTrials(
             common, new MatrixSettings(hardened, cluster.properties(), like.files), directory);
     List<MatrixRun> runs = matrix.runs(cells(), seeds);
+    if (asJob) {
+      return inPods(console, session, directory, runs);
+    }
     Trials trials = console.trials();
     SystemUnderTest sut = trials.system(common);
     String configuration = matrix.configuration(sut, Version.build(), Trials.harnessDigest());
@@ -234,6 +243,33 @@ public final class MatrixCommand extends Subcommand {
     topologies = List.of(tested.topology);
     flushes = List.of(tested.flush);
     return size.cluster(tested, trial.runtime, adopted);
+  }
+
+  private int inPods(Console console, MatrixSession session, Path directory, List<MatrixRun> runs) {
+    return kubernetes.run(
+        spec,
+        console,
+        new ShardOptions.Campaign(
+            List.of(system),
+            runs.stream().anyMatch(run -> run.cell().needsFaultDisks()),
+            directory.resolve("shards"),
+            true,
+            // A pod sees all processors of its node.
+            List.of(
+                kubernetes.share(),
+                "--dir=" + PodMain.RESULTS,
+                "--parallel=" + (parallel == null ? 1 : parallel))),
+        shards -> {
+          List<Path> begun =
+              shards.stream()
+                  .map(ShardOptions.Shard::folder)
+                  .filter(folder -> new MatrixDirectory(folder).plan().isPresent())
+                  .toList();
+          // The merged plan has every run, so that the share of a failed shard is seen to lack.
+          return begun.isEmpty()
+              ? ShardOptions.worst(shards.stream().map(ShardOptions.Shard::exitCode))
+              : session.merge(begun);
+        });
   }
 
   private List<MatrixCell> cells() {

@@ -20,6 +20,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.systems.CarriedSystem;
 import org.ordeal.cluster.systems.DistributionProvider;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
@@ -72,6 +73,10 @@ public final class ImageProvider implements SystemProvider {
       throw new UsageException(
           "The system 'image' needs an image: image:<ref>, such as image:apache/rocketmq:5.1.0.");
     }
+    return CarriedSystem.or(scheme() + ":" + reference, () -> fetch(reference, progress));
+  }
+
+  private SystemUnderTest fetch(String reference, Consumer<String> progress) {
     Engine engine = Engine.connect();
     try {
       InspectImageResponse image = image(engine.client(), reference, progress);

@@ -45,7 +45,9 @@ public final class DistributionProvider implements SystemProvider {
     if (directory.isEmpty()) {
       throw new UsageException("The system 'dist' needs a directory: dist:<directory>.");
     }
-    return release(scheme() + ":" + directory, Path.of(directory).toAbsolutePath().normalize());
+    String name = scheme() + ":" + directory;
+    return CarriedSystem.or(
+        name, () -> release(name, Path.of(directory).toAbsolutePath().normalize()));
   }
 
   /**

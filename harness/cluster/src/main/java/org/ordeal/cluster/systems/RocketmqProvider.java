@@ -70,6 +70,10 @@ public final class RocketmqProvider implements SystemProvider {
           "The system 'rocketmq:%s' has no version that could exist. Known: %s."
               .formatted(version, String.join(", ", known())));
     }
+    return CarriedSystem.or(nameOf(version), () -> fetch(version, progress));
+  }
+
+  private SystemUnderTest fetch(String version, Consumer<String> progress) {
     List<Path> jars =
         jars(
             version,

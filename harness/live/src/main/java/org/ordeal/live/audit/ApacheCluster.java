@@ -55,30 +55,38 @@ final class ApacheCluster implements LiveCluster {
   private final BrokerWire wire;
   private final List<String> nameServers;
   private final String name;
+  private final Injector platform;
   private final RunClock clock;
 
   /** The brokers of each group at the time when the most of them answered. */
   private final Map<String, Set<String>> members = new TreeMap<>();
+
+  /** The start of the process that answered last at each address. */
+  private final Map<String, String> boots = new HashMap<>();
 
   private boolean sharedHosts;
 
   /** Last word of the controllers on unclean elections; null until one has answered. */
   private @Nullable Boolean unclean;
 
-  private ApacheCluster(BrokerWire wire, List<String> nameServers, String name, RunClock clock) {
+  private ApacheCluster(
+      BrokerWire wire, List<String> nameServers, String name, Injector platform, RunClock clock) {
     this.wire = wire;
     this.nameServers = nameServers;
     this.name = name;
+    this.platform = platform;
     this.clock = clock;
   }
 
   /**
    * Finds a cluster.
    *
+   * @param platform names the brokers
    * @throws EnvironmentException where no NameServer answers, or none knows a broker
    * @throws UsageException where the cluster has to be named, or the NameServers are of several
    */
-  static ApacheCluster open(BrokerWire wire, AuditRequest.Target target, RunClock clock)
+  static ApacheCluster open(
+      BrokerWire wire, AuditRequest.Target target, Injector platform, RunClock clock)
       throws InterruptedException {
     Map<String, Set<String>> found = new LinkedHashMap<>();
 
@@ -101,7 +109,11 @@ final class ApacheCluster implements LiveCluster {
       throw UsageException.unknownName("cluster", wanted, List.copyOf(names));
     }
     return new ApacheCluster(
-        wire, target.nameServers(), wanted == null ? names.iterator().next() : wanted, clock);
+        wire,
+        target.nameServers(),
+        wanted == null ? names.iterator().next() : wanted,
+        platform,
+        clock);
   }
 
   /**
@@ -161,6 +173,17 @@ final class ApacheCluster implements LiveCluster {
       List<String> hosts = answers.keySet().stream().map(ClientEnvironment::nodeAt).toList();
       sharedHosts = Set.copyOf(hosts).size() < hosts.size();
     }
+    List<String> fresh = new ArrayList<>();
+    answers.forEach(
+        (address, reply) -> {
+          Answer told = reply.value();
+          if (told != null && !told.boot().equals(boots.put(address, told.boot()))) {
+            fresh.add(ClientEnvironment.nodeAt(address));
+          }
+        });
+    if (!fresh.isEmpty()) {
+      platform.lookUp(fresh);
+    }
     List<Broker> brokers = new ArrayList<>();
     candidates.forEach(
         (group, addresses) -> {
@@ -172,8 +195,12 @@ final class ApacheCluster implements LiveCluster {
           if (answering.size() >= wanted) {
             members.put(group, answering);
           }
-          there.forEach(
-              address -> brokers.add(broker(group, address, replyIn(group, answers, address))));
+          // A pod that is back at a new address is not also missing at its former one.
+          Map<String, Broker> named = new TreeMap<>();
+          there.stream()
+              .map(address -> broker(group, address, replyIn(group, answers, address)))
+              .forEach(one -> named.merge(one.name(), one, (a, b) -> a.answers() ? a : b));
+          brokers.addAll(named.values());
         });
     return new ClusterSnapshot(now, servers, brokers);
   }
@@ -201,7 +228,7 @@ final class ApacheCluster implements LiveCluster {
 
   private Broker broker(String group, String address, Reply<Answer> reply) {
     return new Broker(
-        sharedHosts ? address : ClientEnvironment.nodeAt(address),
+        sharedHosts ? address : platform.name(ClientEnvironment.nodeAt(address)),
         group,
         address,
         reply.value(),

@@ -79,6 +79,7 @@ public final class Audit {
   private final RunClock clock;
   private final RunDirectory run;
   private final Disturbances watch;
+  private final Injections injections;
   private final Set<String> drained = new HashSet<>();
   private final List<Doubt> doubts = new ArrayList<>();
   private final List<Note> notes = new ArrayList<>();
@@ -98,6 +99,7 @@ public final class Audit {
     this.clock = context.clock();
     this.run = RunDirectory.create(request.store(), "audit");
     this.watch = new Disturbances(first, topics::isLackedBy, progress::say);
+    this.injections = new Injections(request.breaker().injector(), clock, progress::say);
   }
 
   /**
@@ -109,6 +111,7 @@ public final class Audit {
   static Audit of(AuditRequest request, AuditContext context) throws InterruptedException {
     String topic = TopicPlan.topic(request.load(), context.clock());
     ClusterSnapshot first = awaitWhole(context, topic);
+    request.breaker().injector().faults().forEach(fault -> fault.check(Injections.members(first)));
     LivePromise promise = LivePromise.of(first);
     if (promise.weakest().topology() == Topology.CONTROLLER
         && !promise.weakest().properties().containsKey(Configuration.UNCLEAN_ELECTION)) {
@@ -179,6 +182,7 @@ public final class Audit {
   private RunOutcome conclude(Path client, long acknowledged, long endNanos) throws IOException {
     List<ObservedFault> faults = explain(dated(client), this::unusable, this::unseen);
     store(faults);
+    injections.shortcomings().forEach(why -> doubts.add(new Doubt(Doubt.Kind.HARNESS, why)));
     if (faults.stream().noneMatch(fault -> topics.layout().groups().contains(fault.group()))) {
       String why =
           faults.isEmpty()
@@ -206,7 +210,8 @@ public final class Audit {
                 events,
                 Phases.of(stored, endNanos),
                 endNanos,
-                clock.startMillis()),
+                clock.startMillis(),
+                request.breaker().injector()::name),
             new RunEvidence(
                 stored,
                 new RunEvidence.Nodes(List.of(), List.of(), withoutMessages),
@@ -230,7 +235,9 @@ public final class Audit {
       while (true) {
         // Before the look: the command must not start until a look has followed enough messages.
         Reply.Progress now = client.ask(new Request.Progress(), Reply.Progress.class);
-        watch.take(context.cluster().look(topics.topic()));
+        boolean injecting = injections.injecting();
+        ClusterSnapshot look = context.cluster().look(topics.topic());
+        watch.take(look);
         // In case the audit is killed, its ledger says what may have been lost so far.
         List<ObservedFault> faults = explain(watch.faults(), _ -> {}, _ -> {});
         if (!faults.stream().map(ObservedFault::record).toList().equals(stored)) {
@@ -238,7 +245,7 @@ public final class Audit {
         }
         Duration elapsed = Duration.ofNanos(clock.nanos() - start);
         tick(progress, elapsed, load.time(), now, !watch.quiet());
-        boolean quiet = watch.quiet();
+        boolean quiet = watch.quiet() && !injecting;
         // Some of the acknowledgements at the first quiet look are from before it.
         settledAt = quiet && wasQuiet ? settledAt : now.acknowledged();
         wasQuiet = quiet;
@@ -250,9 +257,13 @@ public final class Audit {
         boolean last = elapsed.compareTo(load.time().plus(load.recovery())) >= 0;
         // A command that is ended too early may leave brokers stopped.
         boolean busy = breaker != null && breaker.running() && !last;
+        boolean emptied = quiet && !watch.forgetful().isEmpty();
+        boolean settled = emptied || (quiet && now.acknowledged() - settledAt >= ENOUGH);
+        if (settled && !emptied && !last) {
+          injections.advance(look, elapsed, load.time());
+        }
+        busy |= injections.unfinished() && !emptied && !last;
         boolean over = elapsed.compareTo(load.time()) >= 0 && !busy;
-        boolean settled =
-            quiet && (now.acknowledged() - settledAt >= ENOUGH || !watch.forgetful().isEmpty());
         if (over && (settled || last)) {
           breakerFailure = breaker == null ? "" : breaker.failure().orElse("");
           return client
@@ -263,6 +274,7 @@ public final class Audit {
       }
     } finally {
       progress.end();
+      injections.close();
       if (breaker != null) {
         breaker.close();
       }
@@ -390,7 +402,7 @@ public final class Audit {
         unusable.accept("%s cannot be read: %s".formatted(log, unreadable.getMessage()));
       }
     }
-    return new FaultLog(entries).explain(seen, watch.names(), unusable, unseen);
+    return injections.with(new FaultLog(entries).explain(seen, watch.names(), unusable, unseen));
   }
 
   private void unusable(String why) {

@@ -68,7 +68,7 @@ public final class Audits {
   public static RunOutcome audit(AuditRequest request, Progress progress, Interruption interruption)
       throws InterruptedException {
     try (BrokerWire wire = wire(request.target())) {
-      return Audit.of(request, context(wire, request.target(), progress, interruption)).execute();
+      return Audit.of(request, context(wire, request, progress, interruption)).execute();
     }
   }
 
@@ -102,7 +102,7 @@ public final class Audits {
             ? request.at(ledger.audit().nameServers(), ledger.audit().cluster())
             : request;
     try (BrokerWire wire = wire(there.target())) {
-      AuditContext context = context(wire, there.target(), progress, interruption);
+      AuditContext context = context(wire, there, progress, interruption);
       return new Resume(there, ledger, copy, context).execute();
     }
   }
@@ -133,7 +133,7 @@ public final class Audits {
           @Override
           public void release(RunOutcome period) throws IOException, InterruptedException {
             try (BrokerWire wire = wire(request.target())) {
-              ApacheCluster.open(wire, request.target(), clock)
+              ApacheCluster.open(wire, request.target(), Injector.NONE, clock)
                   .deleteTopic(Ledger.open(period.directory()).audit().topic());
             }
           }
@@ -152,12 +152,12 @@ public final class Audits {
   }
 
   private static AuditContext context(
-      BrokerWire wire, AuditRequest.Target target, Progress progress, Interruption interruption)
+      BrokerWire wire, AuditRequest request, Progress progress, Interruption interruption)
       throws InterruptedException {
     RunClock clock = RunClock.startingNow();
     return new AuditContext(
-        ApacheCluster.open(wire, target, clock),
-        AuditClient.of(target.nameServers()),
+        ApacheCluster.open(wire, request.target(), request.breaker().injector(), clock),
+        AuditClient.of(request.target().nameServers()),
         FaultCatalogue.ofClassPath().traits(),
         progress,
         interruption,

@@ -17,9 +17,6 @@ final class BreakerCommand implements AutoCloseable {
   /** Variable in which the command finds the file for its log of faults. */
   static final String LOG_VARIABLE = "ORDEAL_FAULT_LOG";
 
-  private static final List<String> ACCOUNT =
-      List.of("ORDEAL_ACCESS_KEY", "ORDEAL_SECRET_KEY", "ORDEAL_SECURITY_TOKEN");
-
   private static final long END_SECONDS = 5;
 
   private final Process process;
@@ -45,7 +42,8 @@ final class BreakerCommand implements AutoCloseable {
             .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
     builder.environment().clear();
     builder.environment().putAll(environment);
-    builder.environment().keySet().removeAll(ACCOUNT); // What it prints is kept with the run.
+    // What it prints is kept with the run.
+    builder.environment().keySet().removeAll(AuditRequest.Target.ACCOUNT);
     builder.environment().put(LOG_VARIABLE, log.toString());
     try {
       return new BreakerCommand(builder.start());

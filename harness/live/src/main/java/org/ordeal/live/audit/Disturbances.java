@@ -44,6 +44,9 @@ final class Disturbances {
   /** Name of the group under which disturbances of NameServers are recorded. */
   static final String NAMESERVERS = "nameserver";
 
+  private static final String REPLACES = "took the place of another broker";
+  private static final String NEW_PROCESS = "answers as a new process";
+
   /** Events that can be seen from outside, mildest first. */
   private enum Kind {
     /** Another broker leads, and all of them answered all the time. */
@@ -193,11 +196,7 @@ final class Disturbances {
             && leaders.containsKey(group)
             && (open.containsKey(group) || last.of(group).size() >= look.of(group).size());
     if (replaces || (boot != null && !boot.equals(answer.boot()))) {
-      observer.saw(
-          group,
-          Kind.RESTART,
-          name,
-          replaces ? "took the place of another broker" : "answers as a new process");
+      observer.saw(group, Kind.RESTART, name, replaces ? REPLACES : NEW_PROCESS);
       if (Objects.requireNonNull(open.get(group))
           .before
           .leader(group)
@@ -224,6 +223,15 @@ final class Disturbances {
     if (present.evidence.putIfAbsent(sentence, seen) == null) {
       said.accept(sentence);
     }
+  }
+
+  /** Returns the brokers of a disturbance that began anew. */
+  static List<String> restarted(FaultRecord disturbance) {
+    return disturbance.evidence().stream()
+        .filter(seen -> List.of(REPLACES, NEW_PROCESS).contains(seen.observation()))
+        .map(FaultRecord.Evidence::node)
+        .distinct()
+        .toList();
   }
 
   /** Returns whether the cluster is whole. */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.LogOperations;
@@ -23,13 +24,25 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  * @param events of the nemesis, or of any other source than a client, in order of time
  * @param loadEndNanos when the load had ended; later operations are the drain's
  * @param startMillis wall-clock time of the start of the run
+ * @param names gives the name of the node at a host that a client has recorded
  */
 public record HistoryFile(
     List<Path> clients,
     Iterable<Operation> events,
     Phases phases,
     long loadEndNanos,
-    long startMillis) {
+    long startMillis,
+    UnaryOperator<String> names) {
+
+  /** Makes the history of a cluster whose hosts are named as its nodes are. */
+  public HistoryFile(
+      List<Path> clients,
+      Iterable<Operation> events,
+      Phases phases,
+      long loadEndNanos,
+      long startMillis) {
+    this(clients, events, phases, loadEndNanos, startMillis, UnaryOperator.identity());
+  }
 
   /** Writes the files, and returns how the cluster took the load before the first fault. */
   Saturation write(RunDirectory run) throws IOException {
@@ -40,7 +53,8 @@ public record HistoryFile(
       HistoryMerge merge = HistoryMerge.open(clients, events.iterator());
       while (merge.hasNext()) {
         Operation operation = merge.next();
-        writer.write(operation);
+        String host = operation.byNemesis() ? null : operation.node();
+        writer.write(host == null ? operation : operation.withNode(names.apply(host)));
         if (operation.byNemesis()) {
           if (ClusterEvent.of(operation) instanceof ClusterEvent.LoadCarried) {
             before.reset(); // a cold start is no saturation

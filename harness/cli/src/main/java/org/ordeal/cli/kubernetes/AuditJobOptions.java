@@ -1,0 +1,178 @@
+package org.ordeal.cli.kubernetes;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cli.console.Console;
+import org.ordeal.kubernetes.audit.FaultPlan;
+import org.ordeal.kubernetes.audit.PodFault;
+import org.ordeal.kubernetes.audit.PodInjector;
+import org.ordeal.kubernetes.audit.Survey;
+import org.ordeal.kubernetes.job.JobPlan;
+import org.ordeal.kubernetes.job.JobRun;
+import org.ordeal.kubernetes.job.Namespace;
+import org.ordeal.kubernetes.job.PodMain;
+import org.ordeal.live.audit.AuditRequest;
+import org.ordeal.live.audit.Injector;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.RunDirectory;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** The options of {@code ordeal audit --kubernetes}, which runs the same command in a pod. */
+public final class AuditJobOptions extends JobOptions {
+
+  private static final String IN_POD = "--in-pod";
+
+  @Option(
+      names = "--faults",
+      paramLabel = "FAULT[:TARGET]",
+      split = ",",
+      description =
+          "With --kubernetes: delete-pod, kill, partition, rolling-restart, upgrade, disk-loss; each"
+              + " once, in this order. Targets: leader, follower, one, all, nameserver(s),"
+              + " controller(s), proxy, proxies.")
+  private List<String> faults = List.of();
+
+  @Option(
+      names = "--selector",
+      paramLabel = "LABELS",
+      description = "The pods of the cluster, if the namespace has several clusters.")
+  private @Nullable String selector;
+
+  @Option(
+      names = "--upgrade-to",
+      paramLabel = "IMAGE",
+      description = "The image of the fault upgrade. The pods keep it.")
+  private @Nullable String upgrade;
+
+  @Option(
+      names = "--partition-time",
+      paramLabel = "TIME",
+      defaultValue = "20s",
+      description = "Length of a partition. Default: ${DEFAULT-VALUE}.")
+  private Duration partition;
+
+  @Option(
+      names = "--tools-image",
+      paramLabel = "IMAGE",
+      defaultValue = "busybox:1.37",
+      description = "BusyBox, for kill and partition. Default: ${DEFAULT-VALUE}.")
+  private String tools;
+
+  @Option(names = "--allow-disk-loss", description = "Let disk-loss delete a broker's volumes.")
+  private boolean allowDiskLoss;
+
+  @Option(names = "--yes", description = "Do not ask before faults are injected.")
+  private boolean yes;
+
+  @Option(names = IN_POD, hidden = true)
+  private boolean inPod;
+
+  /**
+   * Runs an audit as a Job, or, in the Job's pod, with the faults.
+   *
+   * @param audit runs the audit in this process
+   * @return the exit code
+   */
+  public int run(
+      CommandSpec command,
+      Console console,
+      AuditRequest request,
+      Function<Injector, Integer> audit) {
+    refuse(command, "--during", "--fault-log", "--endpoint");
+    FaultPlan plan =
+        new FaultPlan(
+            faults.stream().map(PodFault::parse).toList(),
+            selector,
+            tools,
+            upgrade,
+            partition,
+            request.load().recovery());
+    if (plan.has(PodFault.Kind.DISK_LOSS) && !allowDiskLoss) {
+      throw new UsageException(
+          "disk-loss deletes a broker's volumes with all their data: add --allow-disk-loss.");
+    }
+    try (Namespace where = open()) {
+      return inPod
+          ? audit.apply(new PodInjector(where, plan))
+          : where.translated(() -> launch(command, console, request, where, plan));
+    }
+  }
+
+  private int launch(
+      CommandSpec command, Console console, AuditRequest request, Namespace where, FaultPlan plan) {
+    String harness = image();
+    Survey survey = new Survey(where, plan);
+    List<String> arguments = arguments(command, Set.of(), new HashMap<>());
+    if (request.target().nameServers().isEmpty()) {
+      arguments.add("--namesrv=" + String.join(",", survey.nameServers()));
+    }
+    arguments.addAll(List.of(IN_POD, "--store=" + PodMain.RESULTS));
+    JobPlan job =
+        new JobPlan(harness, arguments, 1, new JobPlan.Needs("500m", "1Gi", false), survey.rules());
+    if (print) {
+      console.result(job.print(where).stripTrailing());
+      return ExitCode.PASS.number();
+    }
+    Map<String, String> account = new HashMap<>(System.getenv());
+    account.keySet().retainAll(AuditRequest.Target.ACCOUNT);
+    Path store = request.store().toAbsolutePath().normalize();
+    JobRun run =
+        new JobRun(
+            where,
+            job,
+            new JobRun.Cargo(Map.of(), account, survey.images(), _ -> store, false),
+            terminal(command, console, true));
+    console.say(where.words());
+    survey.words().forEach(console::say);
+    run.check();
+    survey.rehearse();
+    confirm(command);
+    return console.interruptible(
+        "The audit was interrupted.",
+        () -> {
+          List<Path> earlier = audits(store);
+          ExitCode code = run.run().getFirst();
+          audits(store).stream()
+              .filter(audit -> !earlier.contains(audit))
+              .max(Comparator.naturalOrder())
+              .ifPresent(audit -> new RunDirectory(audit).makeLatest(store));
+          return code;
+        });
+  }
+
+  private static List<Path> audits(Path store) {
+    try (Stream<Path> all = Files.list(Files.createDirectories(store.resolve("audit")))) {
+      return all.toList();
+    } catch (IOException unwritable) {
+      throw new UsageException("The store %s cannot be written.".formatted(store), unwritable);
+    }
+  }
+
+  @SuppressWarnings("SystemConsoleNull") // null again since Java 25
+  private void confirm(CommandSpec command) {
+    if (yes || faults.isEmpty()) {
+      return;
+    }
+    var terminal = System.console();
+    if (terminal == null || !terminal.isTerminal()) {
+      throw new UsageException("Nothing was changed. Add --yes to inject these faults.");
+    }
+    command.commandLine().getErr().print("Inject these faults? [y/N] ");
+    command.commandLine().getErr().flush();
+    if (!String.valueOf(terminal.readLine()).strip().matches("(?i)y|yes")) {
+      throw new UsageException("Nothing was changed.");
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package org.ordeal.cli.kubernetes;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ordeal.cli.console.Console;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.CarriedSystem;
+import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.kubernetes.job.JobPlan;
+import org.ordeal.kubernetes.job.JobRun;
+import org.ordeal.kubernetes.job.Namespace;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.FileTree;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** The options that spread a campaign over pods, each of which runs whole clusters. */
+public final class ShardOptions extends JobOptions {
+
+  private static final int MOST_SHARDS = 1_000;
+  private static final Set<String> OWN =
+      Set.of(
+          "--kubernetes",
+          "--pull-secret",
+          "--shards",
+          "--pod-cpu",
+          "--pod-memory",
+          "--json",
+          "--summary");
+
+  @Option(
+      names = "--shards",
+      paramLabel = "N",
+      description = "With --kubernetes: pods that share the work. Default: ${DEFAULT-VALUE}.")
+  private int shards = 1;
+
+  @Option(
+      names = "--pod-cpu",
+      paramLabel = "QUANTITY",
+      description = "Processors that each pod requests. Default: ${DEFAULT-VALUE}.")
+  private String cpu = "2";
+
+  @Option(
+      names = "--pod-memory",
+      paramLabel = "QUANTITY",
+      description = "Memory that each pod requests. Default: ${DEFAULT-VALUE}.")
+  private String memory = "3Gi";
+
+  /**
+   * A command's work.
+   *
+   * @param systems are sent to the pods
+   * @param faultDisks whether it has disk faults
+   * @param folder gets a folder for each shard
+   * @param resumes whether a shard goes on from the results that it has
+   * @param arguments of each shard, in place of the user's options of the same names; see {@link
+   *     org.ordeal.kubernetes.job.PodMain} for placeholders
+   */
+  public record Campaign(
+      List<String> systems,
+      boolean faultDisks,
+      Path folder,
+      boolean resumes,
+      List<String> arguments) {}
+
+  /** The folder of a shard's results, and the exit code of its command. */
+  public record Shard(Path folder, ExitCode exitCode) {}
+
+  /** Returns the argument that gives each pod its share. */
+  public String share() {
+    return "--shard={shard}/" + shards;
+  }
+
+  /**
+   * Runs a campaign, or prints its manifests.
+   *
+   * @param conclusion puts the shards together, also after Ctrl-C
+   * @return the exit code
+   */
+  public int run(
+      CommandSpec command,
+      Console console,
+      Campaign campaign,
+      Function<List<Shard>, ExitCode> conclusion) {
+    refuse(command, "--shard", "--record", "--image", "--runtime");
+    if (shards < 1 || shards > MOST_SHARDS) {
+      throw new UsageException("--shards takes 1 to %d, not %d.".formatted(MOST_SHARDS, shards));
+    }
+    Map<String, Path> files = new HashMap<>();
+    Stream<String> replaced = campaign.arguments().stream().map(word -> word.split("=", -1)[0]);
+    List<String> arguments =
+        arguments(
+            command, Stream.concat(OWN.stream(), replaced).collect(Collectors.toSet()), files);
+    arguments.addAll(campaign.arguments());
+    JobPlan.Needs needs = new JobPlan.Needs(cpu, memory, campaign.faultDisks());
+    JobPlan job = new JobPlan(image(), arguments, shards, needs, List.of());
+    IntFunction<Path> folder = shard -> campaign.folder().resolve(shard + "-of-" + shards);
+    try (Namespace where = open()) {
+      if (print) {
+        console.result(job.print(where).stripTrailing());
+        return ExitCode.PASS.number();
+      }
+      Path scratch = Files.createTempDirectory("ordeal-systems");
+      try {
+        campaign.systems().forEach(system -> carry(system, console, scratch, files));
+        JobRun run =
+            new JobRun(
+                where,
+                job,
+                new JobRun.Cargo(files, Map.of(), List.of(), folder, campaign.resumes()),
+                terminal(command, console, false));
+        console.say(
+            "%d shard(s) in %s%s"
+                .formatted(
+                    shards,
+                    where.words(),
+                    campaign.faultDisks() ? "; privileged, for disk faults" : ""));
+        return where.translated(
+            () -> {
+              run.check();
+              return console.interruptible(
+                  "The campaign was interrupted.",
+                  () -> {
+                    List<ExitCode> codes = run.run();
+                    return conclusion.apply(
+                        IntStream.range(0, shards)
+                            .mapToObj(i -> new Shard(folder.apply(i + 1), codes.get(i)))
+                            .toList());
+                  });
+            });
+      } finally {
+        FileTree.discard(scratch);
+      }
+    } catch (IOException noScratch) {
+      throw new UncheckedIOException(noScratch);
+    }
+  }
+
+  private static void carry(String name, Console console, Path scratch, Map<String, Path> files) {
+    SystemUnderTest system = Systems.resolve(name, console::say);
+    Map<String, Path> copy = CarriedSystem.files(system, scratch);
+    if (copy.isEmpty() && !name.equals(new ReferenceProvider().scheme())) { // which is in the image
+      throw new UsageException(
+          "The system %s cannot be sent to a pod: use reference, rocketmq:, dist: or image:."
+              .formatted(name));
+    }
+    copy.forEach((file, path) -> files.put("system/" + file, path));
+  }
+
+  /** Returns the gravest of some exit codes: a broken promise, else an error, else a doubt. */
+  public static ExitCode worst(Stream<ExitCode> codes) {
+    List<ExitCode> all = codes.sorted().toList();
+    return all.contains(ExitCode.BROKEN) ? ExitCode.BROKEN : all.getLast();
+  }
+}

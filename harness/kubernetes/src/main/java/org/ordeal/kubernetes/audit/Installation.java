@@ -1,0 +1,189 @@
+package org.ordeal.kubernetes.audit;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.kubernetes.job.Namespace;
+
+/**
+ * The pods of RocketMQ in a namespace at one moment. They are known by what they run, not by their
+ * labels, which differ between charts and operators.
+ *
+ * @param services those that lead to any of the pods
+ */
+record Installation(List<Server> servers, List<Service> services) {
+
+  /** The programs of RocketMQ. A broker may have a proxy inside, a NameServer a controller. */
+  enum Role {
+    BROKER("brokers", 10911, "mqbroker|BrokerStartup"),
+    NAMESERVER("NameServers", 9876, "mqnamesrv|NamesrvStartup"),
+    CONTROLLER("controllers", 9878, "mqcontroller|ControllerStartup"),
+    PROXY("proxies", -1, "mqproxy|ProxyStartup");
+
+    final String plural;
+    private final int port;
+    private final String program;
+
+    Role(String plural, int port, String program) {
+      this.plural = plural;
+      this.port = port;
+      this.program = program;
+    }
+
+    /** The operator's images have their program as entry point: only their ports tell. */
+    private boolean runsIn(Container container) {
+      return (container.getCommand() + " " + container.getArgs())
+              .matches("(?s).*\\b(%s)\\b.*".formatted(program))
+          || container.getPorts().stream().anyMatch(one -> one.getContainerPort() == port);
+    }
+  }
+
+  /** A pod, and its container that runs RocketMQ. */
+  record Server(Pod pod, Role role, Container container) {
+
+    String name() {
+      return pod.getMetadata().getName();
+    }
+
+    /** Returns the object that replaces the pod when it is gone. */
+    Optional<OwnerReference> owner() {
+      return ownerOf(pod);
+    }
+
+    Optional<String> statefulSet() {
+      return owner()
+          .filter(one -> one.getKind().equals("StatefulSet"))
+          .map(OwnerReference::getName);
+    }
+
+    /** Returns the claims that its StatefulSet has made for it alone, and would make again. */
+    List<String> claims() {
+      return pod.getSpec().getVolumes().stream()
+          .filter(volume -> statefulSet().isPresent() && volume.getPersistentVolumeClaim() != null)
+          .map(volume -> volume.getPersistentVolumeClaim().getClaimName())
+          .filter(claim -> claim.endsWith("-" + name()))
+          .toList();
+    }
+
+    boolean onHostNetwork() {
+      return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
+    }
+
+    private boolean isBehind(Service service) {
+      Map<String, String> selector = service.getSpec().getSelector();
+      return !selector.isEmpty()
+          && pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet());
+    }
+  }
+
+  /** Finds the pods that run, among those of a label selector; null selects all. */
+  static Installation find(Namespace namespace, @Nullable String selector) {
+    var all = namespace.client().pods();
+    List<Server> servers = new ArrayList<>();
+    for (Pod pod : (selector == null ? all : all.withLabelSelector(selector)).list().getItems()) {
+      if (pod.getStatus() != null
+          && "Running".equals(pod.getStatus().getPhase())
+          && !pod.getMetadata().getLabels().entrySet().containsAll(Namespace.LABELS.entrySet())) {
+        Stream.of(Role.values())
+            .flatMap(
+                role ->
+                    pod.getSpec().getContainers().stream()
+                        .filter(role::runsIn)
+                        .map(container -> new Server(pod, role, container)))
+            .findFirst()
+            .ifPresent(servers::add);
+      }
+    }
+    servers.sort(Comparator.comparing(Server::name));
+    return new Installation(
+        servers,
+        namespace.client().services().list().getItems().stream()
+            .filter(service -> servers.stream().anyMatch(server -> server.isBehind(service)))
+            .toList());
+  }
+
+  static Optional<OwnerReference> ownerOf(HasMetadata object) {
+    return object.getMetadata().getOwnerReferences().stream()
+        .filter(owner -> Boolean.TRUE.equals(owner.getController()))
+        .findAny();
+  }
+
+  List<Server> of(Role role) {
+    return servers.stream().filter(server -> server.role() == role).toList();
+  }
+
+  /** Returns the pod of an address or a DNS name, its own or that of a Service for it alone. */
+  Optional<Server> at(String host) {
+    String label = host.split("\\.", -1)[0];
+    List<Server> found =
+        of(Role.BROKER).stream()
+            .filter(
+                server ->
+                    host.equals(server.pod().getStatus().getPodIP())
+                        || label.equals(server.name())
+                        || services.stream()
+                            .filter(server::isBehind)
+                            .anyMatch(
+                                service ->
+                                    host.equals(service.getSpec().getClusterIP())
+                                        || label.equals(service.getMetadata().getName())))
+            .toList();
+    return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+  }
+
+  /** Returns {@code host:port} of the NameServers, by names that outlast a pod where they exist. */
+  List<String> nameServers() {
+    return of(Role.NAMESERVER).stream().map(this::address).distinct().toList();
+  }
+
+  private String address(Server server) {
+    String own = server.pod().getStatus().getPodIP();
+    String host = own.contains(":") ? "[" + own + "]" : own;
+    int port = Role.NAMESERVER.port;
+    for (Service service : services.stream().filter(server::isBehind).toList()) {
+      String name = service.getMetadata().getName();
+      var ports = service.getSpec().getPorts();
+      if (name.equals(server.pod().getSpec().getSubdomain())) {
+        return "%s.%s:%d".formatted(server.name(), name, Role.NAMESERVER.port);
+      } else if (ports.size() == 1 || ports.stream().anyMatch(one -> one.getPort() == 9876)) {
+        host = name;
+        port = ports.size() == 1 ? ports.getFirst().getPort() : Role.NAMESERVER.port;
+      }
+    }
+    return host + ":" + port;
+  }
+
+  /** Returns every address at which the other pods are reached, also through a Service. */
+  List<String> addressesBeside(List<Server> some) {
+    return Stream.concat(
+            servers.stream()
+                .filter(server -> !some.contains(server))
+                .map(server -> server.pod().getStatus().getPodIP()),
+            services.stream().map(service -> service.getSpec().getClusterIP()))
+        .filter(address -> address != null && address.matches("[0-9a-f.:]+"))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns a line for each role that has pods. */
+  List<String> words() {
+    return Stream.of(Role.values())
+        .filter(role -> !of(role).isEmpty())
+        .map(role -> "%-12s %s".formatted(role.plural, names(of(role))))
+        .toList();
+  }
+
+  static String names(List<Server> servers) {
+    return servers.stream().map(Server::name).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,392 @@
+package org.ordeal.kubernetes.job;
+
+import static org.ordeal.kubernetes.job.Namespace.rule;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+
+/** One Job, from the check of what it needs to its removal. For one use, by one thread. */
+public final class JobRun {
+
+  /** Annotation with the user, the machine and the process of the command that waits for a Job. */
+  static final String COMMAND = "ordeal/command";
+
+  private static final Duration POLL = Duration.ofSeconds(1);
+
+  /** Longest time in which no pod of the Job answers, as while an image is pulled. */
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  /**
+   * What goes into the pods, and where their results go.
+   *
+   * @param files by their names below {@link PodMain#INPUT}
+   * @param environment variables of the command; no manifest has them
+   * @param images that faults will need, and that the cluster must be able to pull
+   * @param folder of each shard, from 1
+   * @param resumes whether a pod first gets what the folder of its shard has
+   */
+  public record Cargo(
+      Map<String, Path> files,
+      Map<String, String> environment,
+      List<String> images,
+      IntFunction<Path> folder,
+      boolean resumes) {}
+
+  /**
+   * The user's side of a Job. Called by several threads.
+   *
+   * @param progress takes the pods' standard error, and lines about the Job
+   * @param result takes the pods' standard output
+   * @param interrupted tells whether the user wants to stop
+   */
+  public record Terminal(
+      Consumer<String> progress, Consumer<String> result, BooleanSupplier interrupted) {}
+
+  private final Namespace namespace;
+  private final KubernetesClient client;
+  private final JobPlan plan;
+  private final Cargo cargo;
+  private final Terminal terminal;
+  private final String token = UUID.randomUUID().toString();
+  private final String name;
+
+  /** The Job's pods at the last look. */
+  private volatile List<Pod> pods = List.of();
+
+  /** Whether no further pod will come. */
+  private volatile boolean over;
+
+  private volatile long answeredNanos = System.nanoTime();
+
+  public JobRun(Namespace namespace, JobPlan plan, Cargo cargo, Terminal terminal) {
+    this.namespace = namespace;
+    this.client = namespace.client();
+    this.plan = plan;
+    this.cargo = cargo;
+    this.terminal = terminal;
+    this.name = "ordeal-%s-%.6s".formatted(plan.arguments().getFirst(), UUID.randomUUID());
+  }
+
+  /**
+   * Asks whether the user's rights and the rules of admission allow the Job. Changes nothing.
+   *
+   * @throws EnvironmentException where a right is missing
+   * @throws KubernetesClientException where a pod would be refused
+   */
+  public void check() {
+    List<PolicyRule> rights = new ArrayList<>(plan.rules()); // one can only grant what one has
+    rights.add(rule("batch", "jobs", List.of(), "create", "get", "list", "patch", "delete"));
+    rights.add(rule("", "pods", List.of(), "create", "get", "list"));
+    rights.add(rule("", "pods/portforward", List.of(), "create", "get"));
+    if (plan.injects()) {
+      rights.add(rule("", "serviceaccounts", List.of(), "create"));
+      rights.add(rule("rbac.authorization.k8s.io", "roles", List.of(), "create"));
+      rights.add(rule("rbac.authorization.k8s.io", "rolebindings", List.of(), "create"));
+    }
+    namespace.require(rights);
+    // A Job is admitted even if its pods never will be.
+    var template = plan.job(namespace, name).getSpec().getTemplate();
+    template.getSpec().setServiceAccountName(null);
+    template.getMetadata().setName(name);
+    client
+        .resource(
+            new PodBuilder()
+                .withMetadata(template.getMetadata())
+                .withSpec(template.getSpec())
+                .build())
+        .dryRun()
+        .create();
+  }
+
+  /**
+   * Runs the Job, and removes it.
+   *
+   * @return the exit code of each shard's command; 2 where it did not reach its end
+   * @throws EnvironmentException where an image cannot be pulled, or no pod starts
+   * @throws UsageException where another Job injects faults into the namespace
+   */
+  public List<ExitCode> run() throws InterruptedException {
+    removeAbandoned();
+    Job wanted = plan.job(namespace, name);
+    wanted.getMetadata().setAnnotations(Map.of(COMMAND, machine() + ProcessHandle.current().pid()));
+    wanted.getSpec().setSuspend(true);
+    wanted.getSpec().setTtlSecondsAfterFinished(60);
+    JobPlan.container(wanted).getEnv().add(new EnvVar(PodMain.TOKEN, token, null));
+    Job job = client.resource(wanted).create();
+    try {
+      for (HasMetadata part : plan.account(namespace, name)) {
+        part.getMetadata().setNamespace(namespace.name());
+        part.addOwnerReference(job);
+        client.resource(part).create();
+      }
+      pullImages(job);
+      client
+          .resource(job)
+          .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"suspend\": false}}");
+      terminal.progress().accept("  Job %s has begun".formatted(name));
+      return followAll(job);
+    } finally {
+      remove(job);
+    }
+  }
+
+  private static String machine() {
+    // The time of process 1 tells machines, and containers, with equal names apart.
+    return "%s %s "
+        .formatted(
+            System.getProperty("user.name"),
+            ProcessHandle.of(1)
+                .flatMap(first -> first.info().startInstant())
+                .orElse(Instant.now()));
+  }
+
+  /** Removes the Jobs of commands that are gone. Those that {@code --print} wrote stay. */
+  void removeAbandoned() {
+    for (Job job : client.batch().v1().jobs().withLabels(Namespace.LABELS).list().getItems()) {
+      String command = job.getMetadata().getAnnotations().get(COMMAND);
+      if (command != null && (ended(job) || abandoned(job, command))) {
+        terminal
+            .progress()
+            .accept("  removing %s of an earlier command".formatted(job.getMetadata().getName()));
+        remove(job);
+      } else if (plan.injects()
+          && !ended(job)
+          && job.getMetadata().getDeletionTimestamp() == null
+          && job.getSpec().getTemplate().getSpec().getServiceAccountName() != null) {
+        throw new UsageException(
+            "The Job %s injects faults into this namespace already: wait for its end, or delete it."
+                .formatted(job.getMetadata().getName()));
+      }
+    }
+  }
+
+  /** A Job of another machine ends with the lease of its pods, unless it never got any. */
+  private static boolean abandoned(Job job, String command) {
+    if (command.startsWith(machine())) {
+      return ProcessHandle.of(Long.parseLong(command.substring(machine().length()))).isEmpty();
+    }
+    Instant created = Instant.parse(job.getMetadata().getCreationTimestamp());
+    return Boolean.TRUE.equals(job.getSpec().getSuspend())
+        && created.plus(PATIENCE.multipliedBy(2)).isBefore(Instant.now());
+  }
+
+  private static boolean ended(@Nullable Job job) {
+    return job == null
+        || (job.getStatus() != null
+            && job.getStatus().getConditions().stream()
+                .filter(condition -> condition.getStatus().equals("True"))
+                .anyMatch(
+                    condition -> List.of("Complete", "Failed").contains(condition.getType())));
+  }
+
+  private void remove(Job job) {
+    try {
+      client
+          .resource(job)
+          .withPropagationPolicy(DeletionPropagation.FOREGROUND)
+          .withTimeout(30, TimeUnit.SECONDS)
+          .delete();
+    } catch (KubernetesClientException failed) {
+      terminal
+          .progress()
+          .accept("  %s is not gone yet; it ends by itself".formatted(job.getMetadata().getName()));
+    }
+  }
+
+  private void pullImages(Job job) throws InterruptedException {
+    for (String image : cargo.images()) {
+      Pod probe = namespace.manifest("image", Pod.class, Map.of("image", image));
+      probe.getMetadata().setNamespace(namespace.name());
+      probe.addOwnerReference(job).setBlockOwnerDeletion(false);
+      Pod pod = client.resource(probe).create();
+      String said = "";
+      while (pod.getStatus().getPhase().equals("Pending")) {
+        said = explain(pod, said);
+        if (terminal.interrupted().getAsBoolean()) {
+          throw new InterruptedException();
+        }
+        requirePatience(said);
+        Thread.sleep(POLL.dividedBy(2));
+        pod = client.resource(pod).require();
+      }
+    }
+  }
+
+  /** Says why a pod waits, unless that was said last. */
+  private String explain(Pod pod, String said) {
+    String why = Namespace.obstacle(pod).orElse(said);
+    if (!why.equals(said)) {
+      terminal.progress().accept("  %s waits: %s".formatted(pod.getMetadata().getName(), why));
+    }
+    return why;
+  }
+
+  private void requirePatience(String why) {
+    if (System.nanoTime() - answeredNanos > PATIENCE.toNanos()) {
+      throw new EnvironmentException(
+          "No pod of the Job %s has answered for %d minutes. %s"
+              .formatted(name, PATIENCE.toMinutes(), why));
+    }
+  }
+
+  private List<ExitCode> followAll(Job job) throws InterruptedException {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<ExitCode>> shards =
+          IntStream.rangeClosed(1, plan.shards())
+              .mapToObj(shard -> threads.submit(() -> follow(shard)))
+              .toList();
+      try {
+        String said = "";
+        while (!shards.stream().allMatch(Future::isDone)) {
+          try {
+            Job now = client.resource(job).get();
+            pods = client.pods().withLabel("batch.kubernetes.io/job-name", name).list().getItems();
+            over = ended(now);
+          } catch (KubernetesClientException failed) {
+            said = String.valueOf(failed.getMessage());
+          }
+          for (Pod pod : pods) {
+            said = explain(pod, said);
+          }
+          requirePatience(said);
+          Thread.sleep(POLL);
+        }
+      } finally {
+        threads.shutdownNow();
+      }
+      return shards.stream().map(Future::resultNow).toList();
+    }
+  }
+
+  /** Follows a shard through all its pods. */
+  private ExitCode follow(int shard) throws InterruptedException {
+    String prefix = plan.shards() == 1 ? "" : "[%d/%d] ".formatted(shard, plan.shards());
+    while (!over && !terminal.interrupted().getAsBoolean()) {
+      Optional<String> pod = running(shard);
+      if (pod.isPresent()) {
+        try (PodLink link = new PodLink(namespace, pod.get(), token)) {
+          Optional<ExitCode> code = follow(shard, pod.get(), link, prefix);
+          if (code.isPresent()) {
+            return code.get();
+          }
+          terminal.progress().accept("%s  the pod %s was lost".formatted(prefix, pod.get()));
+        } catch (IOException | KubernetesClientException failed) {
+          terminal.progress().accept(prefix + "  " + failed.getMessage());
+        }
+      }
+      Thread.sleep(POLL.dividedBy(4));
+    }
+    terminal.progress().accept(prefix + "  the command did not reach its end");
+    return ExitCode.INCONCLUSIVE;
+  }
+
+  private Optional<String> running(int shard) {
+    return pods.stream()
+        .filter(pod -> pod.getStatus().getPhase().equals("Running"))
+        .map(Pod::getMetadata)
+        .filter(pod -> pod.getDeletionTimestamp() == null)
+        .filter(
+            pod ->
+                String.valueOf(shard - 1)
+                    .equals(pod.getAnnotations().get("batch.kubernetes.io/job-completion-index")))
+        .map(pod -> pod.getName())
+        .findAny();
+  }
+
+  /** Returns the exit code of a pod's command once all its files are here; empty if it is lost. */
+  private Optional<ExitCode> follow(int shard, String pod, PodLink link, String prefix)
+      throws InterruptedException {
+    Path folder = cargo.folder().apply(shard);
+    boolean stopped = false;
+    int failures = 0;
+    while (running(shard).equals(Optional.of(pod))) {
+      boolean interrupted = terminal.interrupted().getAsBoolean();
+      try {
+        PodMain.State state = link.state();
+        for (PodMain.Line line : state.lines()) {
+          String text = line.text().replace(PodMain.RESULTS, folder.toString());
+          (line.result() ? terminal.result() : terminal.progress()).accept(prefix + text);
+        }
+        if (state.started()) {
+          link.fetch(folder);
+        } else if (interrupted) {
+          return Optional.of(ExitCode.INCONCLUSIVE);
+        } else {
+          link.start(new PodMain.Order(plan.arguments(), cargo.environment()), input(folder));
+        }
+        answeredNanos = System.nanoTime();
+        failures = 0;
+        Integer code = state.exitCode();
+        if (code != null) {
+          link.release();
+          return Optional.of(exitCode(code, prefix));
+        }
+        if (interrupted && !stopped) {
+          link.stop();
+          stopped = true;
+        }
+      } catch (IOException unanswered) {
+        // The first requests come before the pod listens.
+        if (++failures % 20 == 0) {
+          terminal
+              .progress()
+              .accept("%s  no exchange with %s: %s".formatted(prefix, pod, unanswered));
+        }
+      }
+      Thread.sleep(POLL);
+    }
+    return Optional.empty();
+  }
+
+  private Map<String, Path> input(Path folder) throws IOException {
+    Map<String, Path> files = new HashMap<>();
+    cargo.files().forEach((file, path) -> files.put("input/" + file, path));
+    if (cargo.resumes()) {
+      Archives.list(folder, true).forEach((file, path) -> files.put("results/" + file, path));
+    }
+    return files;
+  }
+
+  private ExitCode exitCode(int number, String prefix) {
+    for (ExitCode code : ExitCode.values()) {
+      if (code.number() == number) {
+        return code;
+      }
+    }
+    terminal
+        .progress()
+        .accept("%s  the command was killed (exit code %d)".formatted(prefix, number));
+    return ExitCode.ENVIRONMENT;
+  }
+}

@@ -1,0 +1,220 @@
+package org.ordeal.kubernetes.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+
+/**
+ * The one namespace that a command touches. Thread-safe.
+ *
+ * @param client whose default namespace it is
+ * @param pullSecrets names of the Secrets with which Ordeal's own pods pull images
+ */
+public record Namespace(KubernetesClient client, List<String> pullSecrets)
+    implements AutoCloseable {
+
+  /** Labels of everything that Ordeal creates. */
+  public static final Map<String, String> LABELS = Map.of("app.kubernetes.io/managed-by", "ordeal");
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
+  private static final Set<String> NO_IMAGE =
+      Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName");
+
+  /**
+   * Reads the user's kubeconfig, or in a pod its service account. Sends no request.
+   *
+   * @param context of the kubeconfig; null for the current one
+   * @throws UsageException where the name is invalid, or the context unknown
+   */
+  public static Namespace open(String name, @Nullable String context, List<String> pullSecrets) {
+    if (!name.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
+      throw new UsageException("--kubernetes takes a namespace, not '%s'.".formatted(name));
+    }
+    Config config = Config.autoConfigure(context);
+    // The library would fall back to the current context, which may be another cluster.
+    if (context != null && !context.equals(contextOf(config))) {
+      throw UsageException.unknownName(
+          "context", context, config.getContexts().stream().map(one -> one.getName()).toList());
+    }
+    config.setNamespace(name);
+    config.setRequestRetryBackoffLimit(4);
+    return new Namespace(new KubernetesClientBuilder().withConfig(config).build(), pullSecrets);
+  }
+
+  private static String contextOf(Config config) {
+    return config.getCurrentContext() == null ? "(none)" : config.getCurrentContext().getName();
+  }
+
+  public String name() {
+    return client.getNamespace();
+  }
+
+  /** Names the namespace, its context and its server for the user. */
+  public String words() {
+    return "namespace %s of context %s (%s)"
+        .formatted(name(), contextOf(client.getConfiguration()), client.getMasterUrl());
+  }
+
+  /**
+   * Does work that sends requests.
+   *
+   * @throws EnvironmentException where one is refused or not answered
+   */
+  public <T> T translated(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (KubernetesClientException failed) {
+      throw failure(failed);
+    }
+  }
+
+  EnvironmentException failure(KubernetesClientException failed) {
+    Throwable cause = failed;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return new EnvironmentException(
+        failed.getStatus() != null
+            ? "Kubernetes refuses, in %s: %s".formatted(words(), failed.getStatus().getMessage())
+            : "Kubernetes does not answer for %s: %s. Check KUBECONFIG and --context."
+                .formatted(words(), cause),
+        failed);
+  }
+
+  /** Returns a template of this package, each {@code {{name}}} replaced by a value as JSON. */
+  String fill(String template, Map<String, ?> own) {
+    Map<String, Object> values = new HashMap<>(own);
+    values.put("labels", LABELS);
+    values.put("namespace", name());
+    values.put("pullSecrets", pullSecrets.stream().map(LocalObjectReference::new).toList());
+    ObjectMapper json = new ObjectMapper();
+    try (InputStream in = Namespace.class.getResourceAsStream(template + ".yaml")) {
+      return PLACEHOLDER
+          .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+          .replaceAll(
+              found ->
+                  Matcher.quoteReplacement(
+                      json.valueToTree(Objects.requireNonNull(values.get(found.group(1))))
+                          .toString()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the one object of a template. */
+  public <T> T manifest(String template, Class<T> type, Map<String, ?> values) {
+    return client.getKubernetesSerialization().unmarshal(fill(template, values), type);
+  }
+
+  /**
+   * Returns a rule of a Role.
+   *
+   * @param names of the objects; none for all
+   */
+  public static PolicyRule rule(
+      String group, String resource, Collection<String> names, String... verbs) {
+    return new PolicyRuleBuilder()
+        .withApiGroups(group)
+        .withResources(resource)
+        .withResourceNames(List.copyOf(names))
+        .withVerbs(verbs)
+        .build();
+  }
+
+  /**
+   * Asks whether the user has some rights.
+   *
+   * @throws EnvironmentException that names all that are missing
+   */
+  void require(List<PolicyRule> rules) {
+    Set<String> missing = new TreeSet<>();
+    for (PolicyRule rule : rules) {
+      String resource = rule.getResources().getFirst();
+      String[] parts = (resource + "/").split("/", -1);
+      for (String verb : rule.getVerbs()) {
+        Map<String, String> request =
+            Map.of(
+                "namespace",
+                name(),
+                "group",
+                rule.getApiGroups().getFirst(),
+                "resource",
+                parts[0],
+                "subresource",
+                parts[1],
+                "name",
+                rule.getResourceNames().stream().findFirst().orElse(""),
+                "verb",
+                verb);
+        // The library's model of this request is in a large jar that is left out.
+        String answer =
+            client.raw(
+                "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
+                "POST",
+                Map.of("spec", Map.of("resourceAttributes", request)));
+        JsonNode review = client.getKubernetesSerialization().unmarshal(answer, JsonNode.class);
+        if (!review.at("/status/allowed").asBoolean()) {
+          missing.add(verb + " " + resource);
+        }
+      }
+    }
+    if (!missing.isEmpty()) {
+      throw new EnvironmentException(
+          "You lack these rights in %s: %s. Nothing was changed. --print writes the manifests for somebody who has them."
+              .formatted(words(), String.join(", ", missing)));
+    }
+  }
+
+  /**
+   * Returns why a pod does not run yet; empty where Kubernetes gives no reason.
+   *
+   * @throws EnvironmentException where its image cannot be pulled
+   */
+  static Optional<String> obstacle(Pod pod) {
+    for (ContainerStatus container : pod.getStatus().getContainerStatuses()) {
+      var waiting = container.getState().getWaiting();
+      if (waiting != null && NO_IMAGE.contains(String.valueOf(waiting.getReason()))) {
+        throw new EnvironmentException(
+            "The cluster cannot pull the image %s (%s). Push it to a registry that the nodes reach; --pull-secret names an account."
+                .formatted(container.getImage(), waiting.getMessage()));
+      }
+    }
+    return pod.getStatus().getConditions().stream()
+        .filter(condition -> condition.getType().equals("PodScheduled"))
+        .map(PodCondition::getMessage)
+        .filter(Objects::nonNull)
+        .findAny();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

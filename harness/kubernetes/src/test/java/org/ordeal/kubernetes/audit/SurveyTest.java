@@ -1,0 +1,150 @@
+package org.ordeal.kubernetes.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.ordeal.kubernetes.audit.PodFault.Target;
+import org.ordeal.kubernetes.job.Namespace;
+import org.ordeal.live.audit.Injector.Member;
+import org.ordeal.model.failure.UsageException;
+
+@EnableKubernetesMockClient(crud = true, https = false)
+@SuppressWarnings("NullAway.Init") // the extension sets the client
+class SurveyTest {
+
+  private static final String OWNED =
+      "ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: b, uid: u, controller: true}]";
+  private static final String BY_CHART = "args: [-c, ./mqbroker -c conf]";
+  private static final String BY_OPERATOR = "ports: [{containerPort: 10911}]";
+
+  KubernetesClient client;
+  private int addresses;
+
+  private void pod(String name, String metadata, String container, String spec) {
+    String text =
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: %s, labels: {app: %.1s}, %s}
+        spec: {containers: [{name: main, image: old, %s}], %s}
+        status: {phase: Running, podIP: 10.0.0.%d}
+        """
+            .formatted(name, name, metadata, container, spec, ++addresses);
+    client.resource(client.getKubernetesSerialization().unmarshal(text, Pod.class)).create();
+  }
+
+  private FaultPlan plan(String... faults) {
+    return new FaultPlan(
+        Stream.of(faults).map(PodFault::parse).toList(),
+        null,
+        "busybox",
+        List.of(faults).contains("upgrade") ? "new" : null,
+        Duration.ofSeconds(20),
+        Duration.ofMinutes(1));
+  }
+
+  private Namespace namespace() {
+    return new Namespace(client, List.of());
+  }
+
+  private Survey survey(String... faults) {
+    return new Survey(namespace(), plan(faults));
+  }
+
+  private void refused(String fault, String why) {
+    assertThatThrownBy(() -> survey(fault))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining(why);
+  }
+
+  @Test
+  void shouldFindPodsByTheirProgramsOrPortsAndNoOthers() {
+    pod("b-0", OWNED, BY_CHART, "");
+    pod("b-1", OWNED, BY_OPERATOR, "");
+    pod("n-0", "", "args: [mqnamesrv]", "");
+    pod("c-0", "", "ports: [{containerPort: 9878}]", "");
+    pod("p-0", "", "command: [mqproxy]", "");
+    pod("web", "", "ports: [{containerPort: 8081}]", "");
+
+    assertThat(survey("kill:all").words())
+        .containsExactly(
+            "brokers      b-0, b-1",
+            "NameServers  n-0",
+            "controllers  c-0",
+            "proxies      p-0",
+            "kill:all hits each of b-0, b-1");
+    assertThat(survey().nameServers()).containsExactly("10.0.0.3:9876");
+
+    client
+        .resource(
+            "apiVersion: v1\nkind: Service\nmetadata: {name: names}\nspec: {selector: {app: 'n'}, ports: [{port: 9876}]}")
+        .create();
+    assertThat(survey().nameServers()).containsExactly("names:9876");
+  }
+
+  @Test
+  void shouldRefuseWhatWouldNotWorkOrNotEnd() {
+    refused("kill", "No broker runs");
+    pod("b-0", "", BY_CHART, "hostNetwork: true, restartPolicy: Never");
+
+    refused("partition", "the whole node would be cut off");
+    refused("delete-pod", "would not come back");
+    refused("kill", "would not be started again");
+    refused("kill:nameserver", "hits nobody");
+    refused("disk-loss:all", "target of disk-loss");
+  }
+
+  @Test
+  void shouldRefuseToLoseNoClaimAndToUpgradeWhatCannotBePatched() {
+    pod("b-0", OWNED, BY_OPERATOR, "");
+
+    refused("disk-loss", "has no claim");
+    refused("upgrade", "under an operator");
+  }
+
+  @Test
+  void shouldAskOnlyForTheRightsOfItsFaults() {
+    pod("b-0", OWNED, BY_CHART, "");
+
+    assertThat(survey().rules().stream().flatMap(rule -> rule.getVerbs().stream()))
+        .containsOnly("get", "list");
+    assertThat(survey("delete-pod").rules())
+        .hasSize(3)
+        .contains(Namespace.rule("", "pods", List.of("b-0"), "delete"));
+  }
+
+  @Test
+  void shouldHitOnlyBrokersOfTheAuditedCluster() {
+    Stream.of("b-0", "b-1", "other-0").forEach(name -> pod(name, OWNED, BY_CHART, ""));
+    Installation now = Installation.find(namespace(), null);
+    List<Member> brokers =
+        List.of(new Member("b-0", "g", "x:1", false), new Member("b-1", "g", "y:1", true));
+
+    assertThat(Installation.names(PodInjector.victims(Target.ALL, now, brokers)))
+        .isEqualTo("b-0, b-1");
+    assertThat(Installation.names(PodInjector.victims(Target.LEADER, now, brokers)))
+        .isEqualTo("b-1");
+    assertThat(Installation.names(PodInjector.victims(Target.FOLLOWER, now, brokers)))
+        .isEqualTo("b-0");
+  }
+
+  @Test
+  void shouldNameBrokersAndNeverDeleteTheOnlyCopy() throws InterruptedException {
+    pod("b-0", OWNED, BY_CHART, "");
+    PodInjector injector = new PodInjector(namespace(), plan("disk-loss"));
+    injector.lookUp(List.of("10.0.0.1", "b-0.brokers.test.svc"));
+
+    assertThat(injector.name("10.0.0.1")).isEqualTo("b-0");
+    assertThat(injector.name("b-0.brokers.test.svc")).isEqualTo("b-0");
+    assertThatThrownBy(
+            () -> injector.faults().getFirst().check(List.of(new Member("b-0", "g", "x:1", true))))
+        .hasMessageContaining("only copy");
+  }
+}

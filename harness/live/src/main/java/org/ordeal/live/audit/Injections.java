@@ -1,0 +1,266 @@
+package org.ordeal.live.audit;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.runner.clock.RunClock;
+
+/**
+ * The faults that an audit injects itself. They are spread over the time of the load, and each
+ * begins only when the cluster is whole. Used by the audit's thread.
+ */
+final class Injections implements AutoCloseable {
+
+  private final List<Injector.Fault> faults;
+  private final RunClock clock;
+  private final Consumer<String> say;
+  private final List<Injected> hits = new CopyOnWriteArrayList<>();
+  private int begun;
+  private volatile boolean injecting;
+  private volatile boolean closed;
+  private volatile @Nullable Thread thread;
+  private volatile @Nullable String failure;
+
+  Injections(Injector injector, RunClock clock, Consumer<String> say) {
+    this.faults = injector.faults();
+    this.clock = clock;
+    this.say = say;
+  }
+
+  static List<Injector.Member> members(ClusterSnapshot look) {
+    return look.brokers().stream()
+        .map(one -> new Injector.Member(one.name(), one.group(), one.address(), one.leads()))
+        .toList();
+  }
+
+  /** Returns whether a fault is in force. */
+  boolean injecting() {
+    return injecting;
+  }
+
+  /** Returns whether a fault is in force or still to come. None follows one that has failed. */
+  boolean unfinished() {
+    return injecting || (begun < faults.size() && failure == null);
+  }
+
+  /** Begins the next fault if it is due. The cluster must be whole. */
+  void advance(ClusterSnapshot whole, Duration elapsed, Duration total) {
+    if (injecting
+        || !unfinished()
+        || elapsed.compareTo(total.multipliedBy(begun).dividedBy(faults.size())) < 0) {
+      return;
+    }
+    Injector.Fault fault = faults.get(begun++);
+    say.accept("inject %s (%d of %d)".formatted(fault, begun, faults.size()));
+    injecting = true;
+    clock.start(
+        "inject",
+        () -> {
+          thread = Thread.currentThread();
+          try {
+            if (!closed) {
+              fault.inject(
+                  members(whole),
+                  (name, traits, target, nodes) -> {
+                    hits.add(new Injected(whole, name, traits, target, nodes));
+                    return hits.getLast();
+                  });
+            }
+          } catch (RuntimeException failed) {
+            failure = "The fault %s failed: %s".formatted(fault, failed.getMessage());
+            say.accept(failure);
+          } finally {
+            injecting = false;
+          }
+        });
+  }
+
+  /** Returns a sentence for each reason why the audit is not the one that was asked for. */
+  List<String> shortcomings() {
+    List<String> sentences = new ArrayList<>();
+    if (failure != null) {
+      sentences.add(failure);
+    }
+    if (begun < faults.size()) {
+      sentences.add(
+          "The audit ended before %s could be injected."
+              .formatted(faults.subList(begun, faults.size())));
+    }
+    return sentences;
+  }
+
+  /**
+   * Returns the injected faults with what was observed of them as evidence, and the disturbances
+   * that they do not explain, in order of their beginning.
+   */
+  List<ObservedFault> with(List<ObservedFault> observed) {
+    List<ObservedFault> injected = hits.stream().flatMap(hit -> hit.parts().stream()).toList();
+    List<ObservedFault> all = new ArrayList<>();
+    for (ObservedFault fault : injected) {
+      long next =
+          injected.stream()
+              .filter(other -> other.group().equals(fault.group()))
+              .mapToLong(other -> other.record().startNanos())
+              .filter(start -> start >= end(fault))
+              .min()
+              .orElse(Long.MAX_VALUE);
+      all.add(confirmed(fault, observed.stream().filter(o -> overlap(fault, o)).toList(), next));
+    }
+    observed.stream().filter(seen -> !explained(seen, injected)).forEach(all::add);
+    all.sort(Comparator.comparingLong(fault -> fault.record().startNanos()));
+    return all;
+  }
+
+  /** Returns whether injected faults explain a disturbance, and every restart that it has. */
+  private static boolean explained(ObservedFault seen, List<ObservedFault> injected) {
+    List<FaultRecord> causes =
+        injected.stream().filter(one -> overlap(one, seen)).map(ObservedFault::record).toList();
+    return !causes.isEmpty()
+        && causes.stream()
+            .filter(cause -> cause.traits().has(Trait.ENDS_PROCESS))
+            .flatMap(cause -> cause.nodes().stream())
+            .toList()
+            .containsAll(Disturbances.restarted(seen.record()));
+  }
+
+  /**
+   * Adds the audit's observations to a fault. It lasts until its group is whole or the next begins.
+   * The end of a broker's process counts only if the audit has seen the new process.
+   */
+  private static ObservedFault confirmed(ObservedFault fault, List<ObservedFault> seen, long next) {
+    FaultRecord told = fault.record();
+    long whole = seen.stream().mapToLong(Injections::end).max().orElse(0);
+    long end = Math.max(end(fault), Math.min(whole, next));
+    List<Evidence> evidence = new ArrayList<>(told.evidence());
+    seen.stream()
+        .flatMap(one -> one.record().evidence().stream())
+        .filter(one -> told.nodes().contains(one.node()))
+        .forEach(evidence::add);
+    evidence.sort(Comparator.comparingLong(Evidence::timeNanos));
+    // A successor may have another name, but not that of another member.
+    List<String> restarted =
+        seen.stream()
+            .flatMap(one -> Disturbances.restarted(one.record()).stream())
+            .filter(
+                node ->
+                    told.nodes().contains(node)
+                        || fault.before().brokers().stream().noneMatch(b -> b.name().equals(node)))
+            .toList();
+    boolean shown =
+        !told.traits().has(Trait.ENDS_PROCESS)
+            || fault.group().equals(Disturbances.NAMESERVERS)
+            || restarted.size() >= told.nodes().size();
+    return new ObservedFault(
+        fault.group(),
+        fault.before(),
+        new FaultRecord(
+            told.fault(),
+            told.traits(),
+            told.target(),
+            told.nodes(),
+            Map.of(),
+            told.startNanos(),
+            end == Long.MAX_VALUE ? null : end,
+            told.took() && shown,
+            evidence));
+  }
+
+  private static boolean overlap(ObservedFault one, ObservedFault other) {
+    return one.group().equals(other.group())
+        && one.record().startNanos() <= end(other)
+        && other.record().startNanos() <= end(one);
+  }
+
+  private static long end(ObservedFault fault) {
+    return Objects.requireNonNullElse(fault.record().endNanos(), Long.MAX_VALUE);
+  }
+
+  /** Stops waiting for the fault that is in force; the platform ends it by itself. */
+  @Override
+  public void close() {
+    closed = true;
+    Thread running = thread;
+    if (injecting && running != null) {
+      running.interrupt();
+    }
+  }
+
+  private final class Injected implements Injector.Hit {
+    private final ClusterSnapshot before;
+    private final String name;
+    private final FaultTraits traits;
+    private final FaultTarget target;
+    private final List<String> nodes;
+    private final long startNanos = clock.nanos();
+    private final List<Evidence> evidence = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Long endNanos;
+
+    Injected(
+        ClusterSnapshot before,
+        String name,
+        FaultTraits traits,
+        FaultTarget target,
+        List<String> nodes) {
+      this.before = before;
+      this.name = name;
+      this.traits = traits;
+      this.target = target;
+      this.nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public void saw(String node, String observation) {
+      evidence.add(new Evidence(clock.nanos(), node, observation));
+      say.accept(node + " " + observation);
+    }
+
+    @Override
+    public void end() {
+      endNanos = clock.nanos();
+    }
+
+    /** Returns one fault for each group that was hit. */
+    List<ObservedFault> parts() {
+      Long end = endNanos;
+      List<ObservedFault> parts = new ArrayList<>();
+      nodes.stream()
+          .collect(groupingBy(this::groupOf, TreeMap::new, toList()))
+          .forEach(
+              (group, hit) -> {
+                Set<String> own = Set.copyOf(hit);
+                List<Evidence> seen =
+                    evidence.stream().filter(one -> own.contains(one.node())).toList();
+                FaultRecord record =
+                    new FaultRecord(
+                        name, traits, target, hit, Map.of(), startNanos, end, end != null, seen);
+                parts.add(new ObservedFault(group, before, record));
+              });
+      return parts;
+    }
+
+    private String groupOf(String node) {
+      return before.brokers().stream()
+          .filter(broker -> broker.name().equals(node))
+          .map(Broker::group)
+          .findAny()
+          .orElse(Disturbances.NAMESERVERS);
+    }
+  }
+}
