@@ -86,7 +86,7 @@ public final class CacheTraining {
     long started = self.info().startInstant().orElse(Instant.EPOCH).toEpochMilli();
     ClusterFile.Entry broker =
         new ClusterFile.Entry("n0", NodeKind.BROKER.name(), "g0", LOOPBACK + ":0", 0, "");
-    new ClusterFile("reference", Topology.SINGLE, self.pid(), started, "", "", List.of(broker))
+    new ClusterFile("reference", Topology.SINGLE, self.pid(), started, "", "", "", List.of(broker))
         .write(directory);
     Main.execute(out, out, "cluster", "status", "--dir", directory.toString());
   }

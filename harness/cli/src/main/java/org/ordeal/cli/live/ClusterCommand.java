@@ -174,6 +174,9 @@ public final class ClusterCommand extends Subcommand {
           node.directory());
     }
     out.printf("clients     NAMESRV_ADDR=%s (any language)%n", file.nameServer());
+    if (file.endpoints() != null && !file.endpoints().isEmpty()) {
+      out.printf("gRPC        %s%n", file.endpoints());
+    }
     out.printf("live page   %s%n", file.page());
     out.flush();
   }

@@ -5,8 +5,10 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.UnaryOperator;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.ClientPrograms;
 import org.ordeal.cluster.ClusterException;
@@ -21,6 +23,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.systems.ProxiedSystem;
+import org.ordeal.cluster.wire.PublishedPorts;
 import org.ordeal.cluster.wire.RouteGateway;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.history.NodeKind;
@@ -60,13 +63,19 @@ final class ClusterKeepCommand extends Subcommand {
     System.setProperty("rocketmq.log.root", directory.resolve("client").toString());
     System.setProperty("rocketmq.log.level", "WARN");
     try (RunningCluster cluster = launch(directory, err);
-        RouteGateway gateway = gateway(cluster);
+        PublishedPorts ports = PublishedPorts.open();
+        RouteGateway own = gateway(cluster, address -> address);
+        RouteGateway gateway = gateway(cluster, ports::publish);
         ManualCluster live =
             new ManualCluster(
-                cluster, FaultCatalogue.ofClassPath(), gateway.address(), options.rate);
+                cluster,
+                FaultCatalogue.ofClassPath(),
+                own.address(),
+                gateway.address(),
+                options.rate);
         LiveServer page = LiveServer.start(live, options.port)) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> end(page, live, cluster, directory)));
-      ClusterFile file = describe(cluster, gateway.address(), page.address());
+      ClusterFile file = describe(cluster, gateway, page.address());
       file.write(directory);
       ClusterCommand.explain(file, out);
       if (attached) {
@@ -105,13 +114,15 @@ final class ClusterKeepCommand extends Subcommand {
   }
 
   /** Opens a gateway through the client node's links, so that their faults reach clients. */
-  private static RouteGateway gateway(RunningCluster cluster) throws IOException {
+  private static RouteGateway gateway(RunningCluster cluster, UnaryOperator<String> publish)
+      throws IOException {
     ClusterNode client =
         cluster.nodes().stream()
             .filter(node -> node.member().kind() == NodeKind.CLIENT)
             .findFirst()
             .orElseThrow();
-    return RouteGateway.open(0, client.directory().resolve("hosts"), cluster.nameServerAddresses());
+    return RouteGateway.open(
+        client.directory().resolve("hosts"), cluster.nameServerAddresses(), publish);
   }
 
   private static void end(
@@ -126,14 +137,26 @@ final class ClusterKeepCommand extends Subcommand {
     }
   }
 
-  private static ClusterFile describe(RunningCluster cluster, String nameServer, String page) {
+  private static ClusterFile describe(RunningCluster cluster, RouteGateway gateway, String page) {
+    // Every node gets its port now, so that a cluster with too many of them does not start.
+    List<String> proxies = new ArrayList<>();
+    for (ClusterNode node : cluster.nodes()) {
+      NodeKind kind = node.member().kind();
+      if (kind == NodeKind.BROKER || kind == NodeKind.PROXY) {
+        String address = gateway.address(node.name(), node.address().orElseThrow().getPort());
+        if (kind == NodeKind.PROXY) {
+          proxies.add(address);
+        }
+      }
+    }
     ProcessHandle self = ProcessHandle.current();
     return new ClusterFile(
         cluster.system().name(),
         cluster.spec().topology(),
         self.pid(),
         self.info().startInstant().map(Instant::toEpochMilli).orElse(0L),
-        nameServer,
+        gateway.address(),
+        String.join(";", proxies),
         page,
         entries(cluster));
   }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.wire.PublishedPorts;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
@@ -52,6 +53,10 @@ final class ClusterUpCommand extends Subcommand {
       Optional<ClusterFile> ready = place.running();
       if (ready.isPresent()) {
         ClusterCommand.explain(ready.get(), out);
+        if (PublishedPorts.inUse()) {
+          err().println("The container ends with this command: use another terminal for the next.");
+          keeper.waitFor();
+        }
         return ExitCode.PASS.number();
       }
     }

@@ -13,7 +13,8 @@ class ClusterDirectoryTest {
   private static ClusterFile keptBySelf(long laterMillis) {
     ProcessHandle self = ProcessHandle.current();
     long start = self.info().startInstant().orElseThrow().toEpochMilli();
-    return new ClusterFile("", Topology.SINGLE, self.pid(), start + laterMillis, "", "", List.of());
+    return new ClusterFile(
+        "", Topology.SINGLE, self.pid(), start + laterMillis, "", "", "", List.of());
   }
 
   @Test

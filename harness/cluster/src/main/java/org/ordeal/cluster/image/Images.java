@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ordeal.cluster.image.RuntimeLayer.Extent;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.systems.Digests;
+import org.ordeal.cluster.systems.KnossosJars;
+import org.ordeal.cluster.wire.PublishedPorts;
 import org.ordeal.faults.disk.daemon.DiskMain;
 import org.ordeal.model.failure.EnvironmentException;
 
@@ -84,14 +87,32 @@ public record Images(Path cache) {
    */
   public ContainerImage harness(String name, List<Path> jars, List<Path> broker) {
     String flags = "-Dordeal.home=/app -Dslf4j.internal.verbosity=ERROR -Duser.home=" + DATA;
+    List<String> ordeal = command("-ea:org.ordeal... " + flags, jars, "org.ordeal.cli.Main");
+    String clojars = System.getenv().getOrDefault(KnossosJars.REPOSITORY, "");
     return image(
         name,
         () ->
             java(Jib.fromScratch(), Extent.FULL, jars)
                 .addFileEntriesLayer(systems(broker).entries())
-                .setEntrypoint(command(flags, jars, "org.ordeal.cli.Main"))
+                .addFileEntriesLayer(tools(ordeal).entries())
+                .addEnvironmentVariable("PATH", RuntimeLayer.HOME + "/bin:/usr/bin")
+                .addEnvironmentVariable(PublishedPorts.VARIABLE, "true")
+                .addEnvironmentVariable(KnossosJars.REPOSITORY, clojars)
+                .setEntrypoint(ordeal)
                 .setProgramArguments("--help")
                 .setWorkingDirectory(AbsoluteUnixPath.get(DATA)));
+  }
+
+  /** Returns the programs that the harness calls, and {@code ordeal} for {@code docker exec}. */
+  private Layer tools(List<String> ordeal) throws IOException {
+    List<Path> programs =
+        Stream.of("sh", "setsid", "setpriv")
+            .flatMap(name -> Machine.program(name).stream())
+            .toList();
+    Layer layer = new Layer(cache).libraries(SharedLibraries.neededBy(programs));
+    programs.forEach(program -> layer.file("/usr/bin/" + program.getFileName(), program));
+    return layer.script(
+        "/usr/bin/ordeal", "#!/usr/bin/sh\nexec '" + String.join("' '", ordeal) + "' \"$@\"\n");
   }
 
   /** Returns the reference broker, and libraries for the systems that users bring along. */

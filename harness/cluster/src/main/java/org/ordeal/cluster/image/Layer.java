@@ -31,6 +31,11 @@ final class Layer {
     return file(path, stored(text.getBytes(StandardCharsets.UTF_8), cache));
   }
 
+  /** Adds a file with the given text that everybody can run. */
+  Layer script(String path, String text) throws IOException {
+    return add(path, stored(text.getBytes(StandardCharsets.UTF_8), cache), "755", "");
+  }
+
   /** Adds a copy of a file, which everybody can read and, if the source allows it, run. */
   Layer file(String path, Path source) {
     return add(path, source, Files.isExecutable(source) ? "755" : "644", "");

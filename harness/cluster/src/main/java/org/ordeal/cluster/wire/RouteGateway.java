@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,16 +28,22 @@ import java.util.regex.Pattern;
 public final class RouteGateway implements AutoCloseable {
 
   private static final Duration DIAL_BOUND = Duration.ofSeconds(1);
-  private static final Pattern ADDRESS = Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*):(\\d+)\"");
+  private static final Pattern ADDRESS =
+      Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*):([1-9]\\d{0,4})\"");
 
   private final ServerSocket server;
   private final List<InetSocketAddress> nameServers;
   private final Map<String, String> hosts;
+  private final UnaryOperator<String> publish;
   private final AtomicInteger next = new AtomicInteger();
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
   private RouteGateway(
-      ServerSocket server, List<InetSocketAddress> nameServers, Map<String, String> hosts) {
+      ServerSocket server,
+      List<InetSocketAddress> nameServers,
+      Map<String, String> hosts,
+      UnaryOperator<String> publish) {
+    this.publish = publish;
     this.server = server;
     this.nameServers = List.copyOf(nameServers);
     this.hosts = Map.copyOf(hosts);
@@ -45,12 +52,13 @@ public final class RouteGateway implements AutoCloseable {
   /**
    * Listens on loopback.
    *
-   * @param port 0 for any that is free
    * @param hostsFile addresses of all nodes as the clients shall see them, by name
    * @param nameServers {@code name:port} of each NameServer, separated by semicolons
-   * @throws IOException where the port is taken or the file cannot be read
+   * @param publish returns the {@code host:port} at which the clients reach an address
+   * @throws IOException where the file cannot be read
    */
-  public static RouteGateway open(int port, Path hostsFile, String nameServers) throws IOException {
+  public static RouteGateway open(Path hostsFile, String nameServers, UnaryOperator<String> publish)
+      throws IOException {
     Map<String, String> hosts = new HashMap<>();
     for (String line : Files.readAllLines(hostsFile)) {
       String[] words = line.strip().split("\\s+");
@@ -67,15 +75,21 @@ public final class RouteGateway implements AutoCloseable {
               InetAddress.ofLiteral(hosts.getOrDefault(name, name)),
               Integer.parseInt(address.substring(colon + 1))));
     }
-    ServerSocket server = new ServerSocket(port, 0, InetAddress.ofLiteral("127.0.0.1"));
-    RouteGateway gateway = new RouteGateway(server, addresses, hosts);
+    ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+    RouteGateway gateway = new RouteGateway(server, addresses, hosts, publish);
     Thread.ofVirtual().name("gateway").start(gateway::accept);
     return gateway;
   }
 
   /** Returns the address for clients, as {@code NAMESRV_ADDR} wants it. */
   public String address() {
-    return server.getInetAddress().getHostAddress() + ":" + server.getLocalPort();
+    return publish.apply(server.getInetAddress().getHostAddress() + ":" + server.getLocalPort());
+  }
+
+  /** Returns the address at which the clients reach a port of a node. */
+  public String address(String node, int port) {
+    String host = hosts.get(node);
+    return host == null ? node + ":" + port : publish.apply(host + ":" + port);
   }
 
   private void accept() {
@@ -123,10 +137,11 @@ public final class RouteGateway implements AutoCloseable {
     throw last;
   }
 
-  private static void pass(Socket client, Socket upstream) {
-    try (client;
-        upstream) {
-      client.getInputStream().transferTo(upstream.getOutputStream());
+  /** Copies bytes until one of the sockets ends, then closes both. */
+  static void pass(Socket from, Socket to) {
+    try (from;
+        to) {
+      from.getInputStream().transferTo(to.getOutputStream());
     } catch (IOException over) {
       // Closing both ends the other direction too.
     }
@@ -139,11 +154,9 @@ public final class RouteGateway implements AutoCloseable {
     Matcher matcher = ADDRESS.matcher(new String(body, StandardCharsets.UTF_8));
     return matcher
         .replaceAll(
-            found -> {
-              String host = hosts.get(found.group(1));
-              return Matcher.quoteReplacement(
-                  host == null ? found.group() : "\"" + host + ":" + found.group(2) + "\"");
-            })
+            found ->
+                Matcher.quoteReplacement(
+                    '"' + address(found.group(1), Integer.parseInt(found.group(2))) + '"'))
         .getBytes(StandardCharsets.UTF_8);
   }
 

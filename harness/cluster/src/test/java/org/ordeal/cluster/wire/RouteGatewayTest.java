@@ -66,7 +66,8 @@ class RouteGatewayTest {
                   answer(
                       server, "{\"brokerAddrs\":{0:\"n0:10911\",1:\"other:1\"},\"name\":\"n0\"}"));
       try (RouteGateway gateway =
-          RouteGateway.open(0, hosts, "ns0:" + nobody + ";ns1:" + server.getLocalPort())) {
+          RouteGateway.open(
+              hosts, "ns0:" + nobody + ";ns1:" + server.getLocalPort(), address -> address)) {
         String[] address = gateway.address().split(":", 2);
         WireAnswer answer =
             WireConnection.call(

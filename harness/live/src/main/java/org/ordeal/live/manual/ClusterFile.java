@@ -22,6 +22,7 @@ import org.ordeal.model.configuration.Topology;
  *     identifies the process
  * @param nameServer where clients on this machine find the cluster, as {@code NAMESRV_ADDR} wants
  *     it
+ * @param endpoints addresses of the proxies for gRPC clients, separated by semicolons
  * @param page address of the live page, with the secret that lets people break the cluster
  * @param nodes every node
  */
@@ -31,6 +32,7 @@ public record ClusterFile(
     long keeper,
     long keeperStartMillis,
     String nameServer,
+    String endpoints,
     String page,
     List<Entry> nodes) {
 

@@ -59,13 +59,13 @@ final class LeaderReader {
   }
 
   /**
-   * Returns the bodies of all messages of a topic; none where no group has it.
+   * Returns all messages of a topic; none where no group has it.
    *
    * @throws EnvironmentException where a group has no leader or does not answer
    */
-  List<byte[]> bodies(String topic) throws InterruptedException {
+  List<LiveView.Stored> messages(String topic) throws InterruptedException {
     Map<String, String> addresses = awaitLeaders();
-    List<byte[]> bodies = new ArrayList<>();
+    List<LiveView.Stored> messages = new ArrayList<>();
     for (String group : groups) {
       String leader = addresses.get(group);
       if (leader == null) {
@@ -78,7 +78,7 @@ final class LeaderReader {
             read(
                 leader,
                 new Layout.Queue(topic, group, queue.getQueueId()),
-                message -> bodies.add(message.getBody()));
+                message -> messages.add(stored(message)));
           }
         }
       } catch (RemotingException | MQBrokerException e) {
@@ -86,6 +86,14 @@ final class LeaderReader {
             "The topic %s cannot be read from %s: %s.".formatted(topic, group, e.getMessage()), e);
       }
     }
-    return bodies;
+    return messages;
+  }
+
+  private static LiveView.Stored stored(MessageExt message) {
+    return new LiveView.Stored(
+        message.getMsgId(),
+        message.getBody(),
+        message.getBornTimestamp(),
+        message.getStoreTimestamp());
   }
 }

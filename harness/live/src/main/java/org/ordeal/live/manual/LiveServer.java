@@ -35,11 +35,13 @@ import org.ordeal.reports.html.Templates;
  *   POST /SECRET/send     {"count": 1000}
  *   POST /SECRET/read     {}
  *   POST /SECRET/messages {"topic": "orders"}
+ *   POST /SECRET/leaders  {}
+ *   POST /SECRET/topic    {"topic": "orders", "queues": 4, "attributes": ""}
  *   POST /SECRET/rate     {"perSecond": 20}
  * </pre>
  *
- * <p>A command answers {@code {"exitCode": 0, "sentence": "..."}} when it is done; {@code messages}
- * also the bodies of the topic's messages, as {@code messages} in base64.
+ * <p>A command answers {@code {"exitCode": 0, "sentence": "...", "millis": 0}} when it is done;
+ * {@code messages} also the topic's {@code messages}, with their bodies in base64.
  *
  * <p>Whoever can send a command can break the cluster. Therefore {@link LoopbackServer} guards it,
  * and a command must be {@code application/json}, which no form of another page can send.
@@ -111,12 +113,14 @@ public final class LiveServer implements AutoCloseable {
   /**
    * Answer to a command.
    *
-   * @param messages bodies of messages; null where none were asked for
+   * @param millis when it was done, in milliseconds since 1970
+   * @param messages null where none were asked for
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Done(int exitCode, String sentence, @Nullable List<byte[]> messages) {
+  private record Done(
+      int exitCode, String sentence, long millis, @Nullable List<LiveView.Stored> messages) {
     Done(ExitCode code, @Nullable String sentence) {
-      this(code.number(), String.valueOf(sentence), null);
+      this(code.number(), String.valueOf(sentence), System.currentTimeMillis(), null);
     }
 
     Done(String sentence) {
@@ -165,14 +169,23 @@ public final class LiveServer implements AutoCloseable {
       case "read" -> new Done(control.read());
       case "messages" -> {
         String topic = command.path("topic").asText();
-        List<byte[]> messages = control.messages(topic);
+        List<LiveView.Stored> messages = control.messages(topic);
         String sentence = "The topic %s has %,d messages.".formatted(topic, messages.size());
-        yield new Done(ExitCode.PASS.number(), sentence, messages);
+        yield new Done(ExitCode.PASS.number(), sentence, System.currentTimeMillis(), messages);
       }
+      case "leaders" -> new Done(control.awaitLeaders());
+      case "topic" ->
+          new Done(
+              control.createTopic(
+                  command.path("topic").asText(),
+                  command.path("queues").asInt(),
+                  command.path("attributes").asText()));
       case "rate" -> new Done(control.rate(command.path("perSecond").asInt(-1)));
       default ->
           throw UsageException.unknownName(
-              "command", name, List.of("inject", "heal", "send", "read", "messages", "rate"));
+              "command",
+              name,
+              List.of("inject", "heal", "send", "read", "messages", "leaders", "topic", "rate"));
     };
   }
 

@@ -46,12 +46,32 @@ public interface LiveView {
     /** Reads every queue to its end, and says which acknowledged messages are there. */
     String read() throws InterruptedException;
 
-    /** Reads every queue of a topic to its end, and returns the bodies of the messages. */
-    List<byte[]> messages(String topic) throws InterruptedException;
+    /** Reads every queue of a topic to its end, and returns the messages. */
+    List<Stored> messages(String topic) throws InterruptedException;
+
+    /** Waits until every group has a leader that the NameServers name and that takes messages. */
+    String awaitLeaders() throws InterruptedException;
+
+    /**
+     * Creates a topic in every group, and waits until the NameServers name it.
+     *
+     * @param attributes as {@code mqadmin updateTopic -a} takes them; empty for none
+     */
+    String createTopic(String topic, int queues, String attributes) throws InterruptedException;
 
     /** Sets the rate of the steady traffic in messages a second, 0 for none. */
     String rate(int perSecond);
   }
+
+  /**
+   * A message as a leader serves it. Times are milliseconds since 1970.
+   *
+   * @param id that the producer gave to it
+   * @param bornMillis by the producer's clock
+   * @param storedMillis by the broker's clock
+   */
+  @SuppressWarnings("ArrayRecordComponent") // only ever written as JSON
+  record Stored(String id, byte[] body, long bornMillis, long storedMillis) {}
 
   /**
    * A fault that can be chosen.

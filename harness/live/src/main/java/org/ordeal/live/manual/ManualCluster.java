@@ -1,36 +1,51 @@
 package org.ordeal.live.manual;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.common.topic.TopicValidator;
+import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Fault;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.FaultCatalogue;
 
 /** A cluster for manual tests: watched, and open to faults and messages. Thread-safe. */
 public final class ManualCluster implements LiveView, LiveView.Control, AutoCloseable {
 
   private static final int MOST_PER_SECOND = 1_000;
+  private static final long REQUEST_MILLIS = 5_000;
+  private static final Duration TOPIC_BOUND = Duration.ofSeconds(40);
 
   private final FaultCatalogue catalogue;
   private final ManualFaults faults;
   private final StateSampler sampler;
   private final LeaderReader reader;
   private final TestTraffic traffic;
+  private final String own;
   private final String nameServer;
 
   /**
    * Starts to sample a cluster and to send to it.
    *
-   * @param nameServer where clients find the cluster
+   * @param own where this process finds the cluster
+   * @param nameServer where the user's clients find it
    * @param perSecond rate of the steady traffic, 0 for none
    */
   public ManualCluster(
-      RunningCluster cluster, FaultCatalogue catalogue, String nameServer, int perSecond) {
+      RunningCluster cluster,
+      FaultCatalogue catalogue,
+      String own,
+      String nameServer,
+      int perSecond) {
+    this.own = own;
     this.catalogue = catalogue;
     this.nameServer = nameServer;
     this.faults = new ManualFaults(cluster, catalogue);
@@ -38,7 +53,7 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
     this.reader = new LeaderReader(sampler.wire(), cluster.groups(), sampler::leaders);
     this.traffic =
         new TestTraffic(
-            nameServer,
+            own,
             sampler.wire(),
             reader,
             cluster.groups(),
@@ -99,8 +114,53 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
   }
 
   @Override
-  public List<byte[]> messages(String topic) throws InterruptedException {
-    return reader.bodies(topic);
+  public List<Stored> messages(String topic) throws InterruptedException {
+    return reader.messages(topic);
+  }
+
+  @Override
+  public String awaitLeaders() throws InterruptedException {
+    traffic.awaitAcknowledgements();
+    return "Every group has a leader that takes messages.";
+  }
+
+  @Override
+  public String createTopic(String topic, int queues, String attributes)
+      throws InterruptedException {
+    if (queues < 1 || TopicValidator.isTopicOrGroupIllegal(topic) || topic.isEmpty()) {
+      throw new UsageException(
+          "A topic needs a name of letters, digits, - and _, and at least 1 queue; '%s' with %d is none."
+              .formatted(topic, queues));
+    }
+    traffic.awaitAcknowledgements();
+    Optional<String> trouble =
+        RunClock.startingNow()
+            .poll(TOPIC_BOUND, () -> tryToCreate(topic, queues, attributes), Optional::isEmpty);
+    if (trouble.isPresent()) {
+      throw new EnvironmentException(
+          "The topic %s was not created: %s".formatted(topic, trouble.get()));
+    }
+    return "The topic %s has %d queues in each group.".formatted(topic, queues);
+  }
+
+  /** Returns why clients cannot use the topic yet. */
+  private Optional<String> tryToCreate(String topic, int queues, String attributes)
+      throws InterruptedException {
+    Map<String, String> leaders = reader.awaitLeaders();
+    try {
+      for (String leader : leaders.values()) {
+        sampler
+            .wire()
+            .createTopic(
+                leader, topic, queues, attributes.isEmpty() ? null : attributes, REQUEST_MILLIS);
+      }
+      return sampler.wire().route(own, topic, REQUEST_MILLIS).getQueueDatas().size()
+              < leaders.size()
+          ? Optional.of("its route lacks a group")
+          : Optional.empty();
+    } catch (RemotingException | MQBrokerException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
   }
 
   /** Returns what a read found, in words. */

@@ -1,6 +1,7 @@
 package org.ordeal.live.manual;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -23,6 +24,7 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.Outcome;
 import org.ordeal.workloads.client.Sender;
@@ -44,6 +46,7 @@ final class TestTraffic implements AutoCloseable {
   private static final int AT_ONCE = 32;
   private static final long TIMEOUT_MILLIS = 3_000;
   private static final long CREATE_PAUSE_MILLIS = 500;
+  private static final Duration RECOVERY_BOUND = Duration.ofSeconds(90);
   private static final String BODY = "ordeal message ";
   private static final Pattern NUMBERED = Pattern.compile(BODY + "(\\d{1,9})");
 
@@ -183,6 +186,31 @@ final class TestTraffic implements AutoCloseable {
     }
   }
 
+  /**
+   * Waits until every group acknowledges a message. The route and the roles that were seen last
+   * prove nothing: both still name a leader that has just died.
+   *
+   * @throws EnvironmentException if a group does not within 90 s
+   */
+  void awaitAcknowledgements() throws InterruptedException {
+    RunClock clock = RunClock.startingNow();
+    for (Layout.Queue queue : queues.stream().filter(each -> each.id() == 0).toList()) {
+      Outcome last =
+          clock.poll(
+              RECOVERY_BOUND,
+              () -> {
+                createTopic();
+                return send(next.getAndIncrement(), queue, System.nanoTime());
+              },
+              outcome -> outcome.kind() == Outcome.Kind.ACKNOWLEDGED);
+      if (last.kind() != Outcome.Kind.ACKNOWLEDGED) {
+        throw new EnvironmentException(
+            "%s has no leader that takes messages after %d s (%s). If it cannot elect one under the faults in force, heal them first."
+                .formatted(queue.group(), RECOVERY_BOUND.toSeconds(), last.reason()));
+      }
+    }
+  }
+
   private synchronized void noteUnsuccessful() {
     unsuccessful++;
   }
@@ -190,7 +218,10 @@ final class TestTraffic implements AutoCloseable {
   /** Sends the next message; its latency counts from the time that was intended for it. */
   private Outcome send(long intendedNanos) {
     int number = next.getAndIncrement();
-    Layout.Queue queue = queues.get(number % queues.size());
+    return send(number, queues.get(number % queues.size()), intendedNanos);
+  }
+
+  private Outcome send(int number, Layout.Queue queue, long intendedNanos) {
     Outcome outcome =
         sender
             .send(

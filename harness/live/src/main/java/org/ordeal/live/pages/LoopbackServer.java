@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
+import org.ordeal.cluster.wire.PublishedPorts;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
@@ -25,6 +26,9 @@ import org.ordeal.model.failure.UsageException;
  * a secret of 128 bits; {@code Host} must be loopback (the port may be that of a tunnel), so that
  * no foreign name can be bound to it; and {@code Origin}, if a browser sends it, must be the page's
  * own. All other requests get the status 403.
+ *
+ * <p>In the harness's image it listens on every address of the container, under any name, since
+ * published ports do not lead to loopback. The secret and {@code Origin} guard it there.
  */
 public final class LoopbackServer implements AutoCloseable {
 
@@ -41,6 +45,7 @@ public final class LoopbackServer implements AutoCloseable {
   private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d+)?");
 
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final boolean published = PublishedPorts.inUse();
   private final HttpServer server;
   private final String prefix;
 
@@ -59,8 +64,9 @@ public final class LoopbackServer implements AutoCloseable {
     new SecureRandom().nextBytes(secret);
     prefix = "/" + HexFormat.of().formatHex(secret) + "/";
     try {
-      server =
-          HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
+      InetAddress address = InetAddress.ofLiteral(published ? "0.0.0.0" : "127.0.0.1");
+      int number = published && port == 0 ? PublishedPorts.LIVE_PAGE : port;
+      server = HttpServer.create(new InetSocketAddress(address, number), 0);
     } catch (IOException taken) {
       throw new EnvironmentException(
           "Port %d on loopback is in use (%s); give another port, or 0 for any."
@@ -106,7 +112,7 @@ public final class LoopbackServer implements AutoCloseable {
     String host = request.getFirst("Host");
     String origin = request.getFirst("Origin");
     return host != null
-        && LOOPBACK.matcher(host).matches()
+        && (published || LOOPBACK.matcher(host).matches())
         && (origin == null || origin.equals("http://" + host))
         && MessageDigest.isEqual(
             prefix.getBytes(StandardCharsets.UTF_8),

@@ -79,9 +79,21 @@ final class FakeView implements LiveView, LiveView.Control {
   }
 
   @Override
-  public List<byte[]> messages(String topic) {
+  public List<Stored> messages(String topic) {
     commands.add("messages " + topic);
-    return List.of("a".getBytes(StandardCharsets.UTF_8), new byte[] {(byte) 0xff});
+    return List.of(
+        new Stored("1", "a".getBytes(StandardCharsets.UTF_8), 1, 2),
+        new Stored("2", new byte[] {(byte) 0xff}, 3, 4));
+  }
+
+  @Override
+  public String awaitLeaders() {
+    return "Led.";
+  }
+
+  @Override
+  public String createTopic(String topic, int queues, String attributes) {
+    return "Created.";
   }
 
   @Override

@@ -115,7 +115,7 @@ class LiveServerTest {
     assertThat(view.commands).containsExactly("messages orders");
     assertThat(answer.path("exitCode").asInt()).isZero();
     assertThat(answer.path("messages"))
-        .extracting(JsonNode::asText)
+        .extracting(message -> message.path("body").asText())
         .containsExactly("YQ==", "/w==");
   }
 
