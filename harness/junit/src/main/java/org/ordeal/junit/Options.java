@@ -11,24 +11,16 @@ final class Options {
 
   private Options() {}
 
-  /**
-   * Returns the options that describe a cluster.
-   *
-   * @param conf the file that the brokers' properties are written to, if there are any
-   */
-  static List<String> of(Cluster cluster, Path conf) throws IOException {
-    List<String> options = new ArrayList<>();
-    options.add("--system=" + property("ordeal.system", cluster.system()));
-    options.add("--topology=" + cluster.topology());
-    options.add("--flush=" + cluster.flush());
-    options.add("--groups=" + cluster.groups());
-    options.add("--nameservers=" + cluster.nameServers());
-    addPositive(options, "--nodes=", cluster.nodes());
-    addPositive(options, "--proxies=", cluster.proxies());
-    if (cluster.properties().length > 0) {
-      options.add("--conf=" + Files.write(conf, List.of(cluster.properties())));
-    }
-    return options;
+  /** Returns the folder for all files: {@code ordeal.store}, or one in the build's output. */
+  static Path store() {
+    boolean gradle = System.getProperty("org.gradle.test.worker") != null;
+    return Path.of(property("ordeal.store", gradle ? "build/ordeal" : "target/ordeal"))
+        .toAbsolutePath();
+  }
+
+  /** Creates a folder for the files of one cluster. */
+  static Path clusterDirectory() throws IOException {
+    return Files.createTempDirectory(Files.createDirectories(store()), "cluster");
   }
 
   /** Returns the options that describe a run, without those of its cluster. */

@@ -2,7 +2,6 @@ package org.ordeal.junit;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -40,7 +39,7 @@ public final class OrdealExtension
         .getStore(NAMESPACE)
         .getOrComputeIfAbsent(
             owner.getUniqueId(),
-            key -> TestCluster.start(Harness.find(), declared(context), store()),
+            key -> new ClusterBuilder(declared(context)).start(),
             TestCluster.class);
   }
 
@@ -65,14 +64,10 @@ public final class OrdealExtension
             .map(element -> element.getAnnotation(Faults.class))
             .orElseThrow(
                 () -> new ParameterResolutionException("A method with a TestRun needs @Faults."));
-    TestRun run = TestRun.carryOut(Harness.find(), declared(context), faults, store());
+    TestRun run = TestRun.carryOut(Harness.find(), declared(context), faults, Options.store());
     // The form that Jenkins and others take for a file attached to a test.
     System.out.println("[[ATTACHMENT|" + run.report() + "]]");
     return run;
-  }
-
-  private static Path store() {
-    return Path.of(Options.property("ordeal.store", "store")).toAbsolutePath();
   }
 
   private static Optional<Cluster> annotated(Optional<? extends AnnotatedElement> element) {

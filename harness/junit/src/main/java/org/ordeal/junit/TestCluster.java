@@ -12,13 +12,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -37,27 +39,47 @@ public final class TestCluster implements AutoCloseable {
 
   private final ObjectMapper json = new ObjectMapper();
   private final HttpClient http = HttpClient.newHttpClient();
-  private final List<String> faults = Collections.synchronizedList(new ArrayList<>());
-  private final Process keeper;
+  private final List<Injected> faults = new CopyOnWriteArrayList<>();
   private final JsonNode addresses;
+  private final Runnable stop;
 
-  private TestCluster(Process keeper, Path file) throws IOException {
-    this.keeper = keeper;
-    this.addresses = json.readTree(file.toFile());
+  /** A fault, and when it was in force: by the clock of this JVM, and by that of the cluster. */
+  private record Injected(String words, long ownMillis, long clusterMillis) {
+
+    /** Returns whether a message came later. A fault may have set the broker's clock back. */
+    boolean precedes(JsonNode message) {
+      return message.path("bornMillis").asLong() > ownMillis
+          || message.path("storedMillis").asLong() > clusterMillis;
+    }
+  }
+
+  @Cluster
+  private interface Defaults {}
+
+  /**
+   * @param addresses the content of {@code cluster.json}
+   */
+  TestCluster(JsonNode addresses, Runnable stop) {
+    this.addresses = addresses;
+    this.stop = stop;
   }
 
   /**
-   * Starts a cluster, which ends with this JVM at the latest.
-   *
-   * @param store gets a directory with its configuration, logs and data
+   * Returns a builder, for a cluster that several classes share or that a framework needs early.
    */
-  static TestCluster start(Harness harness, Cluster cluster, Path store) {
+  public static ClusterBuilder builder() {
+    return new ClusterBuilder(Defaults.class.getAnnotation(Cluster.class));
+  }
+
+  /** Starts a cluster on this machine, which ends with this JVM at the latest. */
+  static TestCluster start(Harness harness, ClusterBuilder cluster) {
     try {
-      Path directory = Files.createTempDirectory(Files.createDirectories(store), "cluster");
+      Path directory = Options.clusterDirectory();
       Path log = directory.resolve("cluster.log");
       List<String> words = new ArrayList<>(List.of("cluster", "keep", "--attached", "--rate=0"));
       words.add("--dir=" + directory);
-      words.addAll(Options.of(cluster, directory.resolve("broker.properties")));
+      Path conf = Files.writeString(directory.resolve("broker.properties"), cluster.propertyFile());
+      words.addAll(cluster.options(conf.toString()));
       Process keeper = harness.start(words, ProcessBuilder.Redirect.to(log.toFile()));
       Path ready = directory.resolve("cluster.json");
       while (keeper.isAlive() && !Files.exists(ready)) {
@@ -67,7 +89,7 @@ public final class TestCluster implements AutoCloseable {
         throw new IllegalStateException(
             "The cluster did not start. " + Files.readString(log).strip());
       }
-      return new TestCluster(keeper, ready);
+      return new TestCluster(new ObjectMapper().readTree(ready.toFile()), () -> stop(keeper));
     } catch (IOException e) {
       throw new UncheckedIOException("The cluster could not be started", e);
     }
@@ -86,6 +108,43 @@ public final class TestCluster implements AutoCloseable {
   /** Returns the NameServer's address for clients in any language. */
   public String nameServer() {
     return addresses.path("nameServer").asText();
+  }
+
+  /**
+   * Returns the addresses of Apache's proxies, as a gRPC client's {@code setEndpoints} takes them.
+   *
+   * @throws IllegalStateException if the cluster has no {@link Cluster#proxies}
+   */
+  public String grpcEndpoints() {
+    String endpoints = addresses.path("endpoints").asText();
+    if (endpoints.isEmpty()) {
+      throw new IllegalStateException("gRPC clients need a proxy: give the cluster proxies = 1.");
+    }
+    return endpoints;
+  }
+
+  /** Creates a topic with 4 queues in each group, and waits until clients can find it. */
+  public void createTopic(String topic) {
+    createTopic(topic, 4, "");
+  }
+
+  /**
+   * Creates a topic in each group, and waits until clients can find it.
+   *
+   * @param queues in each group, at least 1
+   * @param attributes such as {@code +message.type=FIFO}; empty for none
+   */
+  public void createTopic(String topic, int queues, String attributes) {
+    command("topic", Map.of("topic", topic, "queues", queues, "attributes", attributes));
+  }
+
+  /**
+   * Waits until every group has a leader that acknowledges messages, for 90 s at most. Heals
+   * nothing. Your client learns of a new leader when it next asks for routes, by default after up
+   * to 30 s: call {@code setPollNameServerInterval(1000)} on it.
+   */
+  public void awaitLeader() {
+    command("leaders", Map.of());
   }
 
   /** Returns the address of a page that shows the cluster live. */
@@ -119,8 +178,9 @@ public final class TestCluster implements AutoCloseable {
    * @param fault one of those that {@code ordeal help faults} prints
    */
   public void inject(String fault, String... words) {
-    command("inject", Map.of("fault", fault, "words", List.of(words)));
-    faults.add(fault + " " + String.join(" ", words));
+    JsonNode done = command("inject", Map.of("fault", fault, "words", List.of(words)));
+    String said = (fault + " " + String.join(" ", words)).strip();
+    faults.add(new Injected(said, System.currentTimeMillis(), done.path("millis").asLong()));
   }
 
   /** Heals every fault, and waits until all nodes are back. */
@@ -128,8 +188,8 @@ public final class TestCluster implements AutoCloseable {
     command("heal", Map.of());
   }
 
-  /** Makes the cluster whole for the next test. */
-  void reset() {
+  /** Heals every fault and forgets it, for the next test. {@link Cluster} does that by itself. */
+  public void reset() {
     heal();
     faults.clear();
   }
@@ -140,53 +200,96 @@ public final class TestCluster implements AutoCloseable {
    * @return texts in UTF-8, in the order of their offsets for each queue
    */
   public List<String> messages(String topic) {
-    List<String> bodies = new ArrayList<>();
-    for (JsonNode body : command("messages", Map.of("topic", topic)).path("messages")) {
-      try {
-        bodies.add(new String(body.binaryValue(), StandardCharsets.UTF_8));
-      } catch (IOException e) {
-        throw new UncheckedIOException("A message could not be decoded", e);
-      }
-    }
-    return bodies;
+    return read(topic).stream().map(TestCluster::body).toList();
+  }
+
+  private List<JsonNode> read(String topic) {
+    List<JsonNode> messages = new ArrayList<>();
+    command("messages", Map.of("topic", topic)).path("messages").forEach(messages::add);
+    return messages;
+  }
+
+  private static String body(JsonNode message) {
+    return new String(
+        Base64.getDecoder().decode(message.path("body").asText()), StandardCharsets.UTF_8);
   }
 
   /**
    * Heals every fault, reads a topic, and fails the test if messages are missing. Equal bodies are
-   * counted: a body that was acknowledged three times must be stored at least three times.
-   *
-   * <p>Give each message a body of its own where you can. Otherwise a stored message that was not
-   * acknowledged, or was stored twice, can stand in for a lost one.
+   * counted: a body that was acknowledged three times must be stored at least three times. A
+   * message that was stored without an acknowledgement, or twice, can still stand in for a lost one
+   * with the same body; {@link #assertStoredIds} has no such gap.
    *
    * @param acknowledged bodies of messages that were answered with {@code SEND_OK}
-   * @throws AssertionError which says how many are lost, and names some; also where none was
-   *     acknowledged, since that proves nothing
+   * @throws AssertionError which says how many are lost, and names some; also where the test proves
+   *     nothing: no message was acknowledged, or none since the last fault took effect
    */
   public void assertStored(String topic, Collection<String> acknowledged) {
+    requireOneAfterFault(topic, find(topic, acknowledged, TestCluster::body));
+  }
+
+  /**
+   * Does what {@link #assertStored} does, and matches messages by their ids.
+   *
+   * @param acknowledged from {@code SendResult.getMsgId()}, or {@code SendReceipt.getMessageId()}
+   */
+  public void assertStoredIds(String topic, Collection<String> acknowledged) {
+    requireOneAfterFault(topic, find(topic, acknowledged, message -> message.path("id").asText()));
+  }
+
+  /**
+   * Does what {@link #assertStored} does, for a test that sends before its faults only. It shows
+   * that these messages survived, and nothing about a fail-over.
+   */
+  public void assertSurvived(String topic, Collection<String> acknowledged) {
+    find(topic, acknowledged, TestCluster::body);
+  }
+
+  /** Returns the stored messages with acknowledged keys, after checking that none is missing. */
+  private List<JsonNode> find(
+      String topic, Collection<String> keys, Function<JsonNode, String> key) {
+    List<String> acknowledged = new ArrayList<>(keys); // a producer may still add to them
     if (acknowledged.isEmpty()) {
       throw new AssertionError(
           "No message of the topic %s was acknowledged, so the test proves nothing."
               .formatted(topic));
     }
     heal();
-    Map<String, Integer> stored = new HashMap<>();
-    messages(topic).forEach(body -> stored.merge(body, 1, Integer::sum));
+    awaitLeader();
+    Map<String, List<JsonNode>> stored = read(topic).stream().collect(Collectors.groupingBy(key));
+    Map<String, Integer> used = new HashMap<>();
+    List<JsonNode> found = new ArrayList<>();
     List<String> lost = new ArrayList<>();
-    for (String body : acknowledged) {
-      if (stored.merge(body, -1, Integer::sum) < 0) {
-        lost.add(body);
+    for (String each : acknowledged) {
+      List<JsonNode> equal = stored.getOrDefault(each, List.of());
+      int count = used.merge(each, 1, Integer::sum);
+      if (count > equal.size()) {
+        lost.add(each);
+      } else if (count == 1) {
+        found.addAll(equal);
       }
     }
     if (!lost.isEmpty()) {
+      String after = faults.stream().map(Injected::words).collect(Collectors.joining(", "));
       throw new AssertionError(
           "%,d of %,d acknowledged messages of the topic %s are lost%s: %s%s"
               .formatted(
                   lost.size(),
                   acknowledged.size(),
                   topic,
-                  faults.isEmpty() ? "" : " after " + String.join(", ", faults),
+                  after.isEmpty() ? "" : " after " + after,
                   lost.stream().distinct().limit(MOST_SHOWN).collect(Collectors.joining(", ")),
                   Set.copyOf(lost).size() > MOST_SHOWN ? ", ..." : ""));
+    }
+    return found;
+  }
+
+  private void requireOneAfterFault(String topic, List<JsonNode> found) {
+    Injected last = faults.isEmpty() ? null : faults.get(faults.size() - 1);
+    if (last != null && found.stream().noneMatch(last::precedes)) {
+      throw new AssertionError(
+          "No message is lost, but nothing was stored in the topic %s during or after '%s', so the test does not show that your client gets through it. Call awaitLeader() and send more; a client asks for routes every 30 s, unless you call setPollNameServerInterval(1000). To check only the earlier messages, call assertSurvived."
+              .formatted(topic, last.words()));
     }
   }
 
@@ -214,6 +317,10 @@ public final class TestCluster implements AutoCloseable {
   /** Stops the cluster and keeps its files. */
   @Override
   public void close() {
+    stop.run();
+  }
+
+  private static void stop(Process keeper) {
     keeper.destroy();
     if (!awaitExit(keeper, STOP_MILLIS)) {
       throw new IllegalStateException(

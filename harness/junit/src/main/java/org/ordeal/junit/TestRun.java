@@ -36,7 +36,8 @@ public record TestRun(Results results, Path report) {
       Path conf = Files.createTempFile("ordeal", ".properties");
       List<String> words = new ArrayList<>(List.of("run", faults.workload(), "--store=" + store));
       words.add("--runtime=" + Options.property("ordeal.runtime", cluster.runtime()));
-      words.addAll(Options.of(cluster, conf));
+      ClusterBuilder described = new ClusterBuilder(cluster);
+      words.addAll(described.options(Files.writeString(conf, described.propertyFile()).toString()));
       words.addAll(Options.of(faults));
       try {
         return carryOut(harness.start(words, ProcessBuilder.Redirect.PIPE));

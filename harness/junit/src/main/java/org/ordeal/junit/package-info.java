@@ -11,11 +11,14 @@
  *       org.ordeal.junit.Faults} of the method, carried out before the method begins.
  * </ul>
  *
- * <p>All work is done by an unpacked release of Ordeal in processes of its own: {@code ORDEAL_HOME}
- * or the system property {@code ordeal.home} names its directory. The system properties {@code
- * ordeal.system}, {@code ordeal.seed}, {@code ordeal.time}, {@code ordeal.runtime} and {@code
- * ordeal.store} override the annotations, so that a build can put another broker, or more time, to
- * the same tests.
+ * <p>{@link org.ordeal.junit.TestCluster#builder} starts a cluster without annotations, and {@link
+ * org.ordeal.junit.OrdealContainer} starts one in a container. Files go to {@code target/ordeal}.
+ *
+ * <p>On Linux all work is done by an unpacked release of Ordeal in processes of its own: {@code
+ * ORDEAL_HOME} or the system property {@code ordeal.home} names its directory. The system
+ * properties {@code ordeal.system}, {@code ordeal.seed}, {@code ordeal.time}, {@code
+ * ordeal.runtime} and {@code ordeal.store} override the annotations, so that a build can put
+ * another broker, or more time, to the same tests.
  */
 @NullMarked
 package org.ordeal.junit;

@@ -14,7 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A release whose program starts no cluster, but writes down what it was asked for. Its cluster
- * holds the messages {@code a}, {@code b} and {@code b}, and cannot be paused.
+ * holds the messages {@code a}, {@code b} and {@code b}, with the ids 1 to 3, and cannot be paused.
+ * A partition comes before the last message, every other fault after it.
  */
 final class FakeRelease implements AutoCloseable {
 
@@ -58,15 +59,23 @@ final class FakeRelease implements AutoCloseable {
       String answer =
           body.contains("pause")
               ? "{\"exitCode\": 75, \"sentence\": \"It cannot be paused.\"}"
-              : "{\"exitCode\": 0, \"messages\": [\"%s\", \"%s\", \"%2$s\"]}"
-                  .formatted(text("a"), text("b"));
+              : "{\"exitCode\": 0, \"millis\": %d, \"messages\": [%s, %s, %s]}"
+                  .formatted(
+                      body.contains("partition") ? 15 : 25,
+                      message(1, "a", 10),
+                      message(2, "b", 10),
+                      message(3, "b", 20));
       exchange.sendResponseHeaders(200, answer.length());
       exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
     }
   }
 
-  private static String text(String body) {
-    return Base64.getEncoder().encodeToString(body.getBytes(StandardCharsets.UTF_8));
+  private static String message(int id, String body, long storedMillis) {
+    return "{\"id\": \"%d\", \"body\": \"%s\", \"storedMillis\": %d}"
+        .formatted(
+            id,
+            Base64.getEncoder().encodeToString(body.getBytes(StandardCharsets.UTF_8)),
+            storedMillis);
   }
 
   /** Returns the command lines so far. */

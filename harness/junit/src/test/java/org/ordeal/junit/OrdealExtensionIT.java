@@ -183,6 +183,44 @@ class OrdealExtensionIT {
         .contains("the test proves nothing");
   }
 
+  @Test
+  void shouldMatchMessagesByTheirIds() {
+    try (TestCluster cluster = TestCluster.builder().start()) {
+      cluster.assertStoredIds("orders", List.of("3", "1"));
+      assertThatThrownBy(() -> cluster.assertStoredIds("orders", List.of("2", "4")))
+          .hasMessage("1 of 2 acknowledged messages of the topic orders are lost: 4");
+    }
+  }
+
+  @Test
+  void shouldSayThatNothingWasStoredAfterTheLastFault() {
+    try (TestCluster cluster = TestCluster.builder().start()) {
+      cluster.partition("leader");
+      cluster.assertStored("orders", List.of("a", "b"));
+      // What was stored later does not count unless it was acknowledged.
+      assertThatThrownBy(() -> cluster.assertStoredIds("orders", List.of("1", "2")))
+          .hasMessageContaining(
+              "nothing was stored in the topic orders during or after 'partition");
+
+      cluster.kill("leader");
+      assertThatThrownBy(() -> cluster.assertStored("orders", List.of("a", "b")))
+          .hasMessageContaining("during or after 'kill leader'");
+      cluster.assertSurvived("orders", List.of("a", "b"));
+      assertThatThrownBy(() -> cluster.assertSurvived("orders", List.of("c")))
+          .hasMessageContaining("are lost");
+    }
+  }
+
+  @Test
+  void shouldBuildWhatTheAnnotationSays() throws IOException {
+    try (TestCluster cluster = TestCluster.builder().flush("async").groups(2).start()) {
+      assertThatThrownBy(cluster::grpcEndpoints).hasMessageContaining("proxies = 1");
+    }
+
+    assertThat(release.asked().getFirst())
+        .endsWith("--system=reference --topology=dledger --flush=async --groups=2 --nameservers=3");
+  }
+
   static class AsksForWhatThereIsNot {
     @Test
     @Cluster

@@ -1,0 +1,111 @@
+package org.ordeal.junit;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Describes a cluster in code, with the attributes and defaults of {@link Cluster}. Not
+ * thread-safe.
+ *
+ * <pre>{@code
+ * try (TestCluster cluster = TestCluster.builder().topology("single").flush("async").start()) {
+ *   ...
+ * }
+ * }</pre>
+ */
+public final class ClusterBuilder {
+
+  private final Map<String, Object> options = new LinkedHashMap<>();
+  private final List<String> properties = new ArrayList<>();
+
+  ClusterBuilder(Cluster cluster) {
+    system(cluster.system()).topology(cluster.topology()).flush(cluster.flush());
+    groups(cluster.groups()).nameServers(cluster.nameServers());
+    nodes(cluster.nodes()).proxies(cluster.proxies()).properties(cluster.properties());
+  }
+
+  /** Sets {@link Cluster#system}. */
+  public ClusterBuilder system(String system) {
+    return option("system", Options.property("ordeal.system", system));
+  }
+
+  /** Sets {@link Cluster#topology}. */
+  public ClusterBuilder topology(String topology) {
+    return option("topology", topology);
+  }
+
+  /** Sets {@link Cluster#flush}. */
+  public ClusterBuilder flush(String flush) {
+    return option("flush", flush);
+  }
+
+  /** Sets {@link Cluster#nodes}. */
+  public ClusterBuilder nodes(int nodes) {
+    return option("nodes", nodes);
+  }
+
+  /** Sets {@link Cluster#groups}. */
+  public ClusterBuilder groups(int groups) {
+    return option("groups", groups);
+  }
+
+  /** Sets {@link Cluster#nameServers}. */
+  public ClusterBuilder nameServers(int nameServers) {
+    return option("nameservers", nameServers);
+  }
+
+  /** Sets {@link Cluster#proxies}. */
+  public ClusterBuilder proxies(int proxies) {
+    return option("proxies", proxies);
+  }
+
+  /** Adds broker properties, each as {@code key=value}. */
+  public ClusterBuilder properties(String... more) {
+    properties.addAll(List.of(more));
+    return this;
+  }
+
+  private ClusterBuilder option(String name, Object value) {
+    options.put(name, value);
+    return this;
+  }
+
+  /**
+   * Starts the cluster, which ends when it is closed, and with this JVM at the latest. It runs in
+   * an {@link OrdealContainer} if this is not Linux, or if the system property {@code ordeal.image}
+   * names an image.
+   *
+   * @throws IllegalStateException with the reason where it does not start
+   */
+  public TestCluster start() {
+    if (System.getProperty("os.name").equals("Linux")
+        && Options.property("ordeal.image", "").isEmpty()) {
+      return TestCluster.start(Harness.find(), this);
+    }
+    try {
+      return OrdealContainer.startCluster(this);
+    } catch (NoClassDefFoundError e) {
+      throw new IllegalStateException(
+          "Here a cluster runs in a container: add org.testcontainers:testcontainers to the dependencies of your tests.",
+          e);
+    }
+  }
+
+  /** Returns the text of the file with the brokers' properties. */
+  String propertyFile() {
+    return String.join("\n", properties) + "\n";
+  }
+
+  /** Returns the options of the command line, given the place of {@link #propertyFile}. */
+  List<String> options(String conf) {
+    List<String> words = new ArrayList<>();
+    options.forEach((name, value) -> words.add("--" + name + "=" + value));
+    words.removeAll(List.of("--nodes=0", "--proxies=0"));
+    if (!properties.isEmpty()) {
+      words.add("--conf=" + conf);
+    }
+    return words;
+  }
+}
