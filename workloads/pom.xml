@@ -54,7 +54,6 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <!-- 27 MB: fetched when a run or an audit first goes through a proxy. -->
     <dependency>

@@ -1,4 +1,4 @@
-# Makes a release: the tests, then the archive and the images with their checksums.
+# Makes a release: the tests, then for each processor the archive, its SBOM and the images, then a scan.
 # Started by hand, it tags the commit with the version of the build; pushing such a tag starts it too.
 name: release
 on:
@@ -6,19 +6,22 @@ on:
     tags: ["v*"]
   workflow_dispatch:
 permissions:
-  contents: write
+  contents: read
 jobs:
-  release:
+  test:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    outputs:
+      version: ${{ steps.tag.outputs.version }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: "25", cache: maven }
       - name: The tag names the version of the build
+        id: tag
         run: |
           version=$(sed -n 's|.*<version>\(.*\)</version>.*|\1|p' pom.xml | head -n 1)
-          echo "VERSION=$version" >>"$GITHUB_ENV"
+          echo "version=$version" >>"$GITHUB_OUTPUT"
           if [ "$GITHUB_REF_TYPE" = tag ]; then
             [ "v$version" = "$GITHUB_REF_NAME" ]
           else
@@ -28,17 +31,60 @@ jobs:
         env:
           # It needs the versions of PostgreSQL and RocksDB that Debian 12 has.
           ORDEAL_CI_MAY_SKIP: DatabasesUnderPowerLossIT
+
+  downloads:
+    needs: test
+    strategy:
+      matrix:
+        include:
+          - { processor: amd64, runner: ubuntu-24.04 }
+          - { processor: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    env:
+      VERSION: ${{ needs.test.outputs.version }}
+      ORDEAL_RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/v${{ needs.test.outputs.version }}
+      ORDEAL_CLOJARS_URL: ${{ vars.CLOJARS_URL }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: "25", cache: maven }
+      - run: mvn -B package -Parchive -DskipTests -pl harness/distribution -am
       - name: Images, for docker load
-        shell: bash
+        working-directory: harness/distribution/target
         run: |
-          cd harness/distribution/target
-          ../src/save-images "ordeal-$VERSION.tar.gz" .
-          gzip -n ./*.tar
+          ../src/save-images "ordeal-$VERSION.tar.gz" images
+          for image in images/*.tar; do
+            gzip -n <"$image" >"release/$(basename "$image" .tar)-${{ matrix.processor }}.tar.gz"
+          done
+      - name: No library has a known vulnerability of high severity that an update mends
+        uses: anchore/scan-action@v6
+        with:
+          sbom: harness/distribution/target/release/ordeal-${{ env.VERSION }}-linux-${{ matrix.processor }}.cdx.json
+          severity-cutoff: high
+          only-fixed: true
+          output-format: table
+      - uses: actions/upload-artifact@v4
+        with:
+          name: downloads-${{ matrix.processor }}
+          path: harness/distribution/target/release
+
+  publish:
+    needs: [test, downloads]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with: { path: downloads, pattern: "downloads-*", merge-multiple: true }
       - name: Publish
+        working-directory: downloads
         env:
           GH_TOKEN: ${{ github.token }}
+          VERSION: ${{ needs.test.outputs.version }}
         run: |
-          cd harness/distribution/target
-          for archive in *.tar.gz; do sha256sum "$archive" >"$archive.sha256"; done
-          gh release create "v$VERSION" ./*.tar.gz ./*.sha256 --target "$GITHUB_SHA" \
-            --title "Ordeal $VERSION" --notes-file ../../../CHANGELOG.md
+          rm SHA256SUMS
+          sha256sum -- * >SHA256SUMS
+          gh release create "v$VERSION" ./* --target "$GITHUB_SHA" \
+            --title "Ordeal $VERSION" --notes-file ../CHANGELOG.md

@@ -1,6 +1,6 @@
 """sbom.py HOME BOM...: prints one CycloneDX SBOM for an unpacked release, from those of its programs.
 
-Adds the Java runtime. Fails if the release has a library that no SBOM lists, or lacks one that is listed.
+Adds the Java runtime. Fails if the release has a library that no SBOM lists.
 """
 
 import hashlib
@@ -19,16 +19,17 @@ shipped = {
     for jar in home.glob("**/lib/*.jar")
     if not jar.name.startswith("ordeal-") and "runtime" not in jar.relative_to(home).parts
 }
-listed = {
-    digest["content"]: component["purl"]
-    for component in components.values()
-    if component["group"] != "org.ordeal"
-    for digest in component["hashes"]
-    if digest["alg"] == "SHA-256"
-}
-differing = sorted((shipped | listed)[digest] for digest in shipped.keys() ^ listed.keys())
-if differing:
-    sys.exit("The archive and its SBOM differ in: %s. Run 'mvn clean' first." % ", ".join(differing))
+
+
+def sha256(component):
+    return next(digest["content"] for digest in component["hashes"] if digest["alg"] == "SHA-256")
+
+
+# The plug-in also lists libraries that another library asks for, and that this build keeps for tests.
+components = {ref: c for ref, c in components.items() if c["group"] == "org.ordeal" or sha256(c) in shipped}
+unlisted = shipped.keys() - {sha256(c) for c in components.values() if c["group"] != "org.ordeal"}
+if unlisted:
+    sys.exit("No SBOM lists %s. Run 'mvn clean' first." % ", ".join(sorted(shipped[digest] for digest in unlisted)))
 
 java = re.search(r'JAVA_VERSION="(.*)"', (home / "runtime/release").read_text())[1]
 runtime = {
@@ -42,7 +43,8 @@ runtime = {
 needs = {"ordeal": {"runtime", *(program["bom-ref"] for program in programs)}}
 for bom in boms:
     for dependency in bom["dependencies"]:
-        needs.setdefault(dependency["ref"], set()).update(dependency.get("dependsOn", []))
+        if dependency["ref"] in components:
+            needs.setdefault(dependency["ref"], set()).update(components.keys() & dependency.get("dependsOn", []))
 
 release = {"type": "application", "bom-ref": "ordeal", "name": "ordeal", "version": programs[0]["version"]}
 json.dump(

@@ -75,6 +75,7 @@ class DocumentationTest {
         "docs/index",
         "docs/choosing",
         "docs/findings",
+        "docs/tutorials/junit",
       })
   void shouldHaveTranslatedThePresentText(String page) throws IOException {
     CRC32 sum = new CRC32();
