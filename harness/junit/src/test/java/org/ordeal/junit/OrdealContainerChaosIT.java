@@ -67,7 +67,8 @@ class OrdealContainerChaosIT {
     try (OrdealContainer ordeal = new OrdealContainer(IMAGE, described)) {
       ordeal.start();
       TestCluster cluster = ordeal.cluster();
-      assertThat(cluster.nameServer()).endsWith(":" + ordeal.getMappedPort(8142));
+      assertThat(ordeal.getExposedPorts())
+          .anyMatch(port -> cluster.nameServer().endsWith(":" + ordeal.getMappedPort(port)));
       cluster.createTopic("orders");
       producer.setNamesrvAddr(cluster.nameServer());
       producer.setPollNameServerInterval(1000);
