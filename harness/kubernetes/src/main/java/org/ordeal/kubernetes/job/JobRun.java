@@ -343,6 +343,9 @@ public final class JobRun {
         } else if (interrupted) {
           return Optional.of(ExitCode.INCONCLUSIVE);
         } else {
+          terminal
+              .progress()
+              .accept("%s  sending the command and its files to %s".formatted(prefix, pod));
           link.start(new PodMain.Order(plan.arguments(), cargo.environment()), input(folder));
         }
         answeredNanos = System.nanoTime();

@@ -3,6 +3,7 @@ package org.ordeal.kubernetes.job;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,6 +33,15 @@ final class PodLink implements AutoCloseable {
 
   private static final Duration QUESTION_BOUND = Duration.ofSeconds(15);
   private static final Duration TRANSFER_BOUND = Duration.ofMinutes(30);
+
+  /**
+   * Size of an upload's pieces, each of which is confirmed. The port-forward of fabric8 7.9.0 with
+   * the JDK's client loses bytes of a long request: of 123 MB, 37 MB arrived.
+   */
+  private static final int PIECE_BYTES = 64 << 10;
+
+  private static final int PIECE_TRIES = 5;
+  private static final Duration PIECE_BOUND = Duration.ofSeconds(4);
 
   private final ObjectMapper json = new ObjectMapper();
   private final HttpClient http =
@@ -70,9 +80,28 @@ final class PodLink implements AutoCloseable {
     Path archive = scratch.resolve("input.zip");
     try {
       Archives.pack(all, archive);
-      send("start?0", BodyPublishers.ofFile(archive), BodyHandlers.discarding(), TRANSFER_BOUND);
+      try (InputStream in = Files.newInputStream(archive)) {
+        for (long offset = 0; offset < Files.size(archive); offset += PIECE_BYTES) {
+          upload(offset, in.readNBytes(PIECE_BYTES));
+        }
+      }
+      send("start?0", BodyPublishers.noBody(), BodyHandlers.discarding(), TRANSFER_BOUND);
     } finally {
       FileTree.empty(scratch);
+    }
+  }
+
+  private void upload(long offset, byte[] piece) throws IOException, InterruptedException {
+    for (int tries = 1; ; tries++) {
+      try {
+        BodyPublisher body = BodyPublishers.ofByteArray(piece);
+        send("input?" + offset, body, BodyHandlers.discarding(), PIECE_BOUND);
+        return;
+      } catch (IOException incomplete) {
+        if (tries == PIECE_TRIES) {
+          throw incomplete;
+        }
+      }
     }
   }
 

@@ -6,12 +6,12 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,9 +149,18 @@ public final class PodMain {
       String number = exchange.getRequestURI().getQuery();
       Process running = child;
       switch (exchange.getRequestURI().getPath()) {
+        case "/input" -> {
+          byte[] piece = exchange.getRequestBody().readAllBytes();
+          try (RandomAccessFile file = new RandomAccessFile(WORK + "/input.zip", "rw")) {
+            file.seek(Long.parseLong(number));
+            file.write(piece);
+            file.setLength(file.getFilePointer());
+          }
+          exchange.sendResponseHeaders(200, -1);
+          return;
+        }
         case "/start" -> {
           Path archive = WORK.resolve("input.zip");
-          Files.copy(exchange.getRequestBody(), archive, StandardCopyOption.REPLACE_EXISTING);
           if (running == null) {
             Archives.unpack(archive, WORK);
             start(json.readValue(WORK.resolve(ORDER).toFile(), Order.class));
