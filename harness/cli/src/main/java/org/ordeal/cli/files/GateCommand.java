@@ -18,16 +18,23 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.campaigns.gate.Status;
 import org.ordeal.campaigns.gate.Work;
+import org.ordeal.campaigns.matrix.MatrixCell;
 import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.kubernetes.ShardOptions;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.Systems;
+import org.ordeal.kubernetes.job.PodMain;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -101,6 +108,8 @@ public final class GateCommand extends Subcommand {
       description = "Append the decision to a Markdown file.")
   @Nullable Path summary;
 
+  @Mixin ShardOptions kubernetes;
+
   @Option(names = "--json", description = "Print the decision as one JSON object.")
   boolean json;
 
@@ -113,6 +122,10 @@ public final class GateCommand extends Subcommand {
     if ((shard != null && !run) || (system != null && !builds.isEmpty()) || (init && run)) {
       throw new UsageException(
           "--shard needs --run; --build excludes --system; --init excludes --run.");
+    }
+    boolean asJob = kubernetes.asked(spec);
+    if (asJob && (!run || !storedBaseline().isEmpty())) {
+      throw new UsageException("--kubernetes needs --run, and a system as --baseline, if any.");
     }
     if (init) {
       return init(Objects.requireNonNull(system));
@@ -130,6 +143,9 @@ public final class GateCommand extends Subcommand {
     if (!run) {
       return print(decide(gate)).number();
     }
+    if (asJob) {
+      return inPods(gate, console);
+    }
     Shard share = Shard.parse(shard == null ? "1/1" : shard);
     return console.interruptible(
         "The gate was interrupted. The same command continues.",
@@ -143,6 +159,36 @@ public final class GateCommand extends Subcommand {
                   .formatted(shard));
           return ExitCode.PASS;
         });
+  }
+
+  /** Lets pods make the results, and judges them here. */
+  private int inPods(Gate gate, Console console) {
+    // Pods know nothing of the results that are here, so they may make any that the policy demands.
+    List<Work> all = gate.decide(policy, List.of(), List.of(), builds).lacking();
+    return kubernetes.run(
+        spec,
+        console,
+        new ShardOptions.Campaign(
+            Stream.of(system, baseline).filter(Objects::nonNull).toList(),
+            all.stream().map(Work::arguments).anyMatch(GateCommand::needsFaultDisks),
+            store.path().resolve("shards"),
+            true,
+            List.of(kubernetes.share(), "--store=" + PodMain.RESULTS)),
+        shards -> {
+          ExitCode made = ShardOptions.worst(shards.stream().map(ShardOptions.Shard::exitCode));
+          return made == ExitCode.PASS ? print(decide(gate)) : made;
+        });
+  }
+
+  private static boolean needsFaultDisks(List<String> command) {
+    return command.contains("explore")
+        || command.contains("mixed")
+        || (command.contains("run") && !command.contains("--faults"))
+        || IntStream.range(1, command.size())
+            .filter(i -> command.get(i - 1).equals("--faults"))
+            .mapToObj(i -> command.get(i).replace(',', '+'))
+            .anyMatch(
+                faults -> new MatrixCell(Topology.SINGLE, Flush.SYNC, faults).needsFaultDisks());
   }
 
   private int init(String tested) {

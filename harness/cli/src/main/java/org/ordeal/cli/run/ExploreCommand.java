@@ -5,12 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.kubernetes.ShardOptions;
 import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
@@ -25,6 +27,7 @@ import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.history.Verdict;
+import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
@@ -92,6 +95,8 @@ public final class ExploreCommand extends Subcommand {
 
   @Mixin private StoreOption store;
 
+  @Mixin private ShardOptions kubernetes;
+
   @Option(names = "--json", description = "Print exploration.json to standard output at the end.")
   private boolean json;
 
@@ -101,13 +106,16 @@ public final class ExploreCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    Console console = Console.of(spec, json);
+    Console console = Console.of(spec, json || kubernetes.prints());
     Path earlier = image == null ? record : Exploration.origin(image);
     ExplorationSpec request = earlier == null ? fresh() : stored(earlier);
     console.seed(seed, Systems.traits(request.system()));
     if (!like.files.isEmpty()) {
       console.say(
           "From your files: %s with %s.".formatted(tested.topology, tested.flush.property()));
+    }
+    if (kubernetes.asked(spec)) {
+      return inPods(console, request.system());
     }
     return console.interruptible(
         "The exploration was interrupted.",
@@ -125,6 +133,26 @@ public final class ExploreCommand extends Subcommand {
           } finally {
             console.interruption().done(Thread.currentThread());
           }
+        });
+  }
+
+  /** Each shard records a load of its own, with the next seed, and explores it for all the time. */
+  private int inPods(Console console, String system) {
+    return kubernetes.run(
+        spec,
+        console,
+        new ShardOptions.Campaign(
+            List.of(system),
+            true,
+            store.path().resolve("explore-shards").resolve("seed-" + seed),
+            false,
+            List.of("--seed={shard+%d}".formatted(seed - 1), "--store=" + PodMain.RESULTS)),
+        shards -> {
+          shards.forEach(
+              one ->
+                  console.summary(
+                      "exit code %d: %s".formatted(one.exitCode().number(), one.folder())));
+          return ShardOptions.worst(shards.stream().map(ShardOptions.Shard::exitCode));
         });
   }
 
