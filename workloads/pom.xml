@@ -55,6 +55,12 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
     </dependency>
+    <dependency>
+      <!-- Without it, the server in Apache's remoting library drops every connection. -->
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-haproxy</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- 27 MB: fetched when a run or an audit first goes through a proxy. -->
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
