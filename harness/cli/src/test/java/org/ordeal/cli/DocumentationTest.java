@@ -75,6 +75,9 @@ class DocumentationTest {
         "docs/index",
         "docs/choosing",
         "docs/findings",
+        "docs/tutorials/test",
+        "docs/tutorials/gate",
+        "docs/tutorials/junit",
         "docs/tutorials/junit",
       })
   void shouldHaveTranslatedThePresentText(String page) throws IOException {
