@@ -21,6 +21,19 @@
   </properties>
 
   <!-- As in a project of somebody else: nothing of the harness is on the class path. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- Apache's starter would bring Spring 5. -->
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-framework-bom</artifactId>
+        <version>6.2.12</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
@@ -46,7 +59,6 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
-      <version>6.2.12</version>
       <scope>test</scope>
     </dependency>
     <dependency>
