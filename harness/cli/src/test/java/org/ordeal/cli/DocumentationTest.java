@@ -65,7 +65,7 @@ class DocumentationTest {
       words += words(page);
     }
     assertThat(words(Path.of("README.md"))).isLessThanOrEqualTo(600);
-    assertThat(words).as("leaves 5,000 of 20,000 words to the reference").isLessThan(15_000);
+    assertThat(words).as("the generated reference has the rest of 20,000").isLessThan(12_000);
   }
 
   @ParameterizedTest
