@@ -36,8 +36,8 @@ class DeclaredSystemsTest {
         "run durability --topology dleger | There is no topology called 'dleger'. Did you mean dledger?",
         "run durability --flush asnyc | There is no flush mode called 'asnyc'. Did you mean async?",
         "run durability --require keep | There is no requirement called 'keep'. Did you mean keeps?",
-        "matrix --topology single,sync_master | There is no topology called 'sync_master'. Did you mean sync-master",
-        "cluster up --flush SYNC | There is no flush mode called 'SYNC'.",
+        "matrix --topology single,sync-mastr | There is no topology called 'sync-mastr'. Did you mean sync-master",
+        "cluster up --flush synk | There is no flush mode called 'synk'.",
       })
   void shouldRefuseAnUnknownNameWithASuggestion(String command, String sentence) {
     assertThat(execute(command)).isEqualTo(64);
