@@ -13,12 +13,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.common.compression.CompressionType;
+import org.apache.rocketmq.common.compression.CompressorFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.replication.Replicas;
 import org.ordeal.replication.api.AppendOutcome;
@@ -102,6 +106,41 @@ class HeldBackMessagesTest {
       // Apache's clients take the transaction's id from UNIQ_KEY where TRAN_MSG is true.
       assertThat(message.properties()).containsAllEntriesOf(HALF);
       assertThat(message.preparedTransactionOffset()).isEqualTo(offset);
+    }
+  }
+
+  @Test
+  void shouldKeepACompressedBodyWhenACheckCommitsIt(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      assertThat(requests.createTopic(broker, "paid", 1).code()).isZero();
+      var body = CompressorFactory.getCompressor(CompressionType.ZLIB).compress(new byte[5000], 5);
+      var send =
+          Requests.request(
+              RequestCode.SEND_MESSAGE_V2, "b", "paid", "e", "0", "f", "1", "g", "0", "h", "0");
+      var half =
+          requests.ask(broker, send.withField("i", MessageProperties.encode(HALF)).withBody(body));
+      var offset = StoredMessage.offsetOf(half.fields().getOrDefault("msgId", ""));
+      var end =
+          Map.of(
+              "producerGroup",
+              "producers",
+              "commitOrRollback",
+              "8",
+              "fromTransactionCheck",
+              "true",
+              "commitLogOffset",
+              Long.toString(offset),
+              "tranStateTableOffset",
+              "0");
+      assertThat(requests.ask(broker, Command.request(RequestCode.END_TRANSACTION, end)).code())
+          .isZero();
+
+      var pulled = requests.pull(broker, "readers", "paid", 0);
+      var message = StoredMessage.decode(Objects.requireNonNull(pulled.body()));
+      assertThat(message.sysFlag() & 1).as("flagged as compressed").isOne();
+      assertThat(message.body()).isEqualTo(body);
     }
   }
 

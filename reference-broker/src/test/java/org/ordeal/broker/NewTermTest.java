@@ -3,6 +3,7 @@ package org.ordeal.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,28 @@ class NewTermTest {
           .advanceUntil(() -> replica.consumerOffset(HeldBack.HALF.group(), Topics.HALF, 0) == 1);
       assertThat(replica.maxOffset("paid", 0)).isZero();
       assertThat(replica.maxOffset(Topics.CHECKED_TOO_OFTEN, 0)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void shouldNotDeliverAgainWhatAnotherLeaderHasDelivered() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 3, "messageDelayLevel=1s\n");
+        var requests = new Requests()) {
+      int first = cluster.awaitLeader();
+      assertThat(requests.createTopic(cluster.broker(first), "late", 1).code()).isZero();
+      assertThat(requests.send(cluster.broker(first), "late", "x", Map.of("DELAY", "1")).code())
+          .isZero();
+      var old = cluster.node(first).replica();
+      cluster
+          .clock()
+          .advanceUntil(
+              () -> old.consumerOffset(HeldBack.DELAYED.group(), Topics.SCHEDULE, 0) == 1);
+
+      cluster.stopBroker(first);
+      var replica = cluster.node(cluster.awaitLeader()).replica();
+      cluster.clock().advance(Duration.ofSeconds(1));
+
+      assertThat(replica.maxOffset("late", 0)).isEqualTo(1);
     }
   }
 

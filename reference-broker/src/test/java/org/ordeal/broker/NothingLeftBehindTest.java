@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageDecoder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.broker.message.StoredMessage;
@@ -32,6 +34,24 @@ class NothingLeftBehindTest {
       requests.send(cluster.broker(0), "t", body, Map.of());
 
       assertThat(requests.pull(cluster.broker(0), "g", "t", 0).body()).asString().contains(body);
+    }
+  }
+
+  @Test
+  void shouldKeepThePropertiesOfAMessageInABatch() throws Exception {
+    try (var cluster = TestCluster.start(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "t", 1);
+      var sent = new Message("t", "red", "key", new byte[1]);
+      var batch =
+          Requests.request(
+              RequestCode.SEND_BATCH_MESSAGE, "b", "t", "e", "0", "f", "0", "g", "0", "h", "0");
+      requests.ask(broker, batch.withBody(MessageDecoder.encodeMessage(sent)));
+
+      var message =
+          StoredMessage.decode(Objects.requireNonNull(requests.pull(broker, "g", "t", 0).body()));
+      assertThat(message.properties()).containsAllEntriesOf(sent.getProperties());
     }
   }
 

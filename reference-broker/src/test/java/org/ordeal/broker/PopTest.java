@@ -110,6 +110,19 @@ class PopTest extends PopCalls {
   }
 
   @Test
+  void shouldGiveAgainAMessageWhoseInvisibleTimeWasChangedToTheSame(@TempDir Path directory)
+      throws Exception {
+    start(directory, 1);
+    fill("same", 1, 1);
+    var popped = popAll("same", 1, MINUTE);
+    cluster.clock().advance(Duration.ofSeconds(10));
+    change(popped.getFirst(), MINUTE.minusSeconds(10));
+
+    cluster.clock().advance(MINUTE);
+    assertThat(bodies(popAll("same", 1, MINUTE))).containsExactly("m0");
+  }
+
+  @Test
   void shouldGiveAgainAMessageWhosePropertiesAreFull(@TempDir Path directory) throws Exception {
     start(directory, 1);
     fill("full", 1, 1);
@@ -207,6 +220,19 @@ class PopTest extends PopCalls {
     header.setInitMode(1);
     pop(header, "end", MINUTE, Duration.ZERO);
     assertThat(leader().node().replica().consumerOffset(GROUP, "end", 0)).isZero();
+  }
+
+  @Test
+  void shouldGiveAllRetriesToAGroupThatBeginsAtTheEnd(@TempDir Path directory) throws Exception {
+    start(directory, 1);
+    fill("end", 1, 3);
+    var header = new PopMessageRequestHeader();
+    header.setInitMode(1);
+    assertThat(pop(header, "end", MINUTE, Duration.ZERO).getMsgFoundList()).hasSize(3);
+
+    cluster.clock().advance(MINUTE.plusSeconds(1));
+    assertThat(bodies(pop(header, "end", MINUTE, Duration.ZERO).getMsgFoundList()))
+        .containsExactly("m0", "m1", "m2");
   }
 
   @Test

@@ -90,6 +90,16 @@ class RouteTableTest {
   }
 
   @Test
+  void shouldKeepTheNewMasterWhenTheOldOneExpires() {
+    table.register(registration("a:1", 0, 1), "c1");
+    nanos.set(3_000_000_000L);
+    table.register(registration("b:1", 0, 2), "c2");
+    nanos.set(11_000_000_000L);
+    assertThat(table.expire()).containsExactly("a:1");
+    assertThat(addresses()).containsExactly(Map.entry(0L, "b:1"));
+  }
+
+  @Test
   void shouldTakeOnlyNewTopicsUnderAKnownVersion() {
     var told = registration("a:1", 0, 1);
     table.register(told, "c1");

@@ -138,6 +138,14 @@ class SingleReplicaTest {
   }
 
   @Test
+  void shouldFindTheFirstOfSeveralMessagesOfOneTime() throws Exception {
+    try (var replica = open()) {
+      append(replica, draft("T", 0, "a"), draft("T", 0, "b"), draft("T", 0, "c"));
+      assertThat(replica.offsetByTime("T", 0, replica.storeTimeAt("T", 0, 2))).isZero();
+    }
+  }
+
+  @Test
   void shouldBeginAgainAtZeroAfterTopicWasDeleted() throws Exception {
     try (var replica = open()) {
       append(replica, draft("T", 0, "old"));

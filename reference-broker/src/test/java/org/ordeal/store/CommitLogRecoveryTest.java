@@ -391,6 +391,17 @@ class CommitLogRecoveryTest {
   }
 
   @Test
+  void shouldFindRecordsThatReplaceOthersOfAnotherSize() throws IOException {
+    try (var log = open(new SimulatedDisk(), OnDamage.REFUSE)) {
+      write(log, 1, 5, 1);
+      log.truncateSuffix(2);
+      log.append(List.of(new LogRecord(2, 3, 2, ByteBuffer.allocate(1))), true);
+      write(log, 4, 5, 2);
+      check(log, 4, 5, 2);
+    }
+  }
+
+  @Test
   void shouldIgnoreStaleRecordsOfAnEarlierTerm() throws IOException {
     var disk = new SimulatedDisk();
     try (var log = open(disk, OnDamage.REFUSE)) {
