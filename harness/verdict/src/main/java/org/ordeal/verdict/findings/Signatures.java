@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -25,6 +26,9 @@ import org.ordeal.verdict.evidence.Causes;
  */
 public record Signatures(List<OfRun> runs, List<OfImage> images) {
 
+  /** The space before the last log lines of a node, in the reason of a run. */
+  private static final Pattern QUOTED_LOG = Pattern.compile(" (?=\\S+ did not serve again )");
+
   public Signatures {
     runs = runs == null ? List.of() : List.copyOf(runs);
     images = images == null ? List.of() : List.copyOf(images);
@@ -37,7 +41,8 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    *     brokers that do not come back
    * @param check the only check that reports these anomalies
    * @param examples is found in the summary of every example of these anomalies
-   * @param log is found in the last log lines of the brokers, which the run's reason quotes
+   * @param log is found in the last log lines of each node that did not come back, which the run's
+   *     reason quotes
    * @param fault the fault that must have acted
    */
   public record OfRun(
@@ -57,9 +62,20 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           && run.checks().values().stream()
               .filter(result -> result.verdict() == Verdict.FAIL)
               .allMatch(result -> fits(result, kinds))
-          && finds(log, run.reason())
+          && (log == null || logged(run).containsAll(failure.unrecovered()))
           && (fault == null
               || run.proven().stream().anyMatch(proof -> fault.fits(proof, failure, run)));
+    }
+
+    /** Returns the brokers that a fault hit and whose own log fits, and their groups. */
+    private List<String> logged(Results run) {
+      List<String> quotes = List.of(QUOTED_LOG.split(run.reason()));
+      return run.proven().stream()
+          .flatMap(proof -> proof.nodes().stream())
+          .filter(
+              hit -> quotes.stream().anyMatch(q -> q.startsWith(hit.node() + " ") && finds(log, q)))
+          .flatMap(hit -> Stream.of(hit.node(), hit.group()))
+          .toList();
     }
 
     private boolean fits(CheckResult result, Set<AnomalyKind> kinds) {
@@ -84,6 +100,8 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     LEADER,
     /** A leader, and another broker took over. */
     FAIL_OVER,
+    /** More than half of a group. */
+    MAJORITY,
     /** Every broker of a group. */
     GROUP
   }
@@ -118,6 +136,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
             case BROKER -> brokers > 0;
             case LEADER -> proof.hitLeader();
             case FAIL_OVER -> proof.failedOver();
+            case MAJORITY -> proof.groupSize() > 1 && 2 * brokers > proof.groupSize();
             case GROUP -> brokers > 0 && brokers >= proof.groupSize();
           };
     }

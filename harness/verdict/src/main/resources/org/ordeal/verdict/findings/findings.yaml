@@ -71,7 +71,7 @@
   signatures:
     runs:
       - anomalies: [lost]
-        fault: {effects: [drops-unsynced], hits: BROKER, lostSinceSeconds: 10}
+        fault: {effects: [drops-unsynced], hits: MAJORITY, lostSinceSeconds: 10}
   remedy:
     text: No remedy is known. Do not restart a broker after a power loss while another is unreachable.
   analysis:

@@ -140,6 +140,8 @@ class RecognitionTest {
           slave-ahead      | ,"loses-disk"               | ''
           slave-ahead      | "role":"leader"             | "role":"follower"
           epoch-file       | CheckpointFile              | MappedFile
+          epoch-file       | (n2 did not.*?)Number       | $1Other
+          epoch-file       | "node":"n1"                 | "node":"n7"
           epoch-file       | ,"drops-unsynced"           | ''
           dropped-timers   | "check":"delay"             | "check":"pops"
           dropped-timers   | It is still in a            | It is in no
@@ -167,6 +169,7 @@ class RecognitionTest {
   @CsvSource({
     "dledger, 3, dledger-unsynced",
     "dledger, 5, last-copy",
+    "dledger, 6, new",
     "controller, 3, truncated-synced",
     "controller, 5, new",
     "single, 3, new"
