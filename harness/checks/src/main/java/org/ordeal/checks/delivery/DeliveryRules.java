@@ -35,10 +35,10 @@ final class DeliveryRules {
   private static final long UNCOMMITTED = 12 * SECOND;
 
   /** Longest time for which a broker holds the pop of a client that was killed. */
-  private static final long HELD = 35 * SECOND;
+  static final long HELD = 35 * SECOND;
 
   /** Time in which a calm group gets a message, or agrees on its queues; a long poll lasts 15 s. */
-  private static final long PROMPT = 8 * SECOND;
+  static final long PROMPT = 8 * SECOND;
 
   /** Late messages that make a failure: a single one may have slipped in before a poll waited. */
   private static final int LATE_MESSAGES = 3;
@@ -146,9 +146,14 @@ final class DeliveryRules {
       report(AnomalyKind.LATE_DELIVERY, one.message, one.what, one.shown);
     }
     countFeatures();
+    counts.put("undelivered-dead-letters", (long) group.spent.size());
     counts.forEach((what, count) -> sums.merge(what, count, Long::sum));
     if (counted("finished") == 0) {
       return "No message was consumed by %s, so nothing was tested.".formatted(name);
+    }
+    if (group.spent.size() > counted("finished")) {
+      return "%d messages became dead letters of %s without a delivery, more than it consumed: lost pops may explain some, hardly all."
+          .formatted(group.spent.size(), name);
     }
     if (subscription.kind() == Kind.POP && !testedPops) {
       return "A pop without an answer was under way whenever a message was sent or popped, so that a second delivery would prove nothing.";

@@ -274,7 +274,10 @@ final class GroupModel {
       String value = String.valueOf(step.ended.value());
       Message message = messages.get(value);
       Delivery delivery = group.deliveries.get(message);
-      if (delivery == null && message != null && mayHaveSpent(group.subscription, message, now)) {
+      if (delivery == null
+          && message != null
+          && mayHaveSpent(group.subscription, message, now)
+          && !passedOver(group, message)) {
         group.spent.add(message);
       } else if (delivery == null) {
         unexpected(step.ended, value, "is a dead letter of a group that never had it");
@@ -298,6 +301,23 @@ final class GroupModel {
   boolean mayHaveSpent(Subscription by, Message message, long until) {
     boolean popped = by.kind() == Kind.PUSH_POP && by.wants(message.value, message.send.key());
     return popped && faults.within(message.send.time(), until);
+  }
+
+  /**
+   * Returns whether a group got a much newer message of the same queue with nothing amiss since
+   * this one was due. Its first attempt came before that, so no later fault explains the loss of
+   * it.
+   */
+  private boolean passedOver(Group group, Message message) {
+    long from = message.send.time() - DeliveryRules.HELD;
+    return group.deliveries.entrySet().stream()
+        .filter(other -> other.getKey().queue.equals(message.queue))
+        .filter(other -> other.getKey().send.time() - DeliveryRules.PROMPT > message.visibleNanos)
+        .findFirst()
+        .map(other -> other.getValue().steps.get(0).nanos())
+        .filter(at -> !faults.within(from, at) && !overload.within(from, at))
+        .filter(at -> group.leaves == 0 || !group.changes.within(from, at))
+        .isPresent();
   }
 
   private void consumed(Step step) {

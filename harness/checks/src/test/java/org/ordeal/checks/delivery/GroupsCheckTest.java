@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -125,6 +126,35 @@ class GroupsCheckTest {
       consume(31, "a");
     }
     assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5,", "30, unexpected"})
+  void shouldLetAFaultExcuseNoDeadLetterThatWasPassedOverBefore(int fault, String anomaly) {
+    join(Kind.PUSH_POP, Filter.ALL, false, 1);
+    send(1, "a");
+    if (fault < 20) {
+      kill(fault, fault + 1);
+    }
+    send(20, "b");
+    consume(20.5, "b");
+    if (fault > 20) {
+      kill(fault, fault + 1);
+    }
+    bury(40, "a");
+    assertThat(settled().count(AnomalyKind.UNEXPECTED)).isEqualTo(anomaly == null ? 0 : 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, PASS", "1, UNKNOWN"})
+  void shouldNotPassIfMostMessagesAreUndeliveredDeadLetters(int consumed, Verdict verdict) {
+    join(Kind.PUSH_POP, Filter.ALL, false, 1);
+    List<String> values = List.of("a", "b", "c");
+    send(1, "a", "b", "c");
+    values.subList(0, consumed).forEach(value -> consume(1.5, value));
+    kill(2, 3);
+    values.subList(consumed, 3).forEach(value -> bury(30, value));
+    assertThat(settled().verdict()).isEqualTo(verdict);
   }
 
   @Test
