@@ -314,6 +314,7 @@ public final class Exploration {
             new Subject(shown, system.digest(), startedAt),
             effort,
             groups,
+            doubts,
             notes);
     Documents.write(directory.resolve(ExplorationResults.FILE), results);
     return results;

@@ -95,6 +95,7 @@ class ConclusionTest {
             new ExplorationResults.Subject(spec, "d", "now"),
             ENOUGH,
             groups,
+            List.of(),
             List.of(HOSTILE));
     Documents.write(directory.resolve(ExplorationResults.FILE), results);
     assertThat(ExplorationResults.read(directory)).isEqualTo(results);

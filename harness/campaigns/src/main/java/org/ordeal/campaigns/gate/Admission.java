@@ -82,7 +82,7 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
   private Finding failure(JudgedRun run, int line, String sentence) {
     String path = run.stored().path().toString();
     List<String> defects = run.results().failures().stream().map(KnownFinding::id).toList();
-    List<String> against = objections(defects, run.missingMessages());
+    List<String> against = objections(defects, run.missingMessages(), run.otherAnomalies());
     Status status = Status.KNOWN;
     if (!against.isEmpty() && release.differsFrom(baseline)) {
       Optional<String> worse = Regression.of(run, release.runs(), baseline.runs());
@@ -111,7 +111,8 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
       boolean lost =
           explored.groups().stream()
               .anyMatch(group -> group.fails() && LOSSES.contains(group.finding().symptom()));
-      List<String> against = new ArrayList<>(objections(defects, lost ? 1 : 0));
+      List<String> against = new ArrayList<>(objections(defects, lost ? 1 : 0, 0));
+      against.addAll(explored.doubts());
       explored.groups().stream()
           .filter(group -> group.standing() == Standing.PROPOSED && !group.finding().permitted())
           .forEach(group -> against.add("no process has tried this proposal: " + group.sentence()));
@@ -130,7 +131,7 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
   }
 
   /** Returns why the policy does not accept some failures, given by {@link KnownFinding#id}. */
-  private List<String> objections(List<String> ids, long cost) {
+  private List<String> objections(List<String> ids, long cost, long anomalies) {
     if (ids.isEmpty() || ids.contains("")) {
       return List.of("it is no known finding");
     }
@@ -141,7 +142,7 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
                 policy.known().stream()
                     .filter(known -> known.finding().equals(id))
                     .findFirst()
-                    .map(known -> known.objection(cost, today).stream())
+                    .map(known -> known.objection(cost, anomalies, today).stream())
                     .orElse(Stream.of("the policy lacks 'known: [{finding: %s}]'".formatted(id))))
         .toList();
   }

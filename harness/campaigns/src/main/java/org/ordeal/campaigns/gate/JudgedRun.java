@@ -2,6 +2,7 @@ package org.ordeal.campaigns.gate;
 
 import java.util.List;
 import java.util.Optional;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.MessageCounts;
@@ -32,6 +33,16 @@ record JudgedRun(StoredRun stored, Results results) {
     MessageCounts messages = results.messages();
     long inRounds = results.proven().stream().mapToLong(JudgedRun::messagesTaken).sum();
     return Math.max(inRounds, messages.lost() + messages.unreadable()) + messages.undecided();
+  }
+
+  /** Returns the number of anomalies that broke a promise and follow from no missing message. */
+  long otherAnomalies() {
+    return results.failures().stream()
+        .map(Results.Failure::anomalies)
+        .filter(
+            all -> !all.containsKey(AnomalyKind.LOST) && !all.containsKey(AnomalyKind.UNREADABLE))
+        .flatMap(all -> all.values().stream())
+        .reduce(0L, Long::sum);
   }
 
   /** Returns the name of each fault under which a promise was broken. */

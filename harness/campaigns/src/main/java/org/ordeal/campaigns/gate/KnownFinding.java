@@ -14,10 +14,11 @@ import org.ordeal.verdict.findings.KnownFindings;
  *
  * @param finding its id
  * @param messages most acknowledged messages that it may cost one run; 0 unless the policy says so
+ * @param anomalies most anomalies of one run that follow from no such loss; 0 likewise
  * @param expires the last day on which it is accepted
  */
-record KnownFinding(int line, String finding, long messages, LocalDate expires) {
-  static final List<String> KEYS = List.of("finding", "messages", "expires");
+record KnownFinding(int line, String finding, long messages, long anomalies, LocalDate expires) {
+  static final List<String> KEYS = List.of("finding", "messages", "anomalies", "expires");
 
   static KnownFinding of(PolicyEntry entry) {
     Stream<String> ids = KnownFindings.all().stream().map(finding -> finding.id());
@@ -27,6 +28,7 @@ record KnownFinding(int line, String finding, long messages, LocalDate expires) 
             .value("finding", PolicyEntry.among("finding", ids))
             .orElseThrow(() -> entry.error("A known finding needs its id, as in 'finding: ID'.")),
         entry.count("messages").orElse(0L),
+        entry.count("anomalies").orElse(0L),
         entry.value("expires", LocalDate::parse).orElse(LocalDate.MAX));
   }
 
@@ -40,10 +42,13 @@ record KnownFinding(int line, String finding, long messages, LocalDate expires) 
     return Optional.ofNullable(group.known()).map(KnownDefect::id).orElse("");
   }
 
-  /** Returns why a failure with this id is not accepted, given its cost in messages. */
-  Optional<String> objection(long cost, LocalDate today) {
+  /** Returns why a failure with this id is not accepted, given its messages and anomalies. */
+  Optional<String> objection(long cost, long found, LocalDate today) {
     if (today.isAfter(expires)) {
       return Optional.of("line %d expired on %s".formatted(line, expires));
+    }
+    if (found > anomalies) {
+      return Optional.of("line %d accepts %d anomalies, not %d".formatted(line, anomalies, found));
     }
     return cost > messages
         ? Optional.of("line %d accepts %d missing messages, not %d".formatted(line, messages, cost))

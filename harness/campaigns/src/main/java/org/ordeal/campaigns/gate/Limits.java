@@ -121,7 +121,11 @@ record Limits(
 
     List<Finding> compare(List<JudgedRun> earlier, double factor) {
       if (earlier.isEmpty()) {
-        return List.of(finding(SLOWDOWN, false, "the baseline has no such run; give --baseline."));
+        return List.of(
+            finding(
+                SLOWDOWN,
+                false,
+                "the baseline has no such run of another build; give --baseline."));
       }
       // A slower build gets a lighter load from its warm-up, and may then answer as fast.
       if (rate(runs) * Math.max(1, factor) < rate(earlier)) {

@@ -168,7 +168,8 @@ record PromiseDemand(
     if (trials > 0 || bound.isPresent()) {
       findings.add(confidence(trials, counting.size(), runs));
     }
-    findings.addAll(limits.review(scope, counting, baseline.runs(scope)));
+    Tested other = release.differsFrom(baseline) ? baseline : Tested.NONE;
+    findings.addAll(limits.review(scope, counting, other.runs(scope)));
     return findings;
   }
 

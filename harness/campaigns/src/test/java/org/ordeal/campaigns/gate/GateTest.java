@@ -122,6 +122,8 @@ class GateTest {
             });
   }
 
+  private List<String> doubts = List.of();
+
   private void explored(String digest, Verdict verdict, long images, FailureGroup... groups)
       throws IOException {
     Configuration single = new Configuration(Topology.SINGLE, Flush.SYNC, Map.of());
@@ -134,7 +136,7 @@ class GateTest {
         Files.createTempDirectory(
                 Files.createDirectories(store.resolve("ci/jobs/7/store")), "explored")
             .resolve(ExplorationResults.FILE),
-        new ExplorationResults(verdict, "", subject, effort, List.of(groups), List.of()));
+        new ExplorationResults(verdict, "", subject, effort, List.of(groups), doubts, List.of()));
   }
 
   private static FailureGroup group(
@@ -162,6 +164,16 @@ class GateTest {
 
     explored("aa11", Verdict.FAIL, 500, loss, group(Symptom.HANGS, Standing.PROPOSED, null));
     assertThat(refusals(known)).singleElement().matches(f -> f.sentence().contains("hangs"));
+  }
+
+  @Test
+  void shouldNotAcceptAKnownFailureOfAnExplorationInDoubt() throws IOException {
+    var defect = new KnownDefect("torn-message", "", "", Map.of());
+    doubts = List.of("The exploration was interrupted.");
+    explored("aa11", Verdict.FAIL, 500, group(Symptom.HANGS, Standing.CONFIRMED, defect));
+    assertThat(refusals(POLICY + "known: [{finding: torn-message}]"))
+        .singleElement()
+        .matches(f -> f.sentence().contains("interrupted"));
   }
 
   @Test

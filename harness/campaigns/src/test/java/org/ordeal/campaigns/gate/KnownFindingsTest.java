@@ -89,6 +89,19 @@ class KnownFindingsTest {
   }
 
   @Test
+  void shouldAcceptNoMoreAnomaliesThanThePolicySays() throws IOException {
+    new FakeRun()
+        .failed(AnomalyKind.NEVER_DELIVERED, 26)
+        .known("dropped-timers")
+        .writeTo(directory);
+    String policy = POLICY + "  - {finding: dropped-timers, anomalies: %d}";
+
+    assertThat(decide(policy.formatted(26), FakeRun.TODAY).findings().getFirst().held()).isTrue();
+    assertThat(decide(policy.formatted(25), FakeRun.TODAY).findings().getFirst().sentence())
+        .contains("accepts 25 anomalies, not 26");
+  }
+
+  @Test
   void shouldCountKnownFailuresAgainstTheBound() throws IOException {
     String policy = POLICY.replace("workload: durability", "bound: 0.96");
     new FakeRun().faults("power-loss").seed(2).writeTo(directory);

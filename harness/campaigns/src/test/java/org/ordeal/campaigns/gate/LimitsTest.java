@@ -67,6 +67,10 @@ class LimitsTest {
     Path runs = write(new Random(1), 1, "runs");
 
     assertThat(decide(runs, runs).open()).isFalse();
+    Path sameBuild = directory.resolve("same");
+    new FakeRun().seed(99).latency(100).outage(1000).writeTo(sameBuild);
+    assertThat(decide(runs, sameBuild).findings())
+        .anyMatch(finding -> !finding.held() && finding.sentence().contains("another build"));
   }
 
   @Test
@@ -81,7 +85,12 @@ class LimitsTest {
 
   @Test
   void shouldCloseWhereTheSameLatencyWasReachedUnderHalfTheLoad() throws IOException {
-    for (long rate : new long[] {1_000, 900, 500}) {
+    new FakeRun()
+        .system("reference", "bb22", "2026-11-01T00:00:00Z")
+        .latency(10)
+        .rate(1_000)
+        .writeTo(directory.resolve("at1000"));
+    for (long rate : new long[] {900, 500}) {
       new FakeRun().latency(10).rate(rate).writeTo(directory.resolve("at" + rate));
     }
     assertThat(decide(directory.resolve("at900"), directory.resolve("at1000")).open()).isTrue();
@@ -94,7 +103,7 @@ class LimitsTest {
     for (int seed = 0; seed < RUNS; seed++) {
       double scatter = Math.exp(SCATTER * random.nextGaussian());
       new FakeRun()
-          .system("reference", "aa11", started)
+          .system("reference", name.startsWith("before") ? "bb22" : "aa11", started)
           .seed(seed)
           .latency(Math.round(100 * factor * scatter))
           .outage(1000 * scatter)

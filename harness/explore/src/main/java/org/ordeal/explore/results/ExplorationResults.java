@@ -12,6 +12,7 @@ import org.ordeal.model.store.Documents;
  *
  * @param reason the verdict in one sentence
  * @param groups the worst first
+ * @param doubts reasons why it would prove nothing without its failures, as sentences
  * @param notes limits of the verdict, as sentences
  */
 public record ExplorationResults(
@@ -20,7 +21,13 @@ public record ExplorationResults(
     Subject subject,
     Effort effort,
     List<FailureGroup> groups,
+    List<String> doubts,
     List<String> notes) {
+
+  public ExplorationResults {
+    // Documents of earlier versions have none.
+    doubts = doubts == null ? List.of() : List.copyOf(doubts);
+  }
 
   /** The name of the document in the directory of an exploration. */
   public static final String FILE = "exploration.json";
