@@ -14,8 +14,12 @@ import org.ordeal.workloads.application.ClientLibrary.Popped;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.client.WholeMessage;
 
-/** Reads a topic as a consumer group that pops, which is the only way to read through a proxy. */
-public record Receivers(ClientLibrary library, String topic, String group) {
+/**
+ * Reads a topic as a consumer group that pops, which is the only way to read through a proxy.
+ *
+ * @param sources thread-safe; gets the {@link Popped#brokers} of each message
+ */
+public record Receivers(ClientLibrary library, String topic, String group, Set<String> sources) {
 
   /** Time without a failure after which every message that a failed pop had hidden has come. */
   public static final Duration QUIET = Duration.ofSeconds(30);
@@ -88,6 +92,7 @@ public record Receivers(ClientLibrary library, String topic, String group) {
         Thread.sleep(wait);
         wait = PAUSE_MILLIS;
         List<Popped> popped = library.pop(all, topic, "", HIDDEN_MILLIS);
+        popped.forEach(one -> sources.add(one.brokers()));
         answers.add(new Answer(popped.stream().map(one -> one.message().value()).toList(), null));
         for (Popped one : popped) {
           // What is not ours may be somebody's work.

@@ -30,6 +30,7 @@ import org.apache.rocketmq.client.apis.producer.TransactionResolution;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.impl.ClientServiceProviderImpl;
 import org.apache.rocketmq.client.java.impl.producer.SendReceiptImpl;
+import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageConst;
@@ -252,6 +253,13 @@ public final class GrpcLibrary implements ClientLibrary {
     @Override
     public @Nullable String node() {
       return null;
+    }
+
+    /** The sixth field of the receipt handle of Apache's proxy is the name of the brokers. */
+    @Override
+    public String brokers() {
+      String[] fields = String.valueOf(((MessageViewImpl) view).getReceiptHandle()).split(" ", -1);
+      return fields.length > 5 ? fields[5] : "";
     }
 
     @Override

@@ -114,7 +114,7 @@ public final class Canary {
     long failed = metrics.periods(Outcome.FAIL);
     return new Summary(
         failed > 0 ? Verdict.FAIL : unknown > 0 || passed == 0 ? Verdict.UNKNOWN : Verdict.PASS,
-        "Periods: %d failed, %d unknown, %d passed, and %d in which nothing happened to the cluster. Acknowledged messages found missing: %d."
+        "Periods: %d failed, %d unknown, %d passed, and %d in which nothing happened to the cluster. Acknowledged messages found missing: %d. Not watched: faults between periods, and each message after its period."
             .formatted(failed, unknown, passed, metrics.periods(Outcome.QUIET), metrics.missing()));
   }
 

@@ -4,13 +4,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.LedgerCheck;
 import org.ordeal.history.Doubt;
@@ -41,6 +45,7 @@ import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.LoadGenerator;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
@@ -53,8 +58,8 @@ import org.ordeal.workloads.recorder.Recorder;
  * use, by one thread.
  *
  * <p>It sees no broker, so it knows no settings and excuses no loss, and the only sign of a fault
- * is a send that fails. Its group receives only after the load: what was received earlier could be
- * lost afterwards, unseen.
+ * is a send that fails and was not throttled. Its group receives only after the load: what was
+ * received earlier could be lost afterwards, unseen.
  */
 final class EndpointAudit {
 
@@ -71,6 +76,9 @@ final class EndpointAudit {
   /** Acknowledgements needed before the breaker command starts, and after the last failed send. */
   private static final long ENOUGH = 40;
 
+  /** The code with which a proxy throttles, as in the table of {@code Outcomes}. */
+  private static final String THROTTLED = "42900";
+
   private static final Duration LOOK_INTERVAL = Duration.ofMillis(500);
 
   private final AuditRequest request;
@@ -82,6 +90,7 @@ final class EndpointAudit {
   private final RunClock clock = RunClock.startingNow();
   private final String mark = "a" + Long.toString(clock.startMillis(), 36) + "-";
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+  private final AtomicLong faulted = new AtomicLong();
   private final List<Doubt> doubts = new ArrayList<>();
 
   /** Opens the client. */
@@ -122,7 +131,8 @@ final class EndpointAudit {
           Recorder recorder =
               Recorder.open(directory, 0, AuditClient.PROCESSES, clock.originNanos());
           ClientLibrary library = opener.open(layout, directory)) {
-        Receivers receivers = new Receivers(library, queue().topic(), group);
+        Receivers receivers =
+            new Receivers(library, queue().topic(), group, ConcurrentHashMap.newKeySet());
         interruption.runBy(Thread.currentThread());
         probe(library, receivers);
         load(library, recorder, run);
@@ -204,7 +214,7 @@ final class EndpointAudit {
         Audit.tick(progress, elapsed, load.time(), now, disturbed);
         if (command != null && breaker == null && now.acknowledged() >= ENOUGH) {
           progress.say("run " + command);
-          beforeBreaker = unacknowledged;
+          beforeBreaker = faulted.get();
           breaker =
               BreakerCommand.start(
                   command, run.file("during.log"), run.file("faults.log"), System.getenv());
@@ -222,7 +232,7 @@ final class EndpointAudit {
         }
       }
       sends.stop(2 * order.sendTimeoutMillis());
-      unshown(unacknowledged, beforeBreaker, breaker == null ? Optional.empty() : breaker.failure())
+      unshown(faulted.get(), beforeBreaker, breaker == null ? Optional.empty() : breaker.failure())
           .ifPresent(why -> doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why)));
     } finally {
       progress.end();
@@ -234,13 +244,13 @@ final class EndpointAudit {
   }
 
   /**
-   * Returns why the failed sends show no fault. A send may also fail because it is throttled, so it
-   * does not vouch for a breaker command that began later, or that failed.
+   * Returns why the failed sends show no fault. A failed send does not vouch for a breaker command
+   * that began later, or that failed.
    */
   static Optional<String> unshown(
       long failed, long beforeBreaker, Optional<String> breakerFailure) {
     String none =
-        "No send failed%s, so nothing shows that anything happened behind the endpoint. %s"
+        "No send failed%s, other than by throttling, so nothing shows that anything happened behind the endpoint. %s"
             .formatted(failed > 0 ? " after --during began" : "", breakerFailure.orElse(""));
     return failed > beforeBreaker ? breakerFailure : Optional.of(none.strip());
   }
@@ -261,9 +271,11 @@ final class EndpointAudit {
     private void send(RecordedProcess process) {
       WholeMessage message = sizes().message(mark + process.uniqueValue());
       process.invoke(LogOperations.SEND, queue().topic(), null, message.value());
-      if (Operations.complete(process, message.value(), library.send(queue(), List.of(message)))
-          != null) {
+      Sender.Sent sent = library.send(queue(), List.of(message));
+      if (Operations.complete(process, message.value(), sent) != null) {
         acknowledged.add(message.value());
+      } else if (!sent.outcome().reason().startsWith(THROTTLED)) {
+        faulted.incrementAndGet();
       }
     }
   }
@@ -271,21 +283,50 @@ final class EndpointAudit {
   private void drain(Receivers receivers, RecordedProcess process) throws InterruptedException {
     progress.phase("drain");
     String topic = queue().topic();
-    @Nullable String failure =
-        receivers.await(
-            acknowledged,
-            request.load().recovery(),
-            messages -> {
-              process.invoke(LogOperations.DRAIN, topic, endpoint, null);
-              process.ok(
-                  endpoint, messages.stream().map(one -> List.<Object>of(-1L, one)).toList());
-            });
+    Consumer<List<String>> record =
+        messages -> {
+          process.invoke(LogOperations.DRAIN, topic, endpoint, null);
+          process.ok(
+              endpoint,
+              messages.stream()
+                  .filter(one -> !one.startsWith(mark + "probe-"))
+                  .map(one -> List.<Object>of(-1L, one))
+                  .toList());
+        };
+    @Nullable String failure = receivers.await(acknowledged, request.load().recovery(), record);
+    if (failure == null && !acknowledged.isEmpty()) {
+      failure = absentBrokers(receivers, record);
+    }
     process.invoke(LogOperations.DRAIN_END, topic, endpoint, null);
     if (failure == null) {
       process.ok(endpoint, null);
     } else {
       process.fail(endpoint, null, failure);
     }
+  }
+
+  /**
+   * Says which brokers served earlier and serve no new message; null if all do. A proxy passes over
+   * a group that is down without an error, and its messages are not lost.
+   */
+  private @Nullable String absentBrokers(Receivers receivers, Consumer<List<String>> record)
+      throws InterruptedException {
+    Set<String> absent = new TreeSet<>(receivers.sources());
+    if (absent.size() < 2) {
+      return null; // Without its only group, a proxy answers with errors.
+    }
+    receivers.sources().clear();
+    long until = clock.nanos() + PROBE_PATIENCE.toNanos();
+    for (int i = 0; i < PROBES && clock.nanos() < until; i++) {
+      WholeMessage probe = new WholeMessage(mark + "probe-end-" + i, 1);
+      var _ = receivers.library().send(queue(), List.of(probe));
+    }
+    Duration patience = Collections.min(List.of(PROBE_PATIENCE, request.load().recovery()));
+    String failure = receivers.await(acknowledged, patience, record);
+    absent.removeAll(receivers.sources());
+    return absent.isEmpty() || acknowledged.isEmpty()
+        ? failure
+        : "the brokers %s serve no messages".formatted(String.join(", ", absent));
   }
 
   /** Topology and flush mode are not known; the document must name some, and names the weakest. */

@@ -74,7 +74,7 @@ class CanaryTest extends AuditFixture {
     long lost = lossy.results().messages().lost();
     assertThat(lost).isPositive();
     assertThat(summary(List.of(lossy), false).sentence())
-        .contains("1 passed", "found missing: " + lost);
+        .contains("1 passed", "found missing: " + lost, "Not watched: faults between periods");
   }
 
   @Test

@@ -75,8 +75,23 @@ class EndpointAuditTest {
   @Test
   void shouldFailIfOneNeverComes() {
     service.lost = 7;
-    recoverySeconds = 5;
+    recoverySeconds = 3;
     assertThat(assertVerdict(Verdict.FAIL).messages().lost()).isOne();
+  }
+
+  @Test
+  void shouldNotCallItLostWhileAGroupIsDown() {
+    service.lost = 7;
+    service.groupDown = true;
+    recoverySeconds = 2;
+    assertThat(assertVerdict(Verdict.UNKNOWN).reason()).contains("g1 serve no messages");
+  }
+
+  @Test
+  void shouldNotTakeThrottlingForAFault() {
+    service.refused = 5;
+    service.refusal = "42900 too many requests";
+    assertThat(assertVerdict(Verdict.UNKNOWN).reason()).contains("throttling");
   }
 
   @Test
@@ -115,16 +130,21 @@ class EndpointAuditTest {
     long lost = -1;
     boolean unreadable;
     boolean closed;
+    boolean groupDown;
+    String refusal = "40100 no account";
 
     @Override
     public Sender.Sent send(Layout.Queue to, List<WholeMessage> messages) {
       String value = messages.getFirst().value();
       long number = value.contains("probe") ? 0 : sends.incrementAndGet();
       if (closed || (number > 0 && number <= refused)) {
-        return new Sender.Sent(new Outcome(Outcome.Kind.FAILED, "40100 no account"), null, null);
+        return new Sender.Sent(new Outcome(Outcome.Kind.FAILED, refusal), null, null);
       }
       if (number != lost) {
-        queue.add(new Stored(new Received("t", "t", -1, value, 0)));
+        queue.add(
+            new Stored(
+                new Received("t", "t", -1, value, 0),
+                groupDown && sends.get() > 0 ? "g0" : "g" + (value.hashCode() & 1)));
       }
       return new Sender.Sent(new Outcome(Outcome.Kind.ACKNOWLEDGED, "OK"), number, null);
     }
@@ -159,7 +179,8 @@ class EndpointAuditTest {
     public void close() {}
   }
 
-  private record Stored(ClientLibrary.Received message) implements ClientLibrary.Popped {
+  private record Stored(ClientLibrary.Received message, String brokers)
+      implements ClientLibrary.Popped {
     @Override
     public @Nullable String node() {
       return null;
