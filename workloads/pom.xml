@@ -21,6 +21,22 @@
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-tools</artifactId>
+      <!-- Only Apache's servers and mqadmin's two commands for RocksDB use these. See ApacheLibrariesTest. -->
+      <exclusions>
+        <exclusion><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-auth</artifactId></exclusion>
+        <exclusion><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-rocksdb</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.squareup.okio</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.apache.tomcat</groupId><artifactId>annotations-api</artifactId></exclusion>
+        <exclusion><groupId>org.reflections</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.alibaba</groupId><artifactId>fastjson</artifactId></exclusion>
+        <exclusion><groupId>com.googlecode.concurrentlinkedhashmap</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>commons-beanutils</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>commons-digester</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>commons-logging</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-all</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- The client's transport names its interfaces when it answers a broker's request. -->

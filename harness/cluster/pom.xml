@@ -38,10 +38,24 @@
     <dependency>
       <groupId>org.apache.maven.resolver</groupId>
       <artifactId>maven-resolver-supplier-mvn3</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- For Maven's dependency injection, which the supplier replaces. -->
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-settings-builder</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- For encrypted passwords, which Ordeal does not read. -->
+          <groupId>org.codehaus.plexus</groupId>
+          <artifactId>plexus-sec-dispatcher</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- Writes images. After Testcontainers and the resolver, whose newer commons-compress and HTTP client
