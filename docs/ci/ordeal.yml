@@ -13,11 +13,13 @@ jobs:
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4
-      # Build your broker here. Then name the repository from which you have Ordeal.
+      # Build your broker here.
+      # Replace OWNER by the GitHub user or organization that has your copy of Ordeal:
+      # for https://github.com/acme/ordeal, write acme/ordeal@v2.0.0. That repository must have the tag.
       - uses: OWNER/ordeal@v2.0.0
         with:
-          system: dist:distribution/target/rocketmq
-          baseline: rocketmq:5.5.1
+          system: dist:distribution/target/rocketmq # your build, unpacked
+          baseline: rocketmq:5.5.1 # your last release
       - uses: actions/upload-artifact@v4
         if: always()
         with:

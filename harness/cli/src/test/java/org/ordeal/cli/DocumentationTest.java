@@ -78,7 +78,6 @@ class DocumentationTest {
         "docs/tutorials/test",
         "docs/tutorials/gate",
         "docs/tutorials/junit",
-        "docs/tutorials/junit",
       })
   void shouldHaveTranslatedThePresentText(String page) throws IOException {
     CRC32 sum = new CRC32();
