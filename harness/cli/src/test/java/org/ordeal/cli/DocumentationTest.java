@@ -89,6 +89,19 @@ class DocumentationTest {
                 .formatted(sum.getValue()));
   }
 
+  @Test
+  void shouldPublishReportsWithoutLinksToTheFilesOfTheirRuns() throws IOException {
+    try (Stream<Path> reports = Files.list(HOME.resolve("docs/findings"))) {
+      assertThat(reports)
+          .isNotEmpty()
+          .allSatisfy(
+              report ->
+                  assertThat(Files.readString(report).contains("href=\"./"))
+                      .as("%s links to a file that is not published", report)
+                      .isFalse());
+    }
+  }
+
   private static int words(Path page) throws IOException {
     return Files.readString(HOME.resolve(page)).strip().split("\\s+").length;
   }
