@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultRecord;
@@ -32,6 +33,7 @@ final class Injections implements AutoCloseable {
   private final RunClock clock;
   private final Consumer<String> say;
   private final List<Injected> hits = new CopyOnWriteArrayList<>();
+  private final AtomicInteger healed = new AtomicInteger();
   private int begun;
   private volatile boolean injecting;
   private volatile boolean closed;
@@ -57,7 +59,7 @@ final class Injections implements AutoCloseable {
 
   /** Returns whether a fault is in force or still to come. None follows one that has failed. */
   boolean unfinished() {
-    return injecting || (begun < faults.size() && failure == null);
+    return injecting || (begun < faults.size() && healed.get() == begun);
   }
 
   /** Begins the next fault if it is due. The cluster must be whole. */
@@ -82,6 +84,7 @@ final class Injections implements AutoCloseable {
                     hits.add(new Injected(whole, name, traits, target, nodes));
                     return hits.getLast();
                   });
+              healed.incrementAndGet();
             }
           } catch (RuntimeException failed) {
             failure = "The fault %s failed: %s".formatted(fault, failed.getMessage());
@@ -98,10 +101,11 @@ final class Injections implements AutoCloseable {
     if (failure != null) {
       sentences.add(failure);
     }
-    if (begun < faults.size()) {
-      sentences.add(
-          "The audit ended before %s could be injected."
-              .formatted(faults.subList(begun, faults.size())));
+    // A fault that hangs before it hits a node has left no record.
+    List<Injector.Fault> rest =
+        faults.subList(failure == null ? healed.get() : begun, faults.size());
+    if (!rest.isEmpty()) {
+      sentences.add("The audit ended before %s could be injected and healed.".formatted(rest));
     }
     return sentences;
   }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.FaultRecord;
@@ -70,6 +71,26 @@ class InjectionsTest {
         .extracting(FaultRecord::fault, FaultRecord::took)
         .containsExactly(tuple("restart", true), tuple("kill", false));
     assertThat(injections.shortcomings()).isEmpty();
+  }
+
+  @Test
+  void shouldDoubtAnAuditWhoseLastFaultHangsBeforeItHits() {
+    Injector.Fault hangs =
+        new Injector.Fault() {
+          @Override
+          public void check(List<Injector.Member> brokers) {}
+
+          @Override
+          public void inject(List<Injector.Member> brokers, Injector.Recorder recorder)
+              throws InterruptedException {
+            new CountDownLatch(1).await();
+          }
+        };
+    Injections injections = new Injections(() -> List.of(hangs), RunClock.startingNow(), _ -> {});
+    injections.advance(WHOLE, Duration.ZERO, Duration.ofMinutes(1));
+    injections.close();
+
+    assertThat(injections.shortcomings()).singleElement().asString().contains("ended before");
   }
 
   @Test
