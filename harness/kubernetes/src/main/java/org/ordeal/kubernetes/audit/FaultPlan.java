@@ -34,6 +34,10 @@ public record FaultPlan(
     if ((upgrades > 0) != (upgradeImage != null)) {
       throw new UsageException("The fault upgrade and --upgrade-to IMAGE go together.");
     }
+    if (faults.stream().filter(one -> one.kind() == PodFault.Kind.DISK_LOSS).count() > 1) {
+      throw new UsageException(
+          "disk-loss can be given once: an audit does not know when a broker has copied all older messages again.");
+    }
     if (partition.toSeconds() < 5 || partition.compareTo(recovery) > 0) {
       throw new UsageException("--partition-time must be between 5 s and the time of --recovery.");
     }

@@ -23,6 +23,9 @@ import org.ordeal.kubernetes.job.Namespace;
  */
 record Installation(List<Server> servers, List<Service> services) {
 
+  /** Prefix of the name of a partition's ephemeral container. */
+  static final String PARTITION = "ordeal-partition-";
+
   /** The programs of RocketMQ. A broker may have a proxy inside, a NameServer a controller. */
   enum Role {
     BROKER("brokers", 10911, "mqbroker|BrokerStartup"),
@@ -73,6 +76,13 @@ record Installation(List<Server> servers, List<Service> services) {
           .map(volume -> volume.getPersistentVolumeClaim().getClaimName())
           .filter(claim -> claim.endsWith("-" + name()))
           .toList();
+    }
+
+    /** Returns whether a partition's container is about to cut it off, or does. */
+    boolean partitioned() {
+      return pod.getStatus().getEphemeralContainerStatuses().stream()
+          .anyMatch(
+              one -> one.getName().startsWith(PARTITION) && one.getState().getTerminated() == null);
     }
 
     boolean onHostNetwork() {

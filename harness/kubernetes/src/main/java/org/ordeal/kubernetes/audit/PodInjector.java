@@ -166,8 +166,7 @@ public final class PodInjector implements Injector {
 
   /** Sends the requests of a fault as dry runs. */
   void rehearse(PodFault fault, List<Server> servers) {
-    boolean patches =
-        fault.kind().rolls() && servers.stream().allMatch(one -> rollsByItself(namespace, one));
+    boolean patches = fault.kind().rolls() && patches(servers);
     for (Server server : servers) {
       if (fault.kind() == Kind.KILL) {
         client.resource(killer(server)).dryRun().create();
@@ -311,7 +310,7 @@ public final class PodInjector implements Injector {
 
   /** Adds the ephemeral container of a partition, and returns its name. */
   private String cut(Server server, List<String> addresses, String peer, boolean dryRun) {
-    String name = "ordeal-partition-%.6s".formatted(UUID.randomUUID());
+    String name = Installation.PARTITION + "%.6s".formatted(UUID.randomUUID());
     EphemeralContainer container =
         namespace.manifest(
             "partition-container",
@@ -346,10 +345,31 @@ public final class PodInjector implements Injector {
         .isPresent();
   }
 
+  /**
+   * Returns whether pods are rolled by a patch of their StatefulSets.
+   *
+   * @throws EnvironmentException where that would replace other pods too
+   */
+  private boolean patches(List<Server> servers) {
+    if (!servers.stream().allMatch(server -> rollsByItself(namespace, server))) {
+      return false;
+    }
+    for (Server server : servers) {
+      String set = server.statefulSet().orElseThrow();
+      int replicas = client.apps().statefulSets().withName(set).require().getSpec().getReplicas();
+      if (servers.stream().filter(one -> one.owner().equals(server.owner())).count() < replicas) {
+        throw new EnvironmentException(
+            "A rollout of %s would also replace pods that do not run, or are not audited."
+                .formatted(set));
+      }
+    }
+    return true;
+  }
+
   /** Replaces pods in turn: at the pace of their StatefulSet where it can, else by deletion. */
   private void roll(PodFault fault, List<Server> victims, Recorder recorder)
       throws InterruptedException {
-    boolean patches = victims.stream().allMatch(server -> rollsByItself(namespace, server));
+    boolean patches = patches(victims);
     List<Server> rest = new ArrayList<>(victims);
     while (!rest.isEmpty()) {
       Server last = rest.getLast();

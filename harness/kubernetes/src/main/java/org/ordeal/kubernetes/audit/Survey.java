@@ -35,6 +35,13 @@ public final class Survey {
           "No broker runs in %s: no pod starts mqbroker or has the port 10911."
               .formatted(namespace.words()));
     }
+    // It outlasts a killed command, and with a second fault it could cost a group its majority.
+    List<Server> cut = found.servers().stream().filter(Server::partitioned).toList();
+    if (!cut.isEmpty() && !plan.faults().isEmpty()) {
+      throw new UsageException(
+          "The partition of an earlier audit still cuts %s off. It ends by itself: try again then."
+              .formatted(Installation.names(cut)));
+    }
     for (PodFault fault : plan.faults()) {
       if (candidates(fault).isEmpty()) {
         throw new UsageException(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ import org.ordeal.live.audit.Injector.Member;
 import org.ordeal.model.failure.UsageException;
 
 @EnableKubernetesMockClient(crud = true, https = false)
-@SuppressWarnings("NullAway.Init") // the extension sets the client
+@SuppressWarnings("NullAway.Init") // the extension sets the fields
 class SurveyTest {
 
   private static final String OWNED =
@@ -25,6 +26,7 @@ class SurveyTest {
   private static final String BY_OPERATOR = "ports: [{containerPort: 10911}]";
 
   KubernetesClient client;
+  KubernetesMockServer server;
   private int addresses;
 
   private void pod(String name, String metadata, String container, String spec) {
@@ -107,6 +109,55 @@ class SurveyTest {
 
     refused("disk-loss", "has no claim");
     refused("upgrade", "under an operator");
+  }
+
+  @Test
+  void shouldNotLoseASecondDisk() {
+    assertThatThrownBy(() -> plan("disk-loss", "disk-loss:follower")).hasMessageContaining("once");
+  }
+
+  @Test
+  void shouldNotInjectUntilAnEarlierPartitionHasEnded() {
+    String text =
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: b-0, labels: {app: b}}
+        spec: {containers: [{name: main, args: [mqbroker]}]}
+        status:
+          phase: Running
+          ephemeralContainerStatuses: [{name: ordeal-partition-1, state: {%s: {}}}]
+        """;
+    client.resource(text.formatted("running")).create();
+    refused("kill", "still cuts b-0 off");
+
+    client.pods().withName("b-0").delete();
+    client.resource(text.formatted("terminated")).create();
+    assertThat(survey("kill").words()).contains("kill:leader hits one of b-0");
+  }
+
+  @Test
+  void shouldNotRollPodsThatItHasNotNamed() {
+    client
+        .resource(
+            """
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: b}
+            spec: {replicas: 2, updateStrategy: {type: RollingUpdate}}
+            """)
+        .create();
+    pod("b-0", OWNED, BY_CHART, "");
+    assertThatThrownBy(survey("rolling-restart")::rehearse).hasMessageContaining("also replace");
+
+    pod("b-1", OWNED, BY_CHART, "");
+    server
+        .expect()
+        .patch()
+        .withPath("/apis/apps/v1/namespaces/test/statefulsets/b?dryRun=All")
+        .andReturn(200, client.apps().statefulSets().withName("b").require())
+        .always();
+    survey("rolling-restart").rehearse();
   }
 
   @Test
