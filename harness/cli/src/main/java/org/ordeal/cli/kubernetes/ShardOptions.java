@@ -160,6 +160,19 @@ public final class ShardOptions extends JobOptions {
     copy.forEach((file, path) -> files.put("system/" + file, path));
   }
 
+  /**
+   * Returns the exit code of merged results. Those in the folder of a shard whose command did not
+   * reach a verdict may be of an earlier build, and must not pass.
+   */
+  public static ExitCode merged(List<Shard> shards, ExitCode results, boolean interrupted) {
+    // A shard that is done is inconclusive if it has only a part of a cell.
+    Stream<ExitCode> failures =
+        shards.stream()
+            .map(Shard::exitCode)
+            .filter(code -> interrupted || code != ExitCode.INCONCLUSIVE);
+    return worst(Stream.concat(failures, Stream.of(results)));
+  }
+
   /** Returns the gravest of some exit codes: a broken promise, else an error, else a doubt. */
   public static ExitCode worst(Stream<ExitCode> codes) {
     List<ExitCode> all = codes.sorted().toList();

@@ -266,9 +266,8 @@ public final class MatrixCommand extends Subcommand {
                   .filter(folder -> new MatrixDirectory(folder).plan().isPresent())
                   .toList();
           // The merged plan has every run, so that the share of a failed shard is seen to lack.
-          return begun.isEmpty()
-              ? ShardOptions.worst(shards.stream().map(ShardOptions.Shard::exitCode))
-              : session.merge(begun);
+          ExitCode results = begun.isEmpty() ? ExitCode.INCONCLUSIVE : session.merge(begun);
+          return ShardOptions.merged(shards, results, console.interruption().asked());
         });
   }
 

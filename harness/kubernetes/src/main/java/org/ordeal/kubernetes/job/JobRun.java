@@ -132,7 +132,8 @@ public final class JobRun {
   /**
    * Runs the Job, and removes it.
    *
-   * @return the exit code of each shard's command; 2 where it did not reach its end
+   * @return the exit code of each shard's command; where it did not reach its end, 2 after an
+   *     interruption and else 75
    * @throws EnvironmentException where an image cannot be pulled, or no pod starts
    * @throws UsageException where another Job injects faults into the namespace
    */
@@ -308,7 +309,7 @@ public final class JobRun {
       Thread.sleep(POLL.dividedBy(4));
     }
     terminal.progress().accept(prefix + "  the command did not reach its end");
-    return ExitCode.INCONCLUSIVE;
+    return terminal.interrupted().getAsBoolean() ? ExitCode.INCONCLUSIVE : ExitCode.ENVIRONMENT;
   }
 
   private Optional<String> running(int shard) {
