@@ -5,10 +5,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.ordeal.campaigns.Trials;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.workloads.ApplicationWorkload;
 
 /**
  * Runs of mutants and controls on real clusters, each with the scenario that was written for it.
@@ -38,8 +40,14 @@ public record MutantRuns(Path store, Trials trials) implements Benchmark.Runs {
         outcome.directory().path().toString());
   }
 
-  private static RunSpec request(Subject subject, long seed) {
+  static RunSpec request(Subject subject, long seed) {
     Subject.Scenario scenario = subject.scenario();
+    if (scenario == null) {
+      return RunSpec.of(ApplicationWorkload.NAME)
+          .withSystem("mutant:" + subject.id())
+          .withSeed(seed)
+          .withFaults(List.of(FaultRequest.MIXED), Duration.ofMinutes(1));
+    }
     LoadShape shape = new LoadShape(null, null, scenario.messageBytes());
     return RunSpec.of(scenario.workload())
         .withSystem("mutant:" + subject.id())

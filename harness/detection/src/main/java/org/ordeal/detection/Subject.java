@@ -22,7 +22,7 @@ import org.ordeal.model.run.FaultRequest;
  *     for a control
  * @param from the real bugs that it is drawn from
  * @param code how it differs from the reference broker
- * @param scenario the run that reveals it
+ * @param scenario the run that reveals it; null for the default run
  */
 public record Subject(
     String id,
@@ -31,7 +31,7 @@ public record Subject(
     List<String> anomalies,
     List<String> from,
     Code code,
-    Scenario scenario) {
+    @Nullable Scenario scenario) {
 
   public Subject {
     promise = Objects.requireNonNullElse(promise, "");

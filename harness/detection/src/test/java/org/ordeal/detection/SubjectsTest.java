@@ -35,7 +35,7 @@ class SubjectsTest {
       assertThat(known).as(subject.id()).containsAll(subject.anomalies());
       assertThat(subject.summary()).as(subject.id()).endsWith(".");
       assertThat(subject.control()).as(subject.id()).isEqualTo(subject.code().proof().isEmpty());
-      assertThat(subject.scenario().schedule(1).durationMillis()).as(subject.id()).isPositive();
+      assertThat(MutantRuns.request(subject, 1).system()).endsWith(subject.id());
       for (Subject.Edit edit : subject.code().edits()) {
         Path source = MutantBuild.source(subject.id(), edit);
         String text = Files.readString(source);
