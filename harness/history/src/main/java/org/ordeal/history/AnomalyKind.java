@@ -155,9 +155,9 @@ public enum AnomalyKind {
           NONMONOTONIC_OFFSET,
           STALE_READ,
           END_OFFSET_REGRESSION,
-          DUPLICATE,
           DUPLICATE_BY_CLIENT ->
           log;
+      case DUPLICATE -> log || check.equals("delay") || check.equals("transactions");
       case CONSUMED_THEN_LOST, ABORTED_READ -> drains;
       case INCONSISTENT_OFFSET, OFFSET_GAP, DIVERGENCE -> drains || check.equals("displacement");
       case UNEXPECTED -> drains || check.startsWith("linearizable-");

@@ -36,6 +36,7 @@ import org.ordeal.history.messaging.MessageType;
  *       #LATE_BOUND} after it was due and after the last thing that happened to the cluster (a
  *       fault, a healing, a change of leaders): a system that is disturbed owes no punctuality. One
  *       that only the drain returned is late where a consumer found nothing at its offset by then;
+ *   <li>{@code duplicate}: a second copy that no fault explains, see {@link SecondCopies};
  *   <li>{@code unexpected}: nobody sent the message to the queue in which it is;
  *   <li>{@code never-delivered}: acknowledged, due, and in no queue at the end.
  * </ul>

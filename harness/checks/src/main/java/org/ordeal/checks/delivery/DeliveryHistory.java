@@ -44,6 +44,7 @@ final class DeliveryHistory {
   private final ReplicaDrains replicas = new ReplicaDrains();
   private final MessageTimes times = new MessageTimes();
   private final ReceivedOffsets offsets = new ReceivedOffsets();
+  private final SecondCopies copies = new SecondCopies();
   private final DeliveryAnomalies anomalies;
 
   /** By value: the last operation that gave a consumer a message which no drain has returned. */
@@ -102,6 +103,7 @@ final class DeliveryHistory {
         replicas.take(operation);
         times.take(operation, position);
         offsets.take(operation, position);
+        copies.take(operation);
         follow(operation);
         each.accept(operation);
         if (position % BUDGET_EVERY == BUDGET_EVERY - 1 && left().isNegative()) {
@@ -257,6 +259,7 @@ final class DeliveryHistory {
    * @return why the history proves nothing of these messages
    */
   Optional<String> endHeldMessages(BiConsumer<String, Operation> absent) {
+    copies.report(stored, anomalies);
     acknowledged.forEach(
         (value, send) -> {
           Set<Place> places = stored.getOrDefault(value, Set.of());
@@ -363,9 +366,10 @@ final class DeliveryHistory {
         .filter(places -> places.size() > 1)
         .forEach(places -> counts.merge(MessageCounts.SECOND_COPIES, 1L, Long::sum));
     Long twice = counts.get(MessageCounts.SECOND_COPIES);
-    String copies = twice == null ? "" : " Messages that are stored more than once: " + twice + ".";
+    String repeats =
+        twice == null ? "" : " Messages that are stored more than once: " + twice + ".";
     return anomalies.result(
-        check, undecided, passed + copies, operations, startNanos, counts, replicas.faults());
+        check, undecided, passed + repeats, operations, startNanos, counts, replicas.faults());
   }
 
   /** Returns why not every replica was read to its end, as a sentence. */

@@ -126,7 +126,7 @@ final class GroupModel {
   final Map<String, Group> groups = new LinkedHashMap<>();
 
   /** Faults, changes of roles, recoveries, and time-outs. */
-  final TimeSpans faults = new TimeSpans();
+  final Disturbances faults = new Disturbances();
 
   /** Sends that took more than a second. */
   final TimeSpans overload = new TimeSpans();
@@ -146,7 +146,7 @@ final class GroupModel {
   private final Predicate<Kind> judged;
   private final Map<String, Kind> kinds = new HashMap<>();
   private final Map<Integer, Step> open = new HashMap<>();
-  private final Map<String, Object> roles = new HashMap<>();
+
   private long position = -1;
 
   /** Makes a model of the groups of some kinds. */
@@ -180,18 +180,9 @@ final class GroupModel {
 
   private void disturb(Operation event) {
     clocks.take(event);
-    ClusterEvent what = ClusterEvent.of(event);
-    if (what instanceof ClusterEvent.FaultChanged change) {
+    faults.take(event);
+    if (ClusterEvent.of(event) instanceof ClusterEvent.FaultChanged change) {
       leases.fault(change);
-      if (change.stage().over()) {
-        faults.end(change.fault().id(), now);
-      } else {
-        faults.begin(change.fault().id(), now);
-      }
-    } else if (what instanceof ClusterEvent.RoleChanged change
-        ? roles.put(change.node(), change) != null
-        : what instanceof ClusterEvent.RecoveryEnded && faults.before(now)) {
-      faults.add(now, now);
     }
   }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Stretches of time in which something happened, in nanoseconds. Not thread-safe. */
-final class TimeSpans {
+class TimeSpans {
 
   private record Span(long from, long to) {}
 

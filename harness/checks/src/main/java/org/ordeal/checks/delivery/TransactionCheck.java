@@ -39,8 +39,8 @@ import org.ordeal.history.messaging.MessageType;
  * </ul>
  *
  * <p>A decision is told one way and may be lost; then the broker asks. So what is missing counts
- * only after the group has settled. A message that is seen twice is at-least-once: it is counted,
- * and no anomaly.
+ * only after the group has settled. {@link SecondCopies} says when a message that is stored twice
+ * is a {@code duplicate}.
  */
 public final class TransactionCheck extends DescribedCheck {
 

@@ -2,12 +2,15 @@ package org.ordeal.checks.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 
 class TransactionCheckTest {
@@ -44,8 +47,38 @@ class TransactionCheckTest {
   }
 
   @Test
+  void shouldFindASecondCopyWithoutAFault() {
+    assertThat(settled(three()).drained("a", "c", "a").check(check).counts())
+        .containsEntry("duplicate", 1L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 0", "20, 1"})
+  void shouldLetAFaultExplainOnlyCopiesOfRecentDeliveries(int seconds, long duplicates) {
+    Script script = three().done("poll", 0L, List.of(List.of(0L, "a"), List.of(1L, "c")));
+    List<String> queue = new ArrayList<>(List.of("a", "c"));
+    for (long offset = 2; offset < 2 + seconds; offset++) {
+      String value = "m" + offset;
+      told(half(script.at(offset * 1_000), value), "end", value, "commit")
+          .done("poll", offset, List.of(List.of(offset, value)));
+      queue.add(value);
+    }
+    queue.add("a");
+
+    CheckResult result = settled(killed(script)).drained(queue.toArray(String[]::new)).check(check);
+
+    assertThat(result.count(AnomalyKind.DUPLICATE)).isEqualTo(duplicates);
+  }
+
+  private static Script killed(Script script) {
+    return script
+        .nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"))
+        .nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
+  }
+
+  @Test
   void shouldTellOfSecondCopies() {
-    CheckResult result = settled(three()).drained("a", "c", "a").check(check);
+    CheckResult result = settled(killed(three())).drained("a", "c", "a").check(check);
 
     assertThat(result.reason()).endsWith("Messages that are stored more than once: 1.");
   }

@@ -35,6 +35,22 @@ public enum Unpromised {
       Duration.ofSeconds(60), // a broker that starts reads its pops again from its last checkpoint
       "Apache RocketMQ keeps how far a group has come in its broker's memory and writes it every"
           + " few seconds: after a failure, messages may come again."),
+  /** The progress of delayed messages when a broker fails. */
+  DELAYS_ACROSS_FAULTS(
+      Set.of("delay"),
+      EnumSet.of(AnomalyKind.DUPLICATE),
+      When.AFTER_FAULTS,
+      Duration.ofSeconds(60), // slaves may copy the progress once a minute
+      "Apache RocketMQ writes and copies the progress of delayed messages at intervals: after a failure, they may come again."),
+
+  /** A transaction that is ended twice. */
+  SECOND_COMMITS(
+      Set.of("transactions"),
+      EnumSet.of(AnomalyKind.DUPLICATE),
+      When.ALWAYS,
+      Duration.ZERO,
+      "Apache RocketMQ notes the end of a transaction some seconds late, may ask about it meanwhile, and stores the message for each commit."),
+
   /** Reads at offsets when leaders change. */
   READS_ACROSS_FAULTS(
       Set.of("log", "linearizable-log"),
