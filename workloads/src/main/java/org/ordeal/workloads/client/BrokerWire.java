@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
@@ -218,22 +219,30 @@ public final class BrokerWire implements AutoCloseable {
   /** Names of all topics that a broker knows. */
   public List<String> topics(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
+    return List.copyOf(topicSettings(address, timeoutMillis).keySet());
+  }
+
+  /** Returns all topics that a broker knows, by name. */
+  public Map<String, TopicConfig> topicSettings(String address, long timeoutMillis)
+      throws RemotingException, MQBrokerException, InterruptedException {
     RemotingCommand answer = invoke(address, RequestCode.GET_ALL_TOPIC_CONFIG, null, timeoutMillis);
-    return List.copyOf(
-        RemotingSerializable.decode(answer.getBody(), TopicConfigSerializeWrapper.class)
-            .getTopicConfigTable()
-            .keySet());
+    return RemotingSerializable.decode(answer.getBody(), TopicConfigSerializeWrapper.class)
+        .getTopicConfigTable();
   }
 
   /** Names of all consumer groups that a broker knows. */
   public List<String> groups(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
+    return List.copyOf(groupSettings(address, timeoutMillis).keySet());
+  }
+
+  /** Returns all consumer groups that a broker knows, by name. */
+  public Map<String, SubscriptionGroupConfig> groupSettings(String address, long timeoutMillis)
+      throws RemotingException, MQBrokerException, InterruptedException {
     RemotingCommand answer =
         invoke(address, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, null, timeoutMillis);
-    return List.copyOf(
-        RemotingSerializable.decode(answer.getBody(), SubscriptionGroupWrapper.class)
-            .getSubscriptionGroupTable()
-            .keySet());
+    return RemotingSerializable.decode(answer.getBody(), SubscriptionGroupWrapper.class)
+        .getSubscriptionGroupTable();
   }
 
   /** First and last offsets of each queue of a topic on one node. */

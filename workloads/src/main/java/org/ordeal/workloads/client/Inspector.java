@@ -11,6 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.common.message.MessageClientIDSetter;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -18,6 +20,7 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LogOperations.Lookup;
@@ -109,12 +112,26 @@ final class Inspector {
       if (leaders.isEmpty()) {
         throw new RemotingException("No broker of %s claims to lead.".formatted(group));
       }
-      for (String topic : wire.topics(leaders.getFirst().address(), REQUEST_MILLIS)) {
+      for (TopicConfig settings :
+          wire.topicSettings(leaders.getFirst().address(), REQUEST_MILLIS).values()) {
+        String topic = settings.getTopicName();
         if (topic.startsWith(OWN_TOPICS) || cluster.layout().topics().contains(topic)) {
-          Optional<String> master = master(nameServer, topic, group);
+          TopicRouteData route = route(nameServer, topic);
+          Optional<String> master = master(route, group);
           if (leaders.stream().noneMatch(leader -> master.equals(Optional.of(leader.node())))) {
             return "routes the topic %s to %s of %s, which %s leads"
                 .formatted(topic, master.orElse("no master"), group, leaders.getFirst().node());
+          }
+          if (route.getQueueDatas().stream()
+              .noneMatch(
+                  queues ->
+                      group.equals(queues.getBrokerName())
+                          && queues.getReadQueueNums() == settings.getReadQueueNums()
+                          && queues.getWriteQueueNums() == settings.getWriteQueueNums()
+                          && PermName.isWriteable(queues.getPerm())
+                              == PermName.isWriteable(settings.getPerm()))) {
+            return "gives the topic %s other queues or permissions than %s does"
+                .formatted(topic, leaders.getFirst().node());
           }
         }
       }
@@ -122,20 +139,24 @@ final class Inspector {
     return null;
   }
 
-  private Optional<String> master(String nameServer, String topic, String group)
+  private static Optional<String> master(TopicRouteData route, String group) {
+    return route.getBrokerDatas().stream()
+        .filter(brokers -> group.equals(brokers.getBrokerName()))
+        .map(brokers -> brokers.getBrokerAddrs().get(MixAll.MASTER_ID))
+        .filter(Objects::nonNull)
+        .map(Leaders::nodeOf)
+        .findFirst();
+  }
+
+  private TopicRouteData route(String nameServer, String topic)
       throws RemotingException, MQBrokerException, InterruptedException {
     try {
-      return wire.route(nameServer, topic, REQUEST_MILLIS).getBrokerDatas().stream()
-          .filter(brokers -> group.equals(brokers.getBrokerName()))
-          .map(brokers -> brokers.getBrokerAddrs().get(MixAll.MASTER_ID))
-          .filter(Objects::nonNull)
-          .map(Leaders::nodeOf)
-          .findFirst();
+      return wire.route(nameServer, topic, REQUEST_MILLIS);
     } catch (MQBrokerException refused) {
       if (refused.getResponseCode() != ResponseCode.TOPIC_NOT_EXIST) {
         throw refused;
       }
-      return Optional.empty();
+      return new TopicRouteData();
     }
   }
 

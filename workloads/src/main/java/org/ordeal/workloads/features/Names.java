@@ -1,9 +1,13 @@
 package org.ordeal.workloads.features;
 
-import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.metadata.MetadataOperations;
 import org.ordeal.workloads.client.BrokerWire;
@@ -15,6 +19,9 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * Creates, deletes and lists topics and consumer groups at the leader of a broker group, and
  * records it in the words of {@link MetadataOperations}. Thread-safe; waits are bounded by the
  * time-out, in milliseconds.
+ *
+ * <p>Each name is created with the defaults and then changed to settings that follow from the name,
+ * so that a listing shows a change that was lost.
  *
  * @param prefix how all its names begin; listings leave out the others
  */
@@ -76,13 +83,19 @@ public record Names(ClientEnvironment environment, String prefix, long timeoutMi
         }
       } else if (topic) {
         wire.createTopic(leader, bare, 1, TOPIC_ATTRIBUTES, timeoutMillis);
+        wire.createTopic(leader, bare, number(bare), timeoutMillis);
       } else {
         wire.createGroup(leader, bare, timeoutMillis);
+        SubscriptionGroupConfig changed = new SubscriptionGroupConfig();
+        changed.setGroupName(bare);
+        changed.setRetryMaxTimes(number(bare));
+        changed.setConsumeBroadcastEnable(false);
+        wire.createGroup(leader, changed, timeoutMillis);
       }
       process.ok(node, name);
       return true;
     } catch (MQBrokerException | RemotingException e) {
-      Outcomes.complete(process, node, name, e);
+      process.info(node, name, Outcomes.text(e));
       return false;
     }
   }
@@ -101,15 +114,19 @@ public record Names(ClientEnvironment environment, String prefix, long timeoutMi
       return false;
     }
     try {
-      List<String> topics = environment.wire().topics(leader, timeoutMillis);
-      List<String> groups = environment.wire().groups(leader, timeoutMillis);
+      var topics = environment.wire().topicSettings(leader, timeoutMillis);
+      var groups = environment.wire().groupSettings(leader, timeoutMillis);
       // Asked last: who was deposed before it answered does not know what the new leader created.
       if (!environment.leads(leader, timeoutMillis)) {
         process.fail(node, null, "a node that no longer claims to lead");
         return false;
       }
       process.ok(
-          node, Stream.concat(named(Kind.TOPIC, topics), named(Kind.GROUP, groups)).toList());
+          node,
+          Stream.concat(
+                  named(Kind.TOPIC, topics, Names::topicIsIntact),
+                  named(Kind.GROUP, groups, Names::groupIsIntact))
+              .toList());
       return true;
     } catch (MQBrokerException | RemotingException e) {
       process.fail(node, null, Outcomes.text(e));
@@ -117,7 +134,31 @@ public record Names(ClientEnvironment environment, String prefix, long timeoutMi
     }
   }
 
-  private Stream<String> named(Kind kind, List<String> names) {
-    return names.stream().filter(name -> name.startsWith(prefix)).map(kind.prefix::concat);
+  private <T> Stream<String> named(Kind kind, Map<String, T> all, Predicate<T> intact) {
+    return all.entrySet().stream()
+        .filter(one -> one.getKey().startsWith(prefix))
+        .map(
+            one ->
+                kind.prefix
+                    + one.getKey()
+                    + (intact.test(one.getValue()) ? "" : MetadataOperations.ALTERED));
+  }
+
+  /** Returns a topic's queues, or a group's retries. */
+  private static int number(String name) {
+    return 2 + Math.floorMod(name.hashCode(), 3);
+  }
+
+  private static boolean topicIsIntact(TopicConfig topic) {
+    int queues = number(topic.getTopicName());
+    return topic.getReadQueueNums() == queues
+        && topic.getWriteQueueNums() == queues
+        && topic.getPerm() == (PermName.PERM_READ | PermName.PERM_WRITE);
+  }
+
+  private static boolean groupIsIntact(SubscriptionGroupConfig group) {
+    return group.getRetryMaxTimes() == number(group.getGroupName())
+        && group.isConsumeEnable()
+        && !group.isConsumeBroadcastEnable();
   }
 }

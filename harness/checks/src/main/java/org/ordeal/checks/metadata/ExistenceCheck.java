@@ -30,7 +30,7 @@ import org.ordeal.history.format.HistorySource;
  *
  * <ul>
  *   <li>{@code vanished}: a leader that was asked after a creation had been acknowledged does not
- *       know the name, and nobody had begun to delete it;
+ *       know the name with its settings, and nobody had begun to delete it;
  *   <li>{@code resurrected}: a leader that was asked after a deletion had been acknowledged knows
  *       the name.
  * </ul>
@@ -125,14 +125,19 @@ public final class ExistenceCheck extends DescribedCheck {
         String name = name(creation.acknowledged);
         if (creation.acknowledged.index() < invoked.index() && !known.contains(name)) {
           there.remove(name);
-          add(AnomalyKind.VANISHED, "was created, and is not among them", creation, listing, told);
+          String what =
+              known.contains(name + MetadataOperations.ALTERED)
+                  ? "has lost the settings that it was given"
+                  : "was created, and is not among them";
+          add(AnomalyKind.VANISHED, what, creation, listing, told);
         }
       }
       Map<String, Change> gone = names(deleted, listing);
-      for (Object name : known) {
-        Change deletion = gone.get(String.valueOf(name));
+      for (Object listed : known) {
+        String name = String.valueOf(listed).replace(MetadataOperations.ALTERED, "");
+        Change deletion = gone.get(name);
         if (deletion != null && deletion.acknowledged.index() < invoked.index()) {
-          gone.remove(String.valueOf(name));
+          gone.remove(name);
           add(AnomalyKind.RESURRECTED, "was deleted, and is among them", deletion, listing, told);
         }
       }

@@ -16,5 +16,8 @@ public final class MetadataOperations {
   /** Ask the leader for every name it knows; ok value a list of them. */
   public static final String LIST = "list";
 
+  /** Follows a listed name whose settings are not those that it was given. */
+  public static final String ALTERED = " (altered)";
+
   private MetadataOperations() {}
 }

@@ -96,4 +96,16 @@ class ExistenceCheckTest {
     assertThat(result.counts()).containsEntry("vanished", 2L);
     assertThat(result.explanations().stream().mapToLong(Explanation::count).sum()).isEqualTo(1);
   }
+
+  @Test
+  void shouldFindSettingsThatAreLostButNotThoseOfAChangeUnderWay() {
+    Script script = created("topic/a", "group/c").done("delete", "group/c", "group/c");
+    script.invoke(1, "create", "topic/b");
+
+    CheckResult result =
+        result(listed(script, "topic/a (altered)", "topic/b (altered)", "group/c (altered)"));
+
+    assertThat(result.counts()).containsEntry("vanished", 1L).containsEntry("resurrected", 1L);
+    assertThat(result.reason()).contains("topic/a has lost the settings");
+  }
 }
