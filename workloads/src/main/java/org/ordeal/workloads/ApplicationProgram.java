@@ -22,8 +22,11 @@ import org.ordeal.workloads.application.Groups;
 import org.ordeal.workloads.application.Producers;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.MessageSizes;
+import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.features.CommittingConsumer;
 import org.ordeal.workloads.features.LockRivals;
 import org.ordeal.workloads.features.Names;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -46,6 +49,7 @@ final class ApplicationProgram implements ClientProgram {
   private static final long[] LEVEL_MILLIS = {1_000, 5_000, 10_000};
 
   private static final int LARGEST_BATCH = 16;
+  private static final long REQUEST_MILLIS = 3_000;
 
   /** Topics and groups that come and go, in each broker group for each client node. */
   private static final int KEPT_NAMES = 8;
@@ -54,6 +58,7 @@ final class ApplicationProgram implements ClientProgram {
   private final Set<Feature> features;
   private final ClientLibrary.Factory factory;
   private final Names names;
+  private final CommittingConsumer committing;
   private @Nullable ClientLibrary library;
   private @Nullable Consumers consumers;
   private volatile long drawnNanos = System.nanoTime();
@@ -63,14 +68,20 @@ final class ApplicationProgram implements ClientProgram {
     this.environment = environment;
     this.features = features;
     this.factory = factory;
-    this.names = new Names(environment, "ordeal-churn-", 3_000);
+    this.names = new Names(environment, "ordeal-churn-", REQUEST_MILLIS);
+    this.committing =
+        new CommittingConsumer(
+            environment, new Operations(environment, MessageSizes.exactly(1), REQUEST_MILLIS));
   }
 
   @Override
   public List<String> consumerGroups() {
     Layout any = Layout.of("t", 1, List.of("g"), 1);
-    return new Groups(environment, any, features)
-        .subscriptions().keySet().stream().map(Feature::group).toList();
+    Set<Feature> subscribed = new Groups(environment, any, features).subscriptions().keySet();
+    return features.stream()
+        .filter(feature -> subscribed.contains(feature) || feature == Feature.OFFSETS)
+        .map(Feature::group)
+        .toList();
   }
 
   @Override
@@ -95,9 +106,15 @@ final class ApplicationProgram implements ClientProgram {
     return new Everything(load, random, library);
   }
 
-  /** The last leader, too, is asked for what exists. */
+  /** The last leader, too, is asked for offsets and for what exists. */
   @Override
   public void settle(Request.Drain drain) throws InterruptedException {
+    if (features.contains(Feature.OFFSETS)) {
+      committing.settle(
+          drain.layout().queues().stream()
+              .filter(queue -> MessageType.of(queue.topic()) == MessageType.NORMAL)
+              .toList());
+    }
     RecordedProcess process = environment.recorder().newProcess();
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     for (String group :
@@ -198,6 +215,11 @@ final class ApplicationProgram implements ClientProgram {
       if (!consumerGroups().isEmpty()) {
         // Groups read the other queues.
         readers.keySet().removeIf(follower -> !MessageType.of(follower).isHeld());
+      }
+      if (features.contains(Feature.OFFSETS)) {
+        Map<String, Background> ofOffsets = oneReaderPerQueue("consume", committing::of);
+        ofOffsets.keySet().removeIf(name -> MessageType.of(name) != MessageType.NORMAL);
+        readers.putAll(ofOffsets);
       }
       if (features.contains(Feature.FIFO) && !environment.config().speaksGrpc()) {
         readers.put(

@@ -85,6 +85,11 @@ public final class ApplicationWorkload extends DescribedWorkload {
             Feature.POP,
             Feature.INVISIBLE_TIME),
         preset(
+            "queue",
+            "Sends, and consumes each queue with committed offsets: every acknowledged message is delivered at least once, in order.",
+            Feature.SENDS,
+            Feature.OFFSETS),
+        preset(
             "churn",
             "Creates and deletes topics and consumer groups during the load: each exists until it is deleted, also after a change of leader.",
             Feature.SENDS,
@@ -142,15 +147,20 @@ public final class ApplicationWorkload extends DescribedWorkload {
     return features.stream().anyMatch(Feature::needsTimers);
   }
 
-  /** Only calm groups show late messages and needless repeats; a long poll lasts 15 s. */
+  /**
+   * Only calm groups show late messages and needless repeats; a long poll lasts 15 s. Offsets count
+   * as written 10 s after their commit.
+   */
   @Override
   public Duration beforeFaults() {
-    return name().equals(NAME) ? Duration.ofSeconds(15) : Duration.ZERO;
+    return Duration.ofSeconds(
+        name().equals(NAME) ? 15 : features.contains(Feature.OFFSETS) ? 13 : 0);
   }
 
   @Override
   public boolean holdsMessages() {
-    return !EnumSet.of(Feature.SENDS, Feature.BATCHES, Feature.CHURN).containsAll(features);
+    return !EnumSet.of(Feature.SENDS, Feature.BATCHES, Feature.CHURN, Feature.OFFSETS)
+        .containsAll(features);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package org.ordeal.workloads.application;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -119,6 +121,8 @@ public final class ClassicLibrary implements ClientLibrary {
     Message message = whole.to(queue.topic());
     if (level > 0) {
       message.setDelayTimeLevel(level);
+    } else if (delayMillis % 2 == 0) {
+      message.setDeliverTimeMs(System.currentTimeMillis() + delayMillis);
     } else {
       message.setDelayTimeMs(delayMillis);
     }
@@ -138,6 +142,15 @@ public final class ClassicLibrary implements ClientLibrary {
   @Override
   public AutoCloseable join(Subscription subscription, String client, Predicate<Received> listener)
       throws MQClientException {
+    if (subscription.kind() == Subscription.Kind.ORDERLY_POP) {
+      List<OrderedPops.Source> sources = new ArrayList<>();
+      for (String topic : subscription.topics()) {
+        for (String brokers : load.layout().groups()) {
+          sources.add((attempt, millis) -> pop(subscription, topic, brokers, millis, attempt));
+        }
+      }
+      return new OrderedPops(sources, listener);
+    }
     MessageSelector selector = selector(subscription);
     ConsumeFromWhere from =
         subscription.fromEnd()
@@ -236,8 +249,21 @@ public final class ClassicLibrary implements ClientLibrary {
   @Override
   public List<Popped> pop(
       Subscription subscription, String topic, String brokers, long hiddenMillis) throws Exception {
+    return pop(subscription, topic, brokers, hiddenMillis, null);
+  }
+
+  /** Pops in order if the attempt has a name. */
+  private List<Popped> pop(
+      Subscription subscription,
+      String topic,
+      String brokers,
+      long hiddenMillis,
+      @Nullable String attempt)
+      throws Exception {
     String master = master(brokers);
     PopMessageRequestHeader header = new PopMessageRequestHeader();
+    header.setOrder(attempt != null);
+    header.setAttemptId(attempt);
     header.setConsumerGroup(subscription.group());
     header.setTopic(topic);
     header.setQueueId(-1);
@@ -290,7 +316,7 @@ public final class ClassicLibrary implements ClientLibrary {
 
     @Override
     public Received message() {
-      return received(message, brokers, false);
+      return received(message, brokers, ExtraInfoUtil.isOrder(ExtraInfoUtil.split(proof)));
     }
 
     @Override
@@ -298,8 +324,30 @@ public final class ClassicLibrary implements ClientLibrary {
       return ClientEnvironment.nodeAt(servedBy);
     }
 
+    /**
+     * Uses both requests that a proxy has for this. Releases before 5.1.4 refuse that for batches.
+     */
     @Override
     public void acknowledge() throws Exception {
+      if (message.getQueueOffset() % 3 == 0) {
+        Answer answer = new Answer();
+        requests()
+            .batchAckMessageAsync(
+                master(brokers),
+                load.sendTimeoutMillis(),
+                answer,
+                message.getTopic(),
+                group,
+                List.of(proof));
+        try {
+          answer.await();
+          return;
+        } catch (ExecutionException failure) {
+          if (!answer.refused) {
+            throw failure;
+          }
+        }
+      }
       AckMessageRequestHeader header = new AckMessageRequestHeader();
       header.setConsumerGroup(group);
       header.setTopic(topic);
@@ -331,6 +379,7 @@ public final class ClassicLibrary implements ClientLibrary {
   /** The answer to one request, from another thread. */
   private static final class Answer implements PopCallback, AckCallback {
     private final CompletableFuture<Object> result = new CompletableFuture<>();
+    private volatile boolean refused;
 
     @Override
     public void onSuccess(PopResult popped) {
@@ -342,6 +391,7 @@ public final class ClassicLibrary implements ClientLibrary {
       if (answer.getStatus() == AckStatus.OK) {
         result.complete(answer);
       } else {
+        refused = true;
         onException(new MQClientException(String.valueOf(answer.getStatus()), null));
       }
     }

@@ -186,7 +186,9 @@ public final class Consumers implements AutoCloseable {
         Objects.requireNonNullElseGet(idle.poll(), environment.recorder()::newProcess);
     List<Object> held = List.of(message.offset(), message.value());
     process.invoke(DeliveryOperations.CONSUME, subscription.key(message.place()), null, held);
-    int fate = Filter.draw(message.value(), 3, 30);
+    int fate =
+        Filter.draw(
+            message.value(), 3, subscription.kind() == Subscription.Kind.ORDERLY_POP ? 8 : 30);
     if (subscription.kind().isOrderly()) {
       // A queue that changes its owner too early is then in two hands for long enough to be seen.
       LockSupport.parkNanos(Duration.ofMillis(fate == 2 ? 200 : 1).toNanos());
@@ -227,11 +229,14 @@ public final class Consumers implements AutoCloseable {
     }
   }
 
-  /** Acknowledges most; the first time, some are hidden for longer, left to come again, or both. */
+  /**
+   * Acknowledges most; the first two times, some are hidden for longer, left to come again, or
+   * both.
+   */
   private void finish(
       RecordedProcess process, String key, Popped popped, Received message, long longer)
       throws Exception {
-    int fate = message.retries() > 0 ? -1 : Filter.draw(message.value(), 4, 12);
+    int fate = message.retries() > 1 ? -1 : Filter.draw(message.value(), 4 + message.retries(), 12);
     if ((fate == 0 || fate == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
       List<Object> asked = List.of(message.value(), longer);
       process.invoke(DeliveryOperations.HIDE, key, popped.node(), asked);

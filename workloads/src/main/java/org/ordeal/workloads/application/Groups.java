@@ -55,12 +55,21 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
           new Subscription(
               group, Kind.POP, all, popped, false, Subscription.ENDLESS, INVISIBLE_MILLIS);
       case FIFO -> plain(feature, orderly, topics(MessageType.FIFO), Filter.ALL);
+      case FIFO_POP -> plain(feature, Kind.ORDERLY_POP, topics(MessageType.FIFO), popped);
       case TAG_FILTERS -> plain(feature, push, all, Filter.TAGS);
       case SQL_FILTERS -> plain(feature, push, normal, Filter.SQL);
       case LITE_PULL -> plain(feature, Kind.LITE_PULL, normal, Filter.ALL);
       case PUSH_POP -> plain(feature, Kind.PUSH_POP, normal, Filter.ALL);
       case REBALANCING, START_AT_END, RESETS -> plain(feature, push, normal, Filter.ALL);
-      case SENDS, BATCHES, DELAY_LEVELS, TIMERS, TRANSACTIONS, RETRIES, INVISIBLE_TIME, CHURN ->
+      case SENDS,
+          BATCHES,
+          DELAY_LEVELS,
+          TIMERS,
+          TRANSACTIONS,
+          RETRIES,
+          INVISIBLE_TIME,
+          CHURN,
+          OFFSETS ->
           null;
     };
   }
@@ -85,7 +94,8 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
   boolean fails(Subscription subscription) {
     return subscription.kind().isOrderly()
         || subscription.retries() != Subscription.ENDLESS
-        || (subscription.kind() == Kind.PUSH_POP && features.contains(Feature.RETRIES));
+        || ((subscription.kind() == Kind.PUSH_POP || subscription.filter() != Filter.ALL)
+            && features.contains(Feature.RETRIES));
   }
 
   static Layout.Queue deadLetters(Subscription subscription, String brokers) {

@@ -335,6 +335,9 @@ final class DeliveryRules {
   /** An orderly group gets a message only when it is done with the one before. */
   private void order(Message message, Delivery delivery) {
     Message before = message.before;
+    while (before != null && !subscription.wants(before.value, before.send.key())) {
+      before = before.before;
+    }
     if (!subscription.kind().isOrderly() || before == null) {
       return;
     }

@@ -427,4 +427,19 @@ class GroupsCheckTest {
     assertThat(Feature.RETRIES.wasExercised(checks)).as("without a dead letter").isFalse();
     assertThat(Feature.LITE_PULL.wasExercised(checks)).isFalse();
   }
+
+  @ParameterizedTest
+  @CsvSource({"true,", "false, order-violation"})
+  void shouldWantTheOrderAcrossAMessageThatTheFilterExcludes(boolean inOrder, String anomaly) {
+    join(Kind.ORDERLY_POP, Filter.TAGS, false, Subscription.ENDLESS);
+    List<String> values = List.of("abcdefghijklmnop".split(""));
+    List<String> wanted = values.stream().filter(Filter.TAGS::passes).toList();
+    String other = values.stream().filter(v -> !wanted.contains(v)).findFirst().orElseThrow();
+    for (String value : List.of(wanted.get(0), other, wanted.get(1))) {
+      at(1).on(QUEUE).invoke(3, "send", value).ok(3, List.of((long) queue.size(), value));
+      queue.add(value);
+    }
+    consume(2, wanted.get(inOrder ? 0 : 1), wanted.get(inOrder ? 1 : 0));
+    assertFinds(anomaly);
+  }
 }

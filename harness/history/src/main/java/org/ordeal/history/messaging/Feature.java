@@ -1,6 +1,7 @@
 package org.ordeal.history.messaging;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,7 +28,11 @@ public enum Feature {
   REBALANCING("deliveries"),
   START_AT_END("deliveries"),
   RESETS("deliveries"),
-  CHURN("existence");
+  CHURN("existence"),
+  /** A second group on the topic of {@link #FIFO}, which pops in order as a proxy does. */
+  FIFO_POP("ordered-delivery"),
+  /** A consumer that commits its offsets itself, and asks for them again. */
+  OFFSETS("consumption");
 
   private final String check;
 
@@ -50,25 +55,30 @@ public enum Feature {
     return switch (this) {
       case DELAY_LEVELS, TIMERS -> MessageType.DELAY;
       case TRANSACTIONS -> MessageType.TRANSACTION;
-      case FIFO -> MessageType.FIFO;
+      case FIFO, FIFO_POP -> MessageType.FIFO;
       default -> MessageType.NORMAL;
     };
   }
 
   /** Returns the feature without which it cannot be. */
   public Feature base() {
-    return this == RETRIES ? PUSH : this == INVISIBLE_TIME ? POP : SENDS;
+    return switch (this) {
+      case RETRIES -> PUSH;
+      case INVISIBLE_TIME -> POP;
+      case FIFO_POP -> FIFO;
+      default -> SENDS;
+    };
   }
 
   /** Returns whether it needs the timer wheel, which came with RocketMQ 5. */
   public boolean needsTimers() {
-    return this == TIMERS || this == POP || this == INVISIBLE_TIME || this == PUSH_POP;
+    return EnumSet.of(TIMERS, POP, INVISIBLE_TIME, PUSH_POP, FIFO_POP).contains(this);
   }
 
   /** Returns whether Apache's gRPC client has it, or it needs no client but an operator. */
   public boolean worksWithGrpc() {
     return switch (this) {
-      case BATCHES, DELAY_LEVELS, LITE_PULL, PUSH_POP, RESETS -> false;
+      case BATCHES, DELAY_LEVELS, LITE_PULL, PUSH_POP, RESETS, FIFO_POP, OFFSETS -> false;
       default -> true;
     };
   }
@@ -85,8 +95,7 @@ public enum Feature {
   public boolean wasExercised(Map<String, CheckResult> checks) {
     CheckResult result = checks.get(check);
     boolean shared = Arrays.stream(values()).filter(other -> other.check.equals(check)).count() > 1;
-    return result != null
-        && (!(shared || this == FIFO) || result.counts().getOrDefault(label(), 0L) > 0);
+    return result != null && (!shared || result.counts().getOrDefault(label(), 0L) > 0);
   }
 
   /**
