@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -174,6 +175,26 @@ class HeldBackMessagesTest {
     }
   }
 
+  @Test
+  void shouldCountNoChecksWhileAHalfMessageIsImmune(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "transactionCheckMax=3\n");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "slow", 1);
+      var immune = new HashMap<>(HALF);
+      immune.put(MessageProperties.CHECK_IMMUNITY_SECONDS, "10");
+      assertThat(requests.send(broker, "slow", "order", immune).code()).isZero();
+
+      for (int i = 0; i < 10; i++) {
+        cluster.clock().advance(Duration.ofSeconds(1));
+      }
+
+      // This send is applied after all that the checks have appended.
+      assertThat(requests.send(broker, "slow", "plain", Map.of()).code()).isZero();
+      assertThat(broker.node().replica().maxOffset(Topics.CHECKED_TOO_OFTEN, 0)).isZero();
+    }
+  }
+
   /** A transaction is not both ended and undelivered, whichever append fails. */
   @Test
   void shouldEndATransactionInOneEntry(@TempDir Path directory) throws Exception {
@@ -271,7 +292,10 @@ class HeldBackMessagesTest {
                         _ ->
                             !((List<?>) arguments[0]).isEmpty() && refusals.getAndDecrement() > 0));
     var settings =
-        "messageDelayLevel=1s\ntransactionTimeOut=10\ntransactionCheckInterval=50\ntransactionCheckMax=1\n";
+        "messageDelayLevel=1s\n"
+            + "transactionTimeOut=10\n"
+            + "transactionCheckInterval=50\n"
+            + "transactionCheckMax=1\n";
     try (var cluster = TestCluster.withManualClock(directory, 1, 1, settings, refusing);
         var requests = new Requests()) {
       var broker = cluster.broker(0);

@@ -1,6 +1,7 @@
 package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ordeal.timing.Polling.await;
 
 import java.nio.file.Path;
@@ -8,15 +9,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.consumer.AckStatus;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.PopStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
+import org.apache.rocketmq.common.compression.CompressionType;
+import org.apache.rocketmq.common.compression.CompressorFactory;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageRequestMode;
 import org.apache.rocketmq.remoting.protocol.header.PopMessageRequestHeader;
@@ -24,7 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.message.StoredMessage;
+import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.replication.SimulatedMachine;
+import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.MessageDraft;
 
 /** Pop consumption on one broker. */
@@ -145,6 +152,38 @@ class PopTest extends PopCalls {
       acknowledge(message);
     }
     awaitNothingWaits();
+  }
+
+  @Test
+  void shouldGiveACompressedMessageAgainUnchanged(@TempDir Path directory) throws Exception {
+    start(directory, 1);
+    fill("zip", 1, 0);
+    var body = new byte[5000];
+    var compressed = CompressorFactory.getCompressor(CompressionType.ZLIB).compress(body, 5);
+    var send =
+        Requests.request(
+            RequestCode.SEND_MESSAGE_V2, "b", "zip", "e", "0", "f", "1", "g", "0", "h", "0");
+    assertThat(requests.ask(leader(), send.withBody(compressed)).code()).isZero();
+    assertThat(popAll("zip", 1, MINUTE).getFirst().getBody()).isEqualTo(body);
+
+    cluster.clock().advance(MINUTE.plusSeconds(1));
+
+    assertThat(popAll("zip", 1, MINUTE).getFirst().getBody()).isEqualTo(body);
+  }
+
+  @Test
+  void shouldFreeItsQueuesWhenReceiptsAreRefused(@TempDir Path directory) throws Exception {
+    var busy = new AtomicBoolean();
+    var refusal = new AppendOutcome.NotStored(AppendOutcome.Cause.BUSY, "Refused by the test.");
+    var answer = Optional.of(CompletableFuture.completedFuture(refusal));
+    start(directory, 1, Intercepted.replicas("append", _ -> answer.filter(_ -> busy.get())));
+    fill("busy", 1, 1);
+    busy.set(true);
+    assertThatThrownBy(() -> popAll("busy", 1, MINUTE)).hasMessageContaining(refusal.reason());
+
+    busy.set(false);
+
+    assertThat(bodies(popAll("busy", 1, MINUTE))).containsExactly("m0");
   }
 
   @Test

@@ -30,6 +30,19 @@ class QueueLocksTest {
     }
   }
 
+  @Test
+  void shouldCountTheLeaseFromItsLastRenewal(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      for (int i = 0; i < 4; i++) {
+        assertThat(locked(requests, cluster, "one")).isOne();
+        cluster.clock().advance(Duration.ofSeconds(20));
+      }
+
+      assertThat(locked(requests, cluster, "two")).isZero();
+    }
+  }
+
   /** Asks for one queue until a leader answers; the number of queues granted. */
   static int locked(Requests requests, TestCluster cluster, String clientId) {
     var body = Bodies.object().put("clientId", clientId).put("consumerGroup", "group");

@@ -72,6 +72,23 @@ class RetentionTest {
   }
 
   @Test
+  void shouldKeepTheEndOfAnExpiredQueueOverARestart() throws Exception {
+    var members = Drafts.members(1);
+    try (var replica = open(members)) {
+      append(replica, draft("quiet", 0, "expires"));
+      for (var i = 0; i < 100; i++) {
+        append(replica, draft("T", 0, "x".repeat(200)));
+      }
+      awaitDeletionBeyond(replica, 0);
+      await().atMost(PATIENCE).until(() -> replica.minOffset("quiet", 0) == 1);
+      append(replica, draft("T", 0, "needs a new checkpoint"));
+    }
+    try (var replica = open(members)) {
+      assertThat(replica.maxOffset("quiet", 0)).isOne();
+    }
+  }
+
+  @Test
   void shouldDeleteJustTheSegmentsWhoseFilesAreOld() throws Exception {
     var config = Drafts.config(root, Drafts.members(1), "n0", Flush.SYNC, 8192);
     try (var replica = open(config.members())) {

@@ -88,6 +88,27 @@ class TimedDeliveryTest {
   }
 
   @Test
+  void shouldNotRepeatAMessageThatOvertookAnother(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "mixed", 1);
+      requests.send(broker, "mixed", "first", in(4, "id1"));
+      requests.send(broker, "mixed", "waits", in(3_600, "id2"));
+      requests.send(broker, "mixed", "overtakes", in(1, "id3"));
+      var old = cluster.node(0).replica();
+      var clock = cluster.clock();
+      clock.advanceUntil(() -> old.consumerOffset(TimerQueue.GROUP, Topics.TIMER, 0) == 1);
+
+      cluster.stopBroker(0);
+      cluster.startBroker(0);
+      cluster.awaitLeader();
+
+      awaitMessages(cluster, "mixed", 2);
+    }
+  }
+
+  @Test
   void shouldKeepARecallOverAPowerCut(@TempDir Path directory) throws Exception {
     assertRecallOutlivesItsBroker(1, directory);
   }
