@@ -35,11 +35,16 @@ public final class ClientFleet implements Fleet {
   private final List<Client> clients;
   private final LongSupplier nanos;
   private @Nullable LoadOrder order;
+  private boolean held;
 
   /** One client node, its connection and its counters. */
   private static final class Client {
     private final ClusterNode node;
     private @Nullable ClientControl control;
+
+    /** The connection over which the node got its load. */
+    private @Nullable ClientControl loaded;
+
     private Reply.Progress beforeRestart = NOTHING;
     private Reply.Progress sinceRestart = NOTHING;
 
@@ -89,7 +94,7 @@ public final class ClientFleet implements Fleet {
       ClientControl fresh = ClientControl.dial(client.node.name(), address, DIAL);
       fresh.ask(new Request.Hello(), Reply.Ready.class, ANSWER);
       if (control != null) {
-        client.beforeRestart = sum(client.beforeRestart, client.sinceRestart);
+        client.beforeRestart = sum(client.beforeRestart, ended(client.sinceRestart));
         client.sinceRestart = NOTHING;
         control.close();
       }
@@ -113,6 +118,7 @@ public final class ClientFleet implements Fleet {
   @Override
   public void start(LoadOrder load) throws IOException, InterruptedException {
     order = load;
+    held = false;
     for (Client client : clients) {
       client.beforeRestart = NOTHING;
       client.sinceRestart = NOTHING;
@@ -138,6 +144,7 @@ public final class ClientFleet implements Fleet {
 
   private void begin(Client client, ClientControl control, LoadOrder load)
       throws IOException, InterruptedException {
+    client.loaded = control;
     long now = nanos.getAsLong();
     long late = Math.max(0, now - load.startNanos()) / 1_000_000;
     long left = load.durationMillis() - late;
@@ -146,6 +153,9 @@ public final class ClientFleet implements Fleet {
     }
     control.ask(
         share(client, load, Math.max(now, load.startNanos()), left), Reply.Done.class, LOAD_ANSWER);
+    if (held) {
+      control.ask(new Request.Hold(true), Reply.Done.class, ANSWER);
+    }
   }
 
   /** Returns one client node's share of a load. */
@@ -170,11 +180,11 @@ public final class ClientFleet implements Fleet {
   public Reply.Progress progress() throws InterruptedException {
     Reply.Progress all = NOTHING;
     for (Client client : clients) {
-      ClientControl before = client.control;
+
       try {
         ClientControl control = client.node.state() == NodeState.RUNNING ? connect(client) : null;
         if (control != null) {
-          if (before != control && order != null) {
+          if (client.loaded != control && order != null) {
             begin(client, control, order);
           }
           client.sinceRestart =
@@ -208,6 +218,7 @@ public final class ClientFleet implements Fleet {
   @Override
   public Reply.Probed probe(List<String> groups, Duration bound)
       throws IOException, InterruptedException {
+    awaitReady(bound); // a client that a fault has restarted belongs to the recovery
     return any()
         .ask(new Request.Probe(groups, bound.toMillis()), Reply.Probed.class, bound.plus(ANSWER));
   }
@@ -230,6 +241,7 @@ public final class ClientFleet implements Fleet {
 
   @Override
   public void hold(boolean held) throws InterruptedException {
+    this.held = held;
     for (Client client : clients) {
       ClientControl control = client.control;
       try {
@@ -275,6 +287,20 @@ public final class ClientFleet implements Fleet {
       }
     }
     throw new IOException("No client node can be reached.");
+  }
+
+  /** Returns the counters of a dead process: nobody must wait for its operations. */
+  private static Reply.Progress ended(Reply.Progress last) {
+    return new Reply.Progress(
+        false,
+        last.attempted(),
+        last.ok(),
+        last.acknowledged(),
+        last.failed(),
+        last.indeterminate() + last.outstanding(),
+        0,
+        0,
+        last.skipped());
   }
 
   private static Reply.Progress sum(Reply.Progress a, Reply.Progress b) {

@@ -1,0 +1,99 @@
+package org.ordeal.runner.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Scanner;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.faults.NodeState;
+import org.ordeal.workloads.control.ClientControl;
+import org.ordeal.workloads.control.ControlCodec;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
+
+class ClientFleetTest {
+  private static final Duration BOUND = Duration.ofSeconds(30);
+
+  @TempDir private Path directory;
+
+  /** The requests of the node's present life. */
+  private final List<Request> heard = new CopyOnWriteArrayList<>();
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldGiveARestartedClientTheLoadAsItIsNow(boolean held) throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        ClientFleet fleet = new ClientFleet(List.of(node()), () -> 0)) {
+      Files.writeString(
+          directory.resolve(ClientControl.CONTROL_FILE), "127.0.0.1:" + server.getLocalPort());
+      Thread.startVirtualThread(
+          () -> {
+            live(server, true);
+            live(server, false);
+          });
+      fleet.start(
+          new Fleet.LoadOrder(
+              "w", Layout.of("t", 1, List.of("g"), 1), 1, 1, 1, 0, 1_000, Map.of()));
+
+      fleet.progress();
+      fleet.hold(held);
+      fleet.awaitReady(BOUND);
+      fleet.progress();
+
+      assertThat(fleet.progress().outstanding()).as("of its present life").isOne();
+
+      assertThat(heard).filteredOn(Request.Load.class::isInstance).hasSize(1);
+      assertThat(heard.contains(new Request.Hold(true))).isEqualTo(held);
+    }
+  }
+
+  private void live(ServerSocket server, boolean diesAtHold) {
+    ControlCodec codec = new ControlCodec();
+    try (Socket socket = server.accept();
+        Scanner lines = new Scanner(socket.getInputStream(), UTF_8)) {
+      heard.clear();
+      while (lines.hasNextLine()) {
+        ControlCodec.NumberedRequest next = codec.readRequest(lines.nextLine());
+        if (diesAtHold && next.request() instanceof Request.Hold) {
+          return;
+        }
+        heard.add(next.request());
+        Reply reply =
+            switch (next.request()) {
+              case Request.Hello _ -> new Reply.Ready("c0", 1, "v");
+              case Request.Progress _ -> new Reply.Progress(true, 1, 0, 0, 0, 0, 1, 0, 0);
+              default -> new Reply.Done();
+            };
+        String line = codec.write(new ControlCodec.NumberedReply(next.id(), reply)) + "\n";
+        socket.getOutputStream().write(line.getBytes(UTF_8));
+      }
+    } catch (IOException ended) {
+      // The test is over.
+    }
+  }
+
+  private ClusterNode node() {
+    Map<String, Object> answers =
+        Map.of("name", "c0", "state", NodeState.RUNNING, "directory", directory);
+    return (ClusterNode)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ClusterNode.class},
+            (_, method, _) -> answers.get(method.getName()));
+  }
+}
