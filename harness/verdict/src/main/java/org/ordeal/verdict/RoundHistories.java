@@ -107,6 +107,7 @@ final class RoundHistories implements AutoCloseable {
     List<Operation> own = new ArrayList<>();
     Set<Integer> open = new HashSet<>();
     boolean reviewing = false;
+    boolean restarted = false;
     while (ahead != null || operations.hasNext()) {
       Operation next = ahead == null ? operations.next() : ahead;
       ahead = end != null && next.time() > end ? next : null;
@@ -120,10 +121,11 @@ final class RoundHistories implements AutoCloseable {
             // What is acknowledged after its queue was read cannot be missed there.
             case LogOperations.SEND, LogOperations.APPEND, LogOperations.POLL -> !reviewing;
             case LogOperations.DRAIN, LogOperations.DRAIN_END, LogOperations.FOUND_IN_FILES -> true;
-            default -> review;
+            default -> review || (restarted && LogOperations.reviews(next.f()));
           };
       boolean invoke = next.type() == OperationType.INVOKE;
       if (next.byNemesis()) {
+        restarted |= ClusterEvent.of(next) instanceof ClusterEvent.BrokersRestarted;
         own.add(next);
       } else if (wanted && (invoke ? open.add(next.process()) : open.remove(next.process()))) {
         own.add(review ? asDrain(next) : next);

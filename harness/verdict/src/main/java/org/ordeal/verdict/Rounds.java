@@ -53,7 +53,7 @@ public record Rounds(
   public static String sentence(Results round) {
     List<FaultProof> decisive =
         round.proven().stream().filter(proof -> proof.verdict() == round.verdict()).toList();
-    return decisive.isEmpty()
+    return decisive.isEmpty() || round.verdict() == Verdict.UNKNOWN
         ? round.reason()
         : decisive.stream().map(FaultProof::sentence).collect(Collectors.joining(" "));
   }
@@ -65,15 +65,15 @@ public record Rounds(
     if (names.stream().allMatch(ONLY_MEASURES::equals)) {
       return judged;
     }
+    // Where these checks see only a part of what was acknowledged, the whole history has the floor.
+    long floor = names.equals(info.criteria().checks()) ? info.criteria().floor() : 1;
     try (RoundHistories histories = new RoundHistories(MessageType.withoutHeld(history))) {
       for (int i = 0; i < evidence.rounds().size(); i++) {
         RunEvidence.Round round = evidence.rounds().get(i);
         HistorySource own = histories.next(round);
         if (i >= from) {
           RunInfo alone =
-              info.with(
-                  info.spec(),
-                  new RunInfo.Criteria(round.promise(), names, info.criteria().floor()));
+              info.with(info.spec(), new RunInfo.Criteria(round.promise(), names, floor));
           WorkloadChecks checks = new WorkloadChecks(names, known);
           judged.add(new Judge(alone, evidence(round), own, checks).judge(budget));
         }
@@ -116,12 +116,11 @@ public record Rounds(
     for (RunEvidence.Round round : evidence.rounds()) {
       Results own = alone.isEmpty() ? null : alone.get(rounds.size());
       List<FaultProof> proofs = whole.proven().isEmpty() ? List.of() : round.of(whole.proven());
-      Verdict told =
-          proofs.stream().map(FaultProof::verdict).max(Verdict::compareTo).orElse(Verdict.UNKNOWN);
+      List<Verdict> told = proofs.stream().map(FaultProof::verdict).toList();
       Verdict verdict = Verdict.PASS;
       String reason = whole.reason();
       if (lateFailure
-          && (named ? told == Verdict.FAIL : round.equals(evidence.rounds().getLast()))) {
+          && (named ? told.contains(Verdict.FAIL) : round.equals(evidence.rounds().getLast()))) {
         verdict = Verdict.FAIL;
       } else if (unaccounted) {
         verdict = Verdict.UNKNOWN;
@@ -131,7 +130,10 @@ public record Rounds(
       } else if (undrained) {
         verdict = Verdict.UNKNOWN;
         reason = "The queues were not read again in the end, so older messages may be gone.";
-      } else if (!covered && (told == Verdict.UNKNOWN || whole.verdict() == Verdict.UNKNOWN)) {
+      } else if (!covered
+          && (told.stream().allMatch(Verdict.UNKNOWN::equals)
+              || whole.verdict() == Verdict.UNKNOWN)) {
+        // One fault is enough: the others may have hit a cluster that was still down.
         verdict = Verdict.UNKNOWN;
       }
       boolean stands = own != null && own.verdict().compareTo(verdict) >= 0;
@@ -179,7 +181,11 @@ public record Rounds(
         MessageCounts.of(Map.of("attempted", exposed, "acknowledged", exposed, "lost", gone)),
         base.obligations(),
         proofs.stream()
-            .map(p -> p.verdict() == verdict ? p : p.with(p.number(), verdict, reason))
+            .map(
+                p ->
+                    p.verdict() == verdict || verdict == Verdict.PASS
+                        ? p
+                        : p.with(p.number(), verdict, reason))
             .toList(),
         verdict == Verdict.FAIL ? base.unrecovered() : List.of(),
         base.unavailability(),

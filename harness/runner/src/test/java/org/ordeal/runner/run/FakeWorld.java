@@ -99,10 +99,14 @@ public final class FakeWorld {
   }
 
   static Workload workload() {
-    return new FakeWorkload();
+    return workload(List.of("durability"));
   }
 
-  private static final class FakeWorkload implements Workload {
+  static Workload workload(List<String> checks) {
+    return new FakeWorkload(checks);
+  }
+
+  private record FakeWorkload(List<String> checks) implements Workload {
     @Override
     public String name() {
       return "durability";
@@ -116,11 +120,6 @@ public final class FakeWorld {
     @Override
     public LoadDefaults defaults() {
       return new LoadDefaults(500, 1, 1, 1, 1);
-    }
-
-    @Override
-    public List<String> checks() {
-      return List.of("durability");
     }
 
     @Override

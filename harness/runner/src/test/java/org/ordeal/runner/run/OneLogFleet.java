@@ -38,9 +38,11 @@ final class OneLogFleet implements Fleet {
   long mutedUntilNanos;
 
   boolean comesBack = true;
+  boolean nextReviewFails;
   Reply.Outcome drainEnds = Reply.Outcome.COMPLETE;
   Runnable beforeDrain = () -> {};
   Runnable atEnd = () -> {};
+  Runnable atProbe = () -> {};
   boolean routed = true;
 
   private final RunningCluster cluster;
@@ -107,6 +109,7 @@ final class OneLogFleet implements Fleet {
 
   @Override
   public Reply.Probed probe(List<String> groups, Duration bound) {
+    atProbe.run();
     return comesBack
         ? new Reply.Probed(Map.of("g0", 1L), Map.of())
         : new Reply.Probed(Map.of(), Map.of("g0", "No route info of this topic."));
@@ -115,6 +118,11 @@ final class OneLogFleet implements Fleet {
   @Override
   public Reply.Drained review(Request.Review review) throws InterruptedException {
     cluster.sleep(Duration.ofSeconds(1));
+    if (nextReviewFails) {
+      nextReviewFails = false;
+      return new Reply.Drained(
+          List.of(new Reply.NodeDrain("n0", Reply.Outcome.UNRECOVERED, 0, "it grows")));
+    }
     boolean marked =
         !review.old()
             && reviewed > 0

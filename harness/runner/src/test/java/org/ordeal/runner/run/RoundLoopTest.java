@@ -56,6 +56,7 @@ class RoundLoopTest {
   private FaultTarget target = FaultTarget.ALL;
   private int stopAfterVerdicts = -1;
   private Duration cold = Duration.ZERO;
+  private List<String> checks = List.of("durability");
 
   @Test
   void shouldGiveEachFaultItsVerdictAndReadOnlyWhatIsNew() {
@@ -87,6 +88,27 @@ class RoundLoopTest {
     assertThat(verdicts(run)).containsExactly(FAIL);
     assertThat(run.results().unrecovered()).containsExactly("ns0");
     assertThat(run.results().reason()).contains("For a new client, ns0 routes nothing.");
+  }
+
+  @Test
+  void shouldLetTheDrainAndTheClosingKillDecideARoundWithoutAReview() {
+    harm.put(0, log -> log.nextReviewFails = true);
+
+    assertThat(verdicts(run("kill", "kill"))).containsExactly(PASS);
+  }
+
+  @Test
+  void shouldPassARoundButNotItsFaultThatHitAClusterWhichWasStillDown() {
+    checks = List.of("durability", "linearizable-log");
+    harm.put(0, log -> log.mutedUntilNanos = Long.MAX_VALUE);
+    harm.put(1, log -> log.atProbe = () -> log.mutedUntilNanos = 0);
+
+    Results results = run("kill+kill", "kill").results();
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(PASS);
+    assertThat(results.proven())
+        .extracting(FaultProof::verdict)
+        .containsExactly(PASS, UNKNOWN, PASS);
   }
 
   @Test
@@ -238,6 +260,22 @@ class RoundLoopTest {
     return verdicts;
   }
 
+  /** Returns faults that are joined by a plus sign, 3 s apart. */
+  private Schedule round(String faults) {
+    List<Schedule.Entry> entries = new ArrayList<>();
+    for (String fault : faults.split("\\+", -1)) {
+      entries.add(
+          new Schedule.Entry(
+              1_000 + 3_000L * entries.size(),
+              900,
+              fault,
+              target,
+              List.of(target.kind().node(0)),
+              Map.of()));
+    }
+    return new Schedule(1, 3_000L * entries.size(), entries);
+  }
+
   private RunOutcome run(String... faults) {
     AtomicInteger round = new AtomicInteger();
     Runnable inForce = () -> harm.getOrDefault(round.getAndIncrement(), _ -> {}).accept(fleet());
@@ -258,20 +296,16 @@ class RoundLoopTest {
                     false,
                     FakeFault.Conduct.TAKES,
                     inForce)));
-    List<Schedule> rounds =
-        Stream.of(faults)
-            .map(
-                fault ->
-                    new Schedule.Entry(
-                        1_000, 900, fault, target, List.of(target.kind().node(0)), Map.of()))
-            .map(entry -> new Schedule(1, 3_000, List.of(entry)))
-            .toList();
+    List<Schedule> rounds = Stream.of(faults).map(this::round).toList();
     RunSpec single =
         RunSpec.of("durability")
             .withCluster(RunSpec.Cluster.of(Topology.SINGLE, Flush.ASYNC).withNameServers(1));
     RunPlan plan =
         RunPlan.of(
-            Series.join(single, rounds), List.of(FakeWorld.workload()), catalogue, world.runtime());
+            Series.join(single, rounds),
+            List.of(FakeWorld.workload(checks)),
+            catalogue,
+            world.runtime());
     RunContext context =
         new RunContext(
             world.runtime(),
