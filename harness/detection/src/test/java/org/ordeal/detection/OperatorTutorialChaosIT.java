@@ -1,0 +1,57 @@
+package org.ordeal.detection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.cli.Main;
+import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.faults.disk.FuseSupport;
+
+/** The commands of the tutorial, on the files of one broker, with one event. */
+class OperatorTutorialChaosIT {
+  private static final String FILE = "brokerName=orders\nflushDiskType=ASYNC_FLUSH\n";
+
+  @TempDir private Path scratch;
+
+  @Test
+  void shouldShowAPermittedLossAndTheSettingThatPreventsIt() throws IOException {
+    assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
+    Path conf = Files.createDirectory(scratch.resolve("conf"));
+    Files.writeString(conf.resolve("broker.conf"), FILE);
+    List<String> commands =
+        Pattern.compile("```sh\nordeal (.*)\n```")
+            .matcher(Files.readString(ReferenceProvider.home().resolve("docs/tutorials/test.md")))
+            .results()
+            .map(block -> block.group(1))
+            .toList();
+    assertThat(commands)
+        .as("the second does all that the first does")
+        .containsExactly(commands.getFirst(), commands.getFirst() + " --fix");
+
+    String[] words =
+        Stream.concat(
+                Stream.of(commands.getLast().split(" ", -1))
+                    .map(word -> word.equals("conf/") ? conf.toString() : word),
+                Stream.of("--events=power-all", "--store=" + scratch.resolve("store")))
+            .toArray(String[]::new);
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+    int code = Main.execute(out, out, words);
+
+    assertThat(code).as(said.toString()).isZero();
+    assertThat(said.toString())
+        .contains("RocketMQ 5", "these settings permit", "+flushDiskType=SYNC_FLUSH")
+        .containsPattern("kept +lost none of");
+    assertThat(conf.resolve("broker.conf")).hasContent(FILE);
+  }
+}
