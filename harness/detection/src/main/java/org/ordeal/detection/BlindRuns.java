@@ -25,9 +25,12 @@ import org.ordeal.model.store.Documents;
  */
 record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
 
-  /** Returns the command of a step from 1 on. Runs go on with the next faults from seed to seed. */
+  /**
+   * Returns the command of a step from 1 on. The quickest comes first; runs go on with the next
+   * faults from seed to seed.
+   */
   static List<String> command(long step) {
-    return step == 2
+    return step == 1
         ? List.of("conformance")
         : step == 3
             ? List.of("explore", "--seed", "1")
