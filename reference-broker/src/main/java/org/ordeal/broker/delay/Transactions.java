@@ -288,7 +288,8 @@ public final class Transactions implements AutoCloseable {
     if (producers.isEmpty() || bytes == null) {
       return;
     }
-    var producer = producers.get((int) Math.floorMod(half.queueOffset(), (long) producers.size()));
+    // In turn: a connection may be dead for minutes before anybody notices.
+    var producer = producers.get(Math.floorMod(half.queueOffset() + times, producers.size()));
     var unique = half.properties().getOrDefault(MessageProperties.UNIQ_KEY, "");
     var fields =
         Map.of(
