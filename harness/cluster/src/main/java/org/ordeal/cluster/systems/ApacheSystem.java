@@ -175,6 +175,9 @@ record ApacheSystem(
     }
     if ("false".equals(startup.properties().get(HarnessSetting.TIMER_WHEEL.key()))) {
       flags.add(JvmFlags.QUICK_COMPILER);
+    } else if (node.kind() == NodeKind.BROKER) {
+      // With its timer wheel and ten groups, 5.5.1 ran out of 256 MiB.
+      flags.addAll(List.of("-Xms256m", "-Xmx1g"));
     }
     Map<String, String> environment = new HashMap<>(binding(spec, node, addresses));
     environment.put("ROCKETMQ_HOME", home.toString());

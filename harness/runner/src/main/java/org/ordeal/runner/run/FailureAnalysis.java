@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ordeal.cluster.ClusterNode;
@@ -31,6 +32,8 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
 
   private static final Duration PROBE_BOUND = Duration.ofSeconds(2);
   private static final int TRIES = 3;
+  private static final int LOG_LINES = 15;
+  private static final String OUT_OF_HEAP = "Terminating due to java.lang.OutOfMemoryError";
 
   /**
    * Probes all links of these nodes, and the fault disks.
@@ -50,6 +53,9 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
       }
     }
     List<String> blamed = new ArrayList<>();
+    cluster.nodes().stream()
+        .filter(node -> names.contains(node.name()))
+        .forEach(node -> outOfHeap(node).ifPresent(blamed::add));
     cluster.disks().ifPresent(disks -> ask(disks, blamed));
     hostDisk.look();
     hostDisk.full().or(hostDisk::refused).ifPresent(blamed::add);
@@ -68,6 +74,18 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
       journal.write(new LinksProbed(String.join(",", names), seen));
     }
     return blamed;
+  }
+
+  /** Returns a sentence if a node has ended for want of heap, whose size the harness has chosen. */
+  static Optional<String> outOfHeap(ClusterNode node) {
+    return Optional.of(
+            "%s ran out of the small heap that Ordeal gives it. Give brokers more, such as ORDEAL_BROKER_JAVA_OPTIONS=-Xmx2g."
+                .formatted(node.name()))
+        .filter(
+            _ ->
+                node.state() == NodeState.GONE
+                    && node.lastLogLines(LOG_LINES).stream()
+                        .anyMatch(line -> line.contains(OUT_OF_HEAP)));
   }
 
   private static void ask(DiskControl disks, List<String> blamed) {

@@ -78,6 +78,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
           harness =
               sentence + " Something else on this machine killed it, perhaps for want of memory.";
         }
+        harness = FailureAnalysis.outOfHeap(node).orElse(harness);
         progress.say(sentence + " Starting it again.");
         start(node);
       }

@@ -47,7 +47,20 @@ class FailureAnalysisTest {
     assertThat(roomy.refused()).isEmpty();
   }
 
+  @Test
+  void shouldBlameTheHeapOnlyForABrokerThatEndedForWantOfIt() throws Exception {
+    assertThat(blamed(0.1, "Terminating due to java.lang.OutOfMemoryError: Java heap space"))
+        .singleElement()
+        .asString()
+        .contains("ORDEAL_BROKER_JAVA_OPTIONS");
+    assertThat(blamed(0.2, "java.lang.NumberFormatException")).isEmpty();
+  }
+
   private List<String> blamed(double used) throws Exception {
+    return blamed(used, "");
+  }
+
+  private List<String> blamed(double used, String lastWords) throws Exception {
     FakeWorld world = new FakeWorld(FakeWorld.Flaw.NEVER_COMES_BACK);
     ClusterSpec spec = new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 1, Map.of(), Map.of());
     ClusterRuntime.Launch launch =
@@ -62,6 +75,8 @@ class FailureAnalysisTest {
     try (FakeCluster cluster = new FakeCluster(world, launch);
         NemesisJournal journal =
             new NemesisJournal(directory.resolve(used + ".jsonl"), System::nanoTime)) {
+      ((FakeNode) cluster.node("n0")).lastWords = lastWords;
+      cluster.node("n0").kill();
       return new FailureAnalysis(cluster, journal, new HostDisk(() -> room(used)))
           .of(List.of("n0"));
     }

@@ -20,6 +20,9 @@ import org.ordeal.faults.Throttle;
 
 /** A node whose state is what was last done to it. */
 final class FakeNode implements ClusterNode {
+
+  String lastWords = "the last line of ";
+
   private final FakeWorld world;
   private final PlannedNode member;
   private final Path directory;
@@ -119,6 +122,6 @@ final class FakeNode implements ClusterNode {
 
   @Override
   public List<String> lastLogLines(int atMost) {
-    return List.of("the last line of " + member.name());
+    return List.of(lastWords + member.name());
   }
 }
