@@ -23,6 +23,8 @@ import org.ordeal.model.configuration.Topology;
  * @param clients client nodes, 0 to 20
  * @param brokerProperties properties laid over every broker's own
  * @param nameServerProperties properties laid over every NameServer's and controller's own
+ * @param lightLoad whether the load is so light that an optimizing compiler costs more than it
+ *     gains
  */
 public record ClusterSpec(
     Topology topology,
@@ -33,7 +35,8 @@ public record ClusterSpec(
     int proxies,
     int clients,
     Map<String, String> brokerProperties,
-    Map<String, String> nameServerProperties) {
+    Map<String, String> nameServerProperties,
+    boolean lightLoad) {
 
   /** Most brokers that one cluster can have, in all groups together. */
   public static final int MAX_BROKERS = 20;
@@ -75,7 +78,7 @@ public record ClusterSpec(
     nameServerProperties = Map.copyOf(nameServerProperties);
   }
 
-  /** Specifies a cluster without proxies. */
+  /** Specifies a cluster without proxies, for any load. */
   public ClusterSpec(
       Topology topology,
       Flush flush,
@@ -94,7 +97,8 @@ public record ClusterSpec(
         0,
         clients,
         brokerProperties,
-        nameServerProperties);
+        nameServerProperties,
+        false);
   }
 
   /** Returns all nodes by number: brokers, then NameServers, controllers, proxies and clients. */

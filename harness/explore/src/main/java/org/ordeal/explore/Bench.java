@@ -155,7 +155,7 @@ final class Bench implements AutoCloseable {
   private void onDisks(DiskAction action) throws IOException {
     try {
       if (daemon == null) {
-        daemon = DiskDaemon.start(directory.resolve("nodes/disks"));
+        daemon = DiskDaemon.start(directory.resolve("nodes/disks"), true);
       }
       action.on(daemon.control());
     } catch (DiskException e) {

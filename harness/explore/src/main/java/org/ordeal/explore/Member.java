@@ -61,7 +61,7 @@ public final class Member {
       servers.put(Configuration.UNCLEAN_ELECTION, "true");
     }
     Topology topology = group.topology().hasFixedMaster() ? Topology.SINGLE : group.topology();
-    return new ClusterSpec(topology, group.flush(), 1, 1, 1, 0, broker, servers);
+    return new ClusterSpec(topology, group.flush(), 1, 1, 1, 0, 0, broker, servers, true);
   }
 
   /** Returns the broker's program for a JVM that belongs to no cluster. */

@@ -8,6 +8,7 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.messaging.Feature;
+import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.Operations;
@@ -23,8 +24,8 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  */
 public record CommittingConsumer(ClientEnvironment environment, Operations operations) {
   private static final String GROUP = Feature.OFFSETS.group();
-  private static final int POLLS = 25;
-  private static final long IDLE_MILLIS = 100;
+  private static final int POLLS = 12;
+  private static final long IDLE_MILLIS = 250;
   private static final long SETTLE_MILLIS = 60_000;
 
   private static final long PAUSE_MILLIS = 500;
@@ -51,7 +52,7 @@ public record CommittingConsumer(ClientEnvironment environment, Operations opera
           || (next > offset && !operations.commit(process, queue, GROUP, next))) {
         return;
       }
-      Thread.sleep(next == offset ? IDLE_MILLIS : 0);
+      Thread.sleep(next - offset < BrokerWire.PULL_MESSAGES / 2 ? IDLE_MILLIS : 0);
       offset = next;
     }
   }

@@ -52,6 +52,11 @@ public final class DiskDaemon implements AutoCloseable {
    * @throws DiskException if this machine can not mount, or the daemon does not come up
    */
   public static DiskDaemon start(Path directory) throws DiskException {
+    return start(directory, false);
+  }
+
+  /** Does the same, without the optimizing compiler if the load is too light to repay it. */
+  public static DiskDaemon start(Path directory, boolean lightLoad) throws DiskException {
     FuseSupport support = FuseSupport.probe();
     if (!support.available()) {
       throw new DiskException("No fault disk can be mounted here. " + support.reason());
@@ -60,7 +65,7 @@ public final class DiskDaemon implements AutoCloseable {
     try {
       Files.createDirectories(directory);
       Process process =
-          new ProcessBuilder(command())
+          new ProcessBuilder(command(lightLoad))
               .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
               .start();
       return new DiskDaemon(process, awaitControl(process, log), log);
@@ -71,7 +76,7 @@ public final class DiskDaemon implements AutoCloseable {
     }
   }
 
-  private static List<String> command() {
+  private static List<String> command(boolean lightLoad) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
@@ -81,7 +86,7 @@ public final class DiskDaemon implements AutoCloseable {
             "-Xss512k",
             "-XX:+UseSerialGC",
             "-XX:-UsePerfData",
-            "-XX:TieredStopAtLevel=4",
+            "-XX:TieredStopAtLevel=" + (lightLoad ? 1 : 4),
             // Or each answer waits 40 ms for the acknowledgement of its header.
             "-Dsun.net.httpserver.nodelay=true",
             "--enable-native-access=ALL-UNNAMED",

@@ -62,7 +62,8 @@ final class ClusterOptions {
           size.proxies,
           1,
           GivenProperties.ofBrokers(properties),
-          GivenProperties.ofNameServers(properties));
+          GivenProperties.ofNameServers(properties),
+          false);
     } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()), e);
     }

@@ -129,7 +129,9 @@ public final class Disks {
         teardown.add(links::close);
       }
       DiskDaemon daemon =
-          DiskDaemon.start(launch.directory().toAbsolutePath().normalize().resolve("nodes/disks"));
+          DiskDaemon.start(
+              launch.directory().toAbsolutePath().normalize().resolve("nodes/disks"),
+              launch.spec().lightLoad());
       teardown.add(daemon::close);
       for (PlannedNode broker : brokers) {
         Path store = stores.apply(broker);

@@ -89,6 +89,9 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
     Path home = addresses.directory(node);
     List<String> flags = new ArrayList<>(JvmFlags.SHARED_CACHE);
     flags.add("-Duser.home=" + home);
+    if (spec.lightLoad()) {
+      flags.add(JvmFlags.QUICK_COMPILER);
+    }
     if (!broker) {
       flags.add("-Xms16m"); // as bin/mqnamesrv does
     }

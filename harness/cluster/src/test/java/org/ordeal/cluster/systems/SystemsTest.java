@@ -225,7 +225,7 @@ class SystemsTest {
   @Test
   void shouldPutAProxyBetweenClientsAndServers() {
     ClusterSpec spec =
-        new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 2, 1, 1, Map.of(), Map.of());
+        new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 2, 1, 1, Map.of(), Map.of(), false);
     var system = new ProxiedSystem(new ApacheSystem("rocketmq:test", "0", List.of()), List.of());
     PlannedNode proxy = spec.members(NodeKind.PROXY).getFirst();
     PlannedNode broker = spec.members().getFirst();

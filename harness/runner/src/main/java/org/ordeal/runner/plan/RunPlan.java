@@ -364,7 +364,9 @@ public record RunPlan(
           request.cluster().proxies(),
           clients,
           properties,
-          GivenProperties.ofNameServers(request.cluster().properties()));
+          GivenProperties.ofNameServers(request.cluster().properties()),
+          !request.load().full()
+              && Objects.requireNonNullElse(request.load().rate(), 0) <= MODEST_RATE);
     } catch (IllegalArgumentException impossible) {
       throw new UsageException(String.valueOf(impossible.getMessage()), impossible);
     }
