@@ -40,6 +40,9 @@ final class DeliveryRules {
   /** Time in which a calm group gets a message, or agrees on its queues; a long poll lasts 15 s. */
   static final long PROMPT = 8 * SECOND;
 
+  /** The interval at which our consumers share out their queues. */
+  private static final long REBALANCING = 3 * SECOND;
+
   /** Late messages that make a failure: a single one may have slipped in before a poll waited. */
   private static final int LATE_MESSAGES = 3;
 
@@ -282,11 +285,13 @@ final class DeliveryRules {
     }
     long due = Math.max(message.visibleNanos, group.joins.get(0).nanos() + 1);
     TreeSet<Long> times = arrivals.getOrDefault(message.queue, new TreeSet<>());
-    // A client may take long to find its queues; one that has got a message has found this one.
-    boolean reads = subscription.kind() == Kind.POP || times.floor(due) != null;
+    // A client may take long to find its queues, also after a time-out. One that has got a message
+    // since then has found this one.
+    Long reads = subscription.kind() == Kind.POP ? Long.valueOf(due) : times.floor(due);
     if (delivery == null
-        || !reads
-        || !isCalm(due, due + PROMPT)
+        || reads == null
+        || model.faults.within(reads - REBALANCING, due + PROMPT)
+        || model.injected.within(due - GroupsCheck.UNSETTLED.toNanos(), due)
         || model.overload.within(due, due + PROMPT)
         || group.changes.within(due, due + PROMPT)) {
       return;

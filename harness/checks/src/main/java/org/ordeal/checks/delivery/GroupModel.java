@@ -128,6 +128,9 @@ final class GroupModel {
   /** Faults, changes of roles, recoveries, and time-outs. */
   final Disturbances faults = new Disturbances();
 
+  /** The same without time-outs. */
+  final Disturbances injected = new Disturbances();
+
   /** Sends that took more than a second. */
   final TimeSpans overload = new TimeSpans();
 
@@ -181,6 +184,7 @@ final class GroupModel {
   private void disturb(Operation event) {
     clocks.take(event);
     faults.take(event);
+    injected.take(event);
     if (ClusterEvent.of(event) instanceof ClusterEvent.FaultChanged change) {
       leases.fault(change);
     }

@@ -442,4 +442,17 @@ class GroupsCheckTest {
     consume(2, wanted.get(inOrder ? 0 : 1), wanted.get(inOrder ? 1 : 0));
     assertFinds(anomaly);
   }
+
+  @ParameterizedTest
+  @CsvSource({"10, late-delivery", "4,"})
+  void shouldTimeAGroupThatHasGotOverTheTimeOutsOfAColdStart(int served, String anomaly) {
+    join();
+    at(0).on(QUEUE).invoke(9, "send", "cold");
+    at(3).info(9, "cold", "timeout");
+    send(served, "first");
+    consume(served, "first");
+    send(11, "a", "b", "c");
+    consume(25, "a", "b", "c");
+    assertFinds(anomaly);
+  }
 }

@@ -69,7 +69,7 @@ final class LoadWatch {
 
   /** Returns whether two thirds of the operations succeeded; some, such as a cas, may fail. */
   private static boolean carries(Reply.Progress from, Reply.Progress to) {
-    long due = to.attempted() - from.attempted() + to.waiting();
+    long due = Math.max(from.outstanding(), to.attempted() - from.attempted() + to.waiting());
     return to.acknowledged() > from.acknowledged() && 3 * (to.ok() - from.ok()) >= 2 * due;
   }
 
