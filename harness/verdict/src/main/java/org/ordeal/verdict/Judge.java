@@ -85,7 +85,7 @@ public final class Judge {
     return new Judge(
         info,
         run.evidence().orElseGet(Judge::unfinished),
-        HistorySource.of(run.history()),
+        HistorySource.remembered(run.history()),
         new WorkloadChecks(info.criteria().checks(), known));
   }
 

@@ -33,6 +33,11 @@ public interface HistorySource {
     };
   }
 
+  /** A history file that is parsed only once if it is small. It must not change any more. */
+  static HistorySource remembered(Path file) {
+    return new RememberedHistory(file);
+  }
+
   /**
    * A history in memory, with the same rules as one in a file ({@link WellFormedness}); the line of
    * an error is the position in the list, from 1.

@@ -108,7 +108,7 @@ record DrainStage(
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }
-    return HistorySource.of(run.history());
+    return HistorySource.remembered(run.history());
   }
 
   /** Drains and inspects the cluster, restarts all brokers, and reads once more. */
