@@ -160,6 +160,37 @@ cases:
       until: {messages: "1"}
       notBefore: 900
       ignore: *brief
+  order-reset-hidden:
+    shows: A reset of the offset in the broker frees a queue that an ordered pop hides.
+    given: [topic, group, {send: {body: one}}, {send: {body: two}}, {commit: {offset: 1}}]
+    steps:
+    - pop: {queue: 0, order: true}
+      ignore: &bodies ["fields.*", "message.*\\.(?!body$).*"]
+    - reset: {}
+      ignore: ["body.*"]
+    - pop: {queue: 0, most: 1, order: true}
+      ignore: *bodies
+  pop-after-acks:
+    shows: A group that got nothing while its messages were hidden gets new messages after it has acknowledged them.
+    given: [topic, group, send, send]
+    steps:
+    - pop: {queue: 0}
+      as: popped
+      ignore: *brief
+    - pop: {queue: 0}
+      ignore: *bodies
+    - ack: {offset: 0, extraInfo: "$popped.receipt"}
+    - ack: {offset: 1, extraInfo: "$popped.receipt"}
+    - send: {body: next}
+      ignore: ["(?!code$).*"]
+    - pop: {queue: 0}
+      ignore: *bodies
+  pop-new-queue:
+    shows: With initMode 1, a group gets all messages of a queue that was added after its first pop.
+    given: [topic, group, send, {pop: {initMode: 1}}, {topic: {read: 2, write: 2}}, {send: {queue: 1, body: one}}, {send: {queue: 1, body: two}}]
+    steps:
+    - pop: {queue: 1, initMode: 1}
+      ignore: *bodies
   pop-tag:
     shows: A pop with a tag returns only messages with this tag.
     given: [topic, group, {send: {properties: {TAGS: a}}}, {send: {properties: {TAGS: b}}}]
@@ -212,6 +243,25 @@ cases:
       until: {messages: "1"}
       notBefore: 900
       ignore: ["fields.*", "message.*(POP_CK|timestamp|Timestamp|1ST_POP_TIME|Offset|queueId)"]
+  comes-again-flag:
+    shows: A message that comes again has the flag that its producer set.
+    given: [topic, group, {send: {flag: 7}}]
+    steps:
+    - pop: {queue: 0, invisibleTime: 1000}
+      ignore: &flags ["fields.*", "message.*\\.(?!flag$|reconsumeTimes$).*"]
+    - pop: {queue: -1}
+      until: {messages: "1"}
+      ignore: *flags
+  deleted-topic:
+    shows: A message that was due to come again is deleted with its topic.
+    given: [topic, group, send, {commit: {offset: 0}}, {pop: {queue: 0, invisibleTime: 1000}}]
+    steps:
+    - maxOffset: {topic: $retry_$topic}
+      until: {fields.offset: "1"}
+    - deleteTopic
+    - topic
+    - pop: {}
+      ignore: *bodies
   ack:
     shows: An acknowledged message does not come again, and the others do.
     given: [topic, group, {send: {body: done}}, {send: {body: again}}]

@@ -130,6 +130,14 @@ cases:
     - lock
     - lock: {body: {consumerGroup: $group, clientId: other, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
     - lock
+  lock-last-attempt:
+    shows: A message that an ordered consumer sends to the retry topic after its last attempt becomes a dead letter.
+    given: [topic, group, {topic: {name: $retry}}, lock]
+    steps:
+    - send: {topic: $retry, again: 1, most: 1, properties: {RETRY_TOPIC: $topic, DELAY: 4}}
+      ignore: ["(?!code$).*"]
+    - showTopic: {topic: $dlq}
+      ignore: ["(?!code$).*"]
   lock-released:
     shows: A queue that was unlocked can be locked by another client.
     given: [topic, group, lock]
