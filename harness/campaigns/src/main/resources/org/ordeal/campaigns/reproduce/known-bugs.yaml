@@ -21,6 +21,14 @@
   broken: rocketmq:5.1.0
   sound: rocketmq:5.1.1
 
+- name: rocketmq-6163
+  summary: A message that has had its last attempt at an ordered consumer does not become a dead letter.
+  case:
+    id: retry/lock-last-attempt
+  broken: rocketmq:5.1.0
+  sound: rocketmq:5.1.1
+  note: The case sends what clients up to 5.1.0 send. The repair changed both the broker and the client.
+
 - name: rocketmq-6283
   summary: With transientStorePoolEnable, messages never get from the memory pool to the commit log.
   run:
@@ -34,6 +42,13 @@
         mappedFileSizeCommitLog: "16777216"
     load: {workload: durability, timeMillis: 10000, rate: 200, clients: 1}
   anomaly: lost
+  broken: rocketmq:5.1.0
+  sound: rocketmq:5.1.1
+
+- name: rocketmq-6339
+  summary: A popped message that comes again has lost its flag.
+  case:
+    id: pop/comes-again-flag
   broken: rocketmq:5.1.0
   sound: rocketmq:5.1.1
 
@@ -54,6 +69,21 @@
       requests:
         - {fault: truncate, target: all, attributes: {bytes: "100000000", path: "**consumequeue/**/[0-9]*[0-9]"}}
   anomaly: unrecovered
+  broken: rocketmq:5.1.1
+  sound: rocketmq:5.1.4
+
+- name: rocketmq-7117
+  summary: A group that pops with initMode 1 (from the end) skips the first messages of a new queue.
+  case:
+    id: pop/pop-new-queue
+  broken: rocketmq:5.1.1
+  sound: rocketmq:5.1.4
+  note: In the issue the new queue is on a new broker. Here the topic gets a second queue on the same broker.
+
+- name: rocketmq-7208
+  summary: The retry topic of pops outlives its topic, so a new topic of the same name delivers messages of the deleted one.
+  case:
+    id: pop/deleted-topic
   broken: rocketmq:5.1.1
   sound: rocketmq:5.1.4
 
@@ -95,6 +125,16 @@
   broken: rocketmq:5.1.0
   sound: rocketmq:5.3.3
 
+- name: rocketmq-8601
+  summary: With enablePopMessageThreshold, a queue that was over the limit stays locked after all its messages are acknowledged.
+  case:
+    id: pop/pop-after-acks
+    properties:
+      enablePopMessageThreshold: "true"
+      popInflightMessageThreshold: "1"
+  broken: rocketmq:5.2.0
+  sound: rocketmq:5.3.3
+
 - name: rocketmq-9403
   summary: Once a topic has attributes, slaves forget all topics, and none exists after a fail-over.
   run:
@@ -115,3 +155,14 @@
     id: sending/batch-by-send
   broken: rocketmq:5.3.3
   sound: rocketmq:5.4.0
+
+- name: rocketmq-10229
+  summary: With popConsumerKVServiceEnable, a reset of the offset has no effect while an ordered pop hides the queue.
+  case:
+    id: pop/order-reset-hidden
+    properties:
+      popConsumerKVServiceInit: "true"
+      popConsumerKVServiceEnable: "true"
+  broken: rocketmq:5.4.0
+  sound: rocketmq:5.5.0
+  note: 5.4.0 accepts the reset, and the next pop gets nothing. The command prints the difference from 5.1.0, which refuses the reset.
