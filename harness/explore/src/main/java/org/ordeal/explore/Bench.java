@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClientPrograms;
@@ -29,6 +28,7 @@ import org.ordeal.explore.recovery.BrokerProcess;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.search.Image;
 import org.ordeal.explore.search.Recording;
+import org.ordeal.explore.search.Search;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskOptions;
@@ -209,8 +209,8 @@ final class Bench implements AutoCloseable {
     return new Ledger(entries, Set.of());
   }
 
-  /** Records the start of the broker on an image; returns nothing if that image itself fails. */
-  Optional<Recording> recordRecovery(BrokerProcess process, Image first)
+  /** Records the start of the broker on an image. */
+  Search.Recorded recordRecovery(BrokerProcess process, Image first)
       throws IOException, InterruptedException {
     String disk = "recovery-" + ++recoveries;
     Path file = scratch.resolve(disk + ".record");
@@ -221,12 +221,10 @@ final class Bench implements AutoCloseable {
             () -> onDisks(disks -> disks.endRecord(disk)));
     onDisks(disks -> disks.unmount(disk));
     FileTree.delete(scratch.resolve(disk + "-durable"));
-    Optional<Recording> recording =
-        outcome.sound()
-            ? Optional.of(new Recording(DiskRecord.read(file), system.layout(), first))
-            : Optional.empty();
+    Recording recording =
+        outcome.sound() ? new Recording(DiskRecord.read(file), system.layout(), first) : null;
     Files.delete(file);
-    return recording;
+    return new Search.Recorded(outcome, recording);
   }
 
   @Override

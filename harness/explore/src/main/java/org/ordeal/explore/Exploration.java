@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
@@ -121,6 +120,10 @@ public final class Exploration {
             });
     this.terms = Terms.of(group, traits, spec.require());
     this.directory = RunDirectory.create(store, recording ? "explore" : "explore-again").path();
+    if (terms.losses() != Terms.Losses.NONE) {
+      notes.add(
+          "The load is shorter than a flush interval, so it is not tested whether the broker syncs in time.");
+    }
     if (group.topology() != Topology.SINGLE) {
       notes.add(
           "One member of the %s group ran alone. The result shows what it keeps on its own, not what the others would repair."
@@ -207,7 +210,7 @@ public final class Exploration {
       Search.RecoveryRecorder recorder =
           FuseSupport.probe().available()
               ? first -> bench.recordRecovery(process, first)
-              : _ -> Optional.empty();
+              : first -> new Search.Recorded(process.recover(first, first.moment()), null);
       progress.phase("explore");
       search = new Search(load, process, recorder, spec.time(), spec.seed(), progress);
       search.run(fast ? helper : null, lanes);
@@ -224,19 +227,17 @@ public final class Exploration {
    */
   private Ledger calibrated(Ledger ledger, ClusterNode broker, Bench bench)
       throws InterruptedException {
-    List<Finding> findings = process(broker, ledger, bench).inspect(Moment.END).findings();
-    for (Finding finding : findings) {
-      if (!finding.symptom().optional() || traits.lineage() == SystemTraits.Lineage.REFERENCE) {
+    Outcome intact = process(broker, ledger, bench).inspect(Moment.END);
+    Set<Symptom> lacking =
+        traits.lineage() == SystemTraits.Lineage.REFERENCE ? Set.of() : intact.lackingFeatures();
+    for (Finding finding : intact.findings()) {
+      if (!lacking.contains(finding.symptom())) {
         doubts.add(
             "Even without a crash, %s. %s Try 'ordeal run' and 'ordeal conformance'."
                 .formatted(finding.symptom().clause(), finding.example()));
       }
     }
-    Set<Symptom> lacking =
-        findings.stream()
-            .map(Finding::symptom)
-            .filter(Symptom::optional)
-            .collect(Collectors.toSet());
+
     return new Ledger(ledger.entries(), lacking);
   }
 

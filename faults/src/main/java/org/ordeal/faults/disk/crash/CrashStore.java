@@ -9,6 +9,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.trace.Content;
 import org.ordeal.faults.disk.trace.Page;
@@ -40,6 +42,13 @@ public final class CrashStore {
       hash = content == null ? hash : Content.mix(hash + content.hash(), content.size());
     }
     return hash;
+  }
+
+  /** Returns the part of the store whose paths a test accepts. */
+  public CrashStore only(Predicate<String> paths) {
+    SortedMap<String, Entry> part = new TreeMap<>(entries);
+    part.keySet().removeIf(paths.negate());
+    return new CrashStore(part);
   }
 
   /** Writes the store into a directory, which is empty or absent. Pages of zeros become holes. */

@@ -117,7 +117,8 @@ public final class Inspection {
       } catch (Refusal refusal) {
         report(Symptom.NEW_MESSAGE_FAILS, "The broker refuses: " + refusal.getMessage() + ".");
       }
-      plainMessages();
+      // A helper only proposes, so it need not wait for the index.
+      plainMessages(store instanceof Broker ? patience.dividedBy(16) : Duration.ZERO);
       // A broker that has failed is not waited for: that would make shrinking slow.
       boolean failed = findings.stream().anyMatch(f -> !f.permitted() && !f.symptom().optional());
       if (store instanceof Broker broker && !failed) {
@@ -168,7 +169,7 @@ public final class Inspection {
       }
     }
 
-    private void plainMessages() throws IOException, InterruptedException {
+    private void plainMessages(Duration indexLag) throws IOException, InterruptedException {
       Set<String> byOffset = new HashSet<>();
       Set<String> byTag = new HashSet<>();
       for (Request probe : PROBES) {
@@ -179,12 +180,10 @@ public final class Inspection {
               .forEach(byTag::add);
         }
       }
-      Set<String> byKey = new HashSet<>();
-      for (String key :
-          owed(Action.SEND).stream().map(e -> e.request().sharedKey()).distinct().toList()) {
-        // Clients drop what has another key, so the index may return more.
-        answered(() -> deliveries.of(store.query(key)).forEach(found -> byKey.add(found.name())));
-      }
+      Set<String> byKey =
+          byKey(
+              byOffset,
+              ledger.untested().contains(Symptom.NOT_FOUND_BY_KEY) ? Duration.ZERO : indexLag);
       for (Entry entry : owed(Action.SEND)) {
         String name = entry.request().name();
         if (!byOffset.contains(name)) {
@@ -197,6 +196,29 @@ public final class Inspection {
           count(entry, State.MET, "");
         }
       }
+    }
+
+    /** Asks for every key until the served messages are found: an index may be rebuilt late. */
+    private Set<String> byKey(Set<String> served, Duration lag)
+        throws IOException, InterruptedException {
+      Set<String> found = new HashSet<>();
+      List<Request> wanted =
+          owed(Action.SEND).stream()
+              .map(Entry::request)
+              .filter(send -> served.contains(send.name()))
+              .toList();
+      Patience.Attempt all =
+          () -> {
+            for (String key : wanted.stream().map(Request::sharedKey).distinct().toList()) {
+              // Clients drop what has another key, so the index may return more.
+              answered(() -> deliveries.of(store.query(key)).forEach(one -> found.add(one.name())));
+            }
+            if (!wanted.stream().map(Request::name).allMatch(found::contains)) {
+              throw new Refusal("not yet");
+            }
+          };
+      answered(() -> Patience.retry(lag, all));
+      return found;
     }
 
     /** Reads a queue to its end, and returns the messages that are whole and in their places. */

@@ -2,6 +2,8 @@ package org.ordeal.explore.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.ordeal.history.Obligations;
 
 /**
@@ -43,5 +45,25 @@ public record Outcome(List<Finding> findings, Obligations obligations) {
   /** Returns whether it has no finding but permitted ones. */
   public boolean sound() {
     return findings.stream().allMatch(Finding::permitted);
+  }
+
+  /**
+   * Returns the symptoms of a broker without a crash that only mean that it lacks a feature: it
+   * takes timers or half messages for plain ones, or finds no message at all by its key.
+   */
+  public Set<Symptom> lackingFeatures() {
+    boolean noKeys =
+        obligations
+                .only(count -> count.kind() == Obligations.Kind.SEND)
+                .count(Obligations.State.MET)
+            == 0;
+    return findings.stream()
+        .map(Finding::symptom)
+        .filter(
+            symptom ->
+                symptom == Symptom.TIMER_EARLY
+                    || symptom == Symptom.HALF_EXPOSED
+                    || (symptom == Symptom.NOT_FOUND_BY_KEY && noKeys))
+        .collect(Collectors.toSet());
   }
 }

@@ -33,7 +33,7 @@ public enum Symptom {
     return clause;
   }
 
-  /** Returns whether it concerns a feature that a broker may lack altogether. */
+  /** Returns whether it concerns a feature beyond storing and serving plain messages. */
   public boolean optional() {
     return compareTo(TIMER_LOST) >= 0 && this != STORED_ELSEWHERE;
   }

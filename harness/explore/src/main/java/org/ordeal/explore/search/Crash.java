@@ -50,7 +50,12 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
         log = Math.min(log, write.event());
       }
     }
-    return new Moment(image.point(), any, log);
+    boolean intact = log == Ledger.NEVER || logOf(image) == logOf(point.losing(List.of()));
+    return new Moment(image.point(), any, intact ? Ledger.NEVER : log);
+  }
+
+  private long logOf(CrashImage one) {
+    return point.store(one).only(recording::holdsMessages).hash();
   }
 
   private List<UnsyncedWrite> lostWrites() {

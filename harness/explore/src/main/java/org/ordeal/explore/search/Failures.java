@@ -271,7 +271,10 @@ public final class Failures {
       }
       List<Finding> others = new ArrayList<>(outcome.findings());
       others.removeIf(
-          finding -> shown.isPresent() && finding.symptom().compareTo(shown.get().symptom()) >= 0);
+          finding ->
+              shown.isPresent()
+                  && finding.permitted() == shown.get().permitted()
+                  && finding.symptom().compareTo(shown.get().symptom()) >= 0);
       shown(image, new Outcome(others, outcome.obligations()));
     }
   }

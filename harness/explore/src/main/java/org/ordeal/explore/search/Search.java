@@ -40,9 +40,16 @@ public final class Search {
 
   /** Records the recovery of a real broker. */
   public interface RecoveryRecorder {
-    /** Returns the record of a start on an image; empty if the image itself fails. */
-    Optional<Recording> record(Image first) throws IOException, InterruptedException;
+    /** Starts the process on an image. */
+    Recorded record(Image first) throws IOException, InterruptedException;
   }
+
+  /**
+   * One start of the process.
+   *
+   * @param recording null if the image itself has failed, or nothing can be recorded
+   */
+  public record Recorded(Outcome outcome, @Nullable Recording recording) {}
 
   private interface Work {
     void run() throws IOException, InterruptedException;
@@ -59,7 +66,7 @@ public final class Search {
   private final AtomicLong starts = new AtomicLong();
   private final AtomicLong failing = new AtomicLong();
   private final AtomicInteger busyLanes = new AtomicInteger();
-  private final AtomicReference<@Nullable Exception> broken = new AtomicReference<>();
+  private final AtomicReference<@Nullable Throwable> broken = new AtomicReference<>();
   private volatile boolean stopped;
   private long millis;
   private Obligations obligations = Obligations.NONE;
@@ -134,14 +141,14 @@ public final class Search {
     switch (broken.get()) {
       case null -> {}
       case IOException machine -> throw machine;
-      case Exception defect -> throw new IllegalStateException("The search has failed.", defect);
+      case Throwable defect -> throw new IllegalStateException("The search has failed.", defect);
     }
   }
 
   private void guard(Work work, CountDownLatch done) {
     try {
       work.run();
-    } catch (IOException | InterruptedException | RuntimeException e) {
+    } catch (IOException | InterruptedException | RuntimeException | Error e) {
       if (!stopped) {
         broken.set(e);
         stopped = true;
@@ -222,7 +229,9 @@ public final class Search {
       }
       first = images.damaged(load);
     }
-    recorder.record(first).ifPresent(images::add);
+    Recorded start = recorder.record(first);
+    failures.shown(first, start.outcome());
+    Optional.ofNullable(start.recording()).ifPresent(images::add);
     starts.incrementAndGet();
   }
 

@@ -219,4 +219,18 @@ class InspectionTest {
         inspect(SYNC, KILL, Set.of(Symptom.NOT_FOUND_BY_KEY), b -> b.index = false);
     assertThat(withoutIndex.findings()).isEmpty();
   }
+
+  @Test
+  void shouldTakeOnlyAFeatureThatIsWhollyAbsentForLacking() throws Exception {
+    assertThat(lacking(broker -> broker.index = false)).containsExactly(Symptom.NOT_FOUND_BY_KEY);
+    assertThat(lacking(broker -> broker.store(far))).containsExactly(Symptom.TIMER_EARLY);
+
+    assertThat(lacking(broker -> broker.offset = 99)).isEmpty();
+    assertThat(lacking(broker -> broker.topics.clear())).isEmpty();
+    assertThat(lacking(broker -> broker.queues.get(2).clear())).isEmpty();
+  }
+
+  private Set<Symptom> lacking(Consumer<FakeBroker> spoil) throws Exception {
+    return inspect(SYNC, KILL, Set.of(), spoil).lackingFeatures();
+  }
 }

@@ -144,4 +144,16 @@ class FailuresTest {
       assertThat(group.story().losses()).hasSize(time ? 1 : ALL.length);
     }
   }
+
+  @Test
+  void shouldLetNoPermittedLossHideABrokenPromise() throws Exception {
+    Outcome.Finding permitted = new Outcome.Finding(Symptom.LOST, true, "", -1);
+    Outcome.Finding broken = new Outcome.Finding(Symptom.HALF_EXPOSED, false, "", -1);
+    Recoverer helper = (_, _) -> new Outcome(List.of(permitted), Obligations.NONE);
+    Recoverer process = (_, _) -> new Outcome(List.of(permitted, broken), Obligations.NONE);
+
+    assertThat(groups(propose(helper, process, FakeImage.losing(3))))
+        .extracting(FailureGroup::fails)
+        .containsExactly(true, false);
+  }
 }
