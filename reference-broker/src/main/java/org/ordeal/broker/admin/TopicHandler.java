@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.ordeal.broker.delay.PopReceipt;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.SubscriptionGroups;
@@ -198,7 +199,18 @@ final class TopicHandler {
       leader.forward(exchange);
       return;
     }
-    answerPublished(exchange, node.replica().deleteTopic(name));
+    // Else a new topic of this name would deliver the retries of the old one (rocketmq#7208).
+    var retries =
+        node.replica().consumerOffsets().stream()
+            .filter(offset -> offset.topic().equals(name))
+            .map(offset -> PopReceipt.retryTopic(offset.group(), name))
+            .filter(retry -> !retry.equals(name) && node.topics().find(retry) != null)
+            .distinct()
+            .map(node.replica()::deleteTopic)
+            .toArray(CompletableFuture[]::new);
+    answerPublished(
+        exchange,
+        CompletableFuture.allOf(retries).thenCompose(_ -> node.replica().deleteTopic(name)));
   }
 
   /** One topic: TopicConfigAndQueueMapping. */

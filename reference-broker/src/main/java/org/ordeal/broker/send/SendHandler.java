@@ -13,6 +13,7 @@ import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.BrokerSettings;
+import org.ordeal.broker.node.SubscriptionGroups;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
@@ -192,7 +193,9 @@ final class SendHandler {
       }
       int most =
           header.maxReconsumeTimes() >= 0 ? header.maxReconsumeTimes() : settings.retryMaxTimes();
-      if (header.reconsumeTimes() > most) {
+      // Orderly consumers up to 5.1.0 count one attempt less (rocketmq#6163).
+      if (header.reconsumeTimes() > most
+          || (header.reconsumeTimes() == most && locksQueues(group))) {
         target = Topics.DEAD_LETTER_PREFIX + group;
         targetQueue = 0;
         properties.remove(MessageProperties.DELAY);
@@ -381,5 +384,12 @@ final class SendHandler {
         exchange.reply(AppendResponses.answer(unknown));
       }
     }
+  }
+
+  private boolean locksQueues(String group) {
+    return node.replica().consumerOffsets().stream()
+        .anyMatch(
+            lock ->
+                lock.group().equals(SubscriptionGroups.LOCK_PREFIX + group) && lock.offset() != 0);
   }
 }
