@@ -25,6 +25,7 @@ public record Occurrences(
           AnomalyKind.ORDER_VIOLATION,
           AnomalyKind.DOUBLE_OWNERSHIP,
           AnomalyKind.REDELIVERED,
+          AnomalyKind.DUPLICATE,
           AnomalyKind.NOT_FOUND_BY_KEY);
 
   public Occurrences {

@@ -24,7 +24,7 @@ final class SecondCopies {
   /**
    * The first sighting of a copy.
    *
-   * @param worked seconds so far in which a message came to any queue
+   * @param worked seconds so far in which a message came to its topic, on its brokers
    */
   private record Copy(Place place, Operation read, long worked) {}
 
@@ -32,7 +32,9 @@ final class SecondCopies {
   private final Map<String, Long> sent = new HashMap<>();
   private final Map<String, List<Copy>> copies = new LinkedHashMap<>();
   private final Map<String, Long> highest = new HashMap<>();
-  private final Set<Long> working = new HashSet<>();
+
+  /** By topic and broker group. */
+  private final Map<String, Set<Long>> workingSeconds = new HashMap<>();
 
   /** Takes the next event of the history. */
   void take(Operation event) {
@@ -54,8 +56,12 @@ final class SecondCopies {
     Place place = new Place(String.valueOf(read.key()), offset);
     List<Copy> own = copies.computeIfAbsent(value, any -> new ArrayList<>(1));
     if (own.stream().noneMatch(copy -> copy.place.equals(place))) {
-      // A reader that was ahead of a shortened queue sees a copy long after it came.
-      boolean inTime = offset > highest.getOrDefault(place.queue(), -1L);
+      Set<Long> working =
+          workingSeconds.computeIfAbsent(
+              place.queue().replaceFirst("-\\d+$", ""), any -> new HashSet<>());
+      // A drain, or a reader that was ahead of a shortened queue, sees a copy long after it came.
+      boolean inTime =
+          read.f().equals(LogOperations.POLL) && offset > highest.getOrDefault(place.queue(), -1L);
       highest.merge(place.queue(), offset, Math::max);
       if (!faults.within(read.time(), read.time())) {
         working.add(read.time() / GroupModel.SECOND);

@@ -63,11 +63,13 @@ class TransactionCheckTest {
           .done("poll", offset, List.of(List.of(offset, value)));
       queue.add(value);
     }
+    killed(script).done("poll", 2L + seconds, List.of(List.of(2L + seconds, "a")));
     queue.add("a");
 
-    CheckResult result = settled(killed(script)).drained(queue.toArray(String[]::new)).check(check);
+    CheckResult result = settled(script).drained(queue.toArray(String[]::new)).check(check);
 
     assertThat(result.count(AnomalyKind.DUPLICATE)).isEqualTo(duplicates);
+    assertThat(result.occurrences()).hasSize((int) duplicates);
   }
 
   private static Script killed(Script script) {

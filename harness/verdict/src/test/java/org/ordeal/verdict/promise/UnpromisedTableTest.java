@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Occurrences;
 import org.ordeal.model.configuration.Unpromised;
 
 /** Compares the table in the documentation with the one that verdicts follow. */
@@ -46,5 +47,13 @@ class UnpromisedTableTest {
 
   private static String code(Collection<String> names) {
     return names.stream().sorted().map(name -> "`" + name + "`").collect(Collectors.joining(", "));
+  }
+
+  @Test
+  void shouldKnowTheTimeOfWhatIsExcusedOnlyAfterFaults() {
+    assertThat(Unpromised.values())
+        .filteredOn(entry -> entry.when() == Unpromised.When.AFTER_FAULTS)
+        .flatExtracting(Unpromised::anomalies)
+        .allMatch(Occurrences::timed);
   }
 }
