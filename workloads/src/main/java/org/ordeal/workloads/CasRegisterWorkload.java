@@ -15,14 +15,14 @@ import org.ordeal.workloads.features.QueueRegister;
  */
 public final class CasRegisterWorkload extends DescribedWorkload {
 
-  /** Option: share of operations that read. */
-  static final String READS = "reads";
+  /** Share of operations that read. */
+  private static final double READS = 0.4;
 
-  /** Option: share of operations that compare and set. */
-  static final String CASES = "cas";
+  /** Share of operations that compare and set. */
+  private static final double CASES = 0.3;
 
-  /** Option: how many different values are written. Few, so that a cas now and then succeeds. */
-  static final String VALUES = "values";
+  /** Number of different values that are written. Few, so that a cas now and then succeeds. */
+  private static final int VALUES = 5;
 
   public CasRegisterWorkload() {
     super(
@@ -40,21 +40,10 @@ public final class CasRegisterWorkload extends DescribedWorkload {
 
   private static final class Mixed extends RegisterTraffic {
     private final QueueRegister register;
-    private final double reads;
-    private final double cases;
-    private final int values;
 
     Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(environment, load, random);
       this.register = new QueueRegister(environment, sizes(), load.sendTimeoutMillis());
-      this.reads = options.share(READS, 0.4);
-      this.cases = options.share(CASES, 0.3);
-      this.values = options.whole(VALUES, 5);
-      if (reads + cases > 1 || values < 1) {
-        throw new IllegalArgumentException(
-            "The shares of reads (%s) and cas (%s) may not exceed 1 together, and there must be a value, not %d."
-                .formatted(reads, cases, values));
-      }
     }
 
     @Override
@@ -62,12 +51,12 @@ public final class CasRegisterWorkload extends DescribedWorkload {
       int lane = random.nextInt(queues.size());
       Layout.Queue queue = queues.get(lane);
       double kind = random.nextDouble();
-      long from = random.nextInt(values);
-      long to = random.nextInt(values);
-      if (kind < reads) {
+      long from = random.nextInt(VALUES);
+      long to = random.nextInt(VALUES);
+      if (kind < READS) {
         return new ClientProgram.Draw(lane, process -> register.read(process, queue, register()));
       }
-      if (kind < reads + cases) {
+      if (kind < READS + CASES) {
         return new ClientProgram.Draw(
             lane, process -> register.cas(process, queue, register(), from, to));
       }

@@ -20,17 +20,17 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  */
 public final class LogWorkload extends DescribedWorkload {
 
-  /** Option: share of operations that read one offset. */
-  static final String READS = "reads";
+  /** Share of operations that read one offset. */
+  private static final double READS = 0.35;
 
   /**
-   * Option: share of reads and of questions for the end that go to the master of before, as long as
-   * there is one.
+   * Share of reads and of questions for the end that go to the master of before, as long as there
+   * is one.
    */
-  static final String OLD_ROUTES = "oldRoutes";
+  private static final double OLD_ROUTES = 0.1;
 
-  /** Option: share of operations that ask for the end. */
-  static final String ENDS = "ends";
+  /** Share of operations that ask for the end. */
+  private static final double ENDS = 0.15;
 
   public LogWorkload() {
     super(
@@ -49,24 +49,13 @@ public final class LogWorkload extends DescribedWorkload {
   private static final class Mixed extends QueueTraffic {
     private final Operations operations;
     private final AtomicLongArray ends;
-    private final double reads;
-    private final double oldRoutes;
     private final List<AtomicBoolean> oldRouteInUse;
-    private final double asks;
 
     Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(load, random);
       this.operations = new Operations(environment, sizes(), load.sendTimeoutMillis());
       this.ends = new AtomicLongArray(queues.size());
-      this.reads = options.share(READS, 0.35);
-      this.asks = options.share(ENDS, 0.15);
-      this.oldRoutes = options.share(OLD_ROUTES, 0.1);
       this.oldRouteInUse = queues.stream().map(_ -> new AtomicBoolean()).toList();
-      if (reads + asks > 1) {
-        throw new IllegalArgumentException(
-            "The shares of reads (%s) and of questions for the end (%s) exceed 1 together."
-                .formatted(reads, asks));
-      }
     }
 
     @Override
@@ -74,14 +63,14 @@ public final class LogWorkload extends DescribedWorkload {
       int lane = random.nextInt(queues.size());
       Layout.Queue queue = queues.get(lane);
       double kind = random.nextDouble();
-      if (kind < asks) {
-        boolean oldRoute = random.nextDouble() < oldRoutes;
+      if (kind < ENDS) {
+        boolean oldRoute = random.nextDouble() < OLD_ROUTES;
         return new ClientProgram.Draw(lane, process -> end(process, lane, oldRoute));
       }
-      if (kind < asks + reads) {
+      if (kind < ENDS + READS) {
         double where = random.nextDouble();
         boolean atTheEnd = random.nextBoolean();
-        boolean oldRoute = random.nextDouble() < oldRoutes;
+        boolean oldRoute = random.nextDouble() < OLD_ROUTES;
         return new ClientProgram.Draw(
             lane, process -> read(process, lane, offset(lane, atTheEnd, where), oldRoute));
       }

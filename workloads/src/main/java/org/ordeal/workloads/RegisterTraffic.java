@@ -12,21 +12,14 @@ import org.ordeal.workloads.control.Request;
  */
 abstract class RegisterTraffic extends QueueTraffic {
 
-  /** Option: how long a register is used, in milliseconds. */
-  static final String REGISTER_MILLIS = "registerMillis";
+  /** Time for which a register is used. */
+  private static final long LIFE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   final ClientEnvironment environment;
-  private final long lifeNanos;
 
   RegisterTraffic(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
     super(load, random);
     this.environment = environment;
-    this.lifeNanos = TimeUnit.MILLISECONDS.toNanos(options.whole(REGISTER_MILLIS, 10_000));
-    if (lifeNanos <= 0) {
-      throw new IllegalArgumentException(
-          "The option %s must be at least 1, not %s."
-              .formatted(REGISTER_MILLIS, load.options().get(REGISTER_MILLIS)));
-    }
   }
 
   /** Name of the register of the hour: all client nodes count time from the start of the run. */
@@ -36,7 +29,7 @@ abstract class RegisterTraffic extends QueueTraffic {
 
   /** Number of the register of the hour, from 0. */
   long number() {
-    return environment.recorder().now() / lifeNanos;
+    return environment.recorder().now() / LIFE_NANOS;
   }
 
   /** Name of the n-th register. */

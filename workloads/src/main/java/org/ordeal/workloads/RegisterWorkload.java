@@ -23,14 +23,14 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  */
 public final class RegisterWorkload extends DescribedWorkload {
 
-  /** Option: share of operations that read. */
-  static final String READS = "reads";
+  /** Share of operations that read. */
+  private static final double READS = 0.6;
 
-  /** Option: share of operations that go to the master of before, as long as there is one. */
-  static final String OLD_ROUTES = "oldRoutes";
+  /** Share of operations that go to the master of before, as long as there is one. */
+  private static final double OLD_ROUTES = 0.1;
 
-  /** Option: share of writes that write once more what this client node wrote last. */
-  static final String REPEATS = "repeats";
+  /** Share of writes that write once more what this client node wrote last. */
+  private static final double REPEATS = 0.2;
 
   private static final long PER_PROCESS = 1_000_000;
 
@@ -66,29 +66,23 @@ public final class RegisterWorkload extends DescribedWorkload {
   private static final class Mixed extends RegisterTraffic {
     private final GroupOffsetRegister register;
     private final AtomicLongArray last;
-    private final double reads;
-    private final double oldRoutes;
-    private final double repeats;
 
     Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(environment, load, random);
       this.register = new GroupOffsetRegister(environment, load.sendTimeoutMillis());
       this.last = new AtomicLongArray(queues.size());
-      this.reads = options.share(READS, 0.6);
-      this.oldRoutes = options.share(OLD_ROUTES, 0.1);
-      this.repeats = options.share(REPEATS, 0.2);
     }
 
     @Override
     public ClientProgram.Draw next() {
       int lane = random.nextInt(queues.size());
       Layout.Queue queue = queues.get(lane);
-      boolean oldRoute = random.nextDouble() < oldRoutes;
-      if (random.nextDouble() < reads) {
+      boolean oldRoute = random.nextDouble() < OLD_ROUTES;
+      if (random.nextDouble() < READS) {
         return new ClientProgram.Draw(
             lane, process -> register.read(process, queue, register(), oldRoute));
       }
-      boolean repeat = random.nextDouble() < repeats;
+      boolean repeat = random.nextDouble() < REPEATS;
       return new ClientProgram.Draw(
           lane,
           process -> {
