@@ -7,7 +7,11 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 /** Turns control messages into lines and back. Thread-safe. */
 public final class ControlCodec {
 
-  private final ObjectMapper json = JsonMapper.builder().build();
+  private final ObjectMapper json =
+      JsonMapper.builder()
+          .registerSubtypes(Request.class.getPermittedSubclasses())
+          .registerSubtypes(Reply.class.getPermittedSubclasses())
+          .build();
 
   /**
    * A request with the number that its reply will carry.

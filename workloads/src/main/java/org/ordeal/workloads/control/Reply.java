@@ -1,22 +1,12 @@
 package org.ordeal.workloads.control;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Answer of a client node. */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
-@JsonSubTypes({
-  @JsonSubTypes.Type(value = Reply.Ready.class, name = "ready"),
-  @JsonSubTypes.Type(value = Reply.Done.class, name = "done"),
-  @JsonSubTypes.Type(value = Reply.SetUp.class, name = "set-up"),
-  @JsonSubTypes.Type(value = Reply.Probed.class, name = "probed"),
-  @JsonSubTypes.Type(value = Reply.Progress.class, name = "progress"),
-  @JsonSubTypes.Type(value = Reply.Drained.class, name = "drained"),
-  @JsonSubTypes.Type(value = Reply.Failed.class, name = "failed")
-})
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
 public sealed interface Reply {
 
   /**

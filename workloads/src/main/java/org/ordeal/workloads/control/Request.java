@@ -1,28 +1,11 @@
 package org.ordeal.workloads.control;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import java.util.Map;
 
 /** Request of the harness to a client node. Times named nanos count from the start of the run. */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "do")
-@JsonSubTypes({
-  @JsonSubTypes.Type(value = Request.Hello.class, name = "hello"),
-  @JsonSubTypes.Type(value = Request.Setup.class, name = "setup"),
-  @JsonSubTypes.Type(value = Request.Probe.class, name = "probe"),
-  @JsonSubTypes.Type(value = Request.Load.class, name = "load"),
-  @JsonSubTypes.Type(value = Request.WarmUp.class, name = "warm-up"),
-  @JsonSubTypes.Type(value = Request.Progress.class, name = "progress"),
-  @JsonSubTypes.Type(value = Request.Stop.class, name = "stop"),
-  @JsonSubTypes.Type(value = Request.Hold.class, name = "hold"),
-  @JsonSubTypes.Type(value = Request.Review.class, name = "review"),
-  @JsonSubTypes.Type(value = Request.Follow.class, name = "follow"),
-  @JsonSubTypes.Type(value = Request.Drain.class, name = "drain"),
-  @JsonSubTypes.Type(value = Request.Inspect.class, name = "inspect"),
-  @JsonSubTypes.Type(value = Request.End.class, name = "end"),
-  @JsonSubTypes.Type(value = Request.Shutdown.class, name = "shutdown")
-})
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "do")
 public sealed interface Request {
 
   /** Asks for the node's identity; answered by {@link Reply.Ready}. */

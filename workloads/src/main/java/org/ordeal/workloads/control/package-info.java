@@ -6,12 +6,12 @@
  * org.ordeal.workloads.control.Request requests}, one JSON object a line:
  *
  * <pre>{@code
- * -> {"id":1,"request":{"do":"setup","workload":"durability","layout":{...},"timeoutMillis":30000}}
- * <- {"id":1,"reply":{"is":"set-up","queues":["t0-broker0-0", ...]}}
- * -> {"id":2,"request":{"do":"load", ...}}
- * <- {"id":2,"reply":{"is":"done"}}
- * -> {"id":3,"request":{"do":"progress"}}
- * <- {"id":3,"reply":{"is":"progress","attempted":1200,"ok":1190, ...}}
+ * -> {"id":1,"request":{"do":"Setup","workload":"durability","layout":{...},"timeoutMillis":30000}}
+ * <- {"id":1,"reply":{"is":"SetUp","queues":["t0-broker0-0", ...]}}
+ * -> {"id":2,"request":{"do":"Load", ...}}
+ * <- {"id":2,"reply":{"is":"Done"}}
+ * -> {"id":3,"request":{"do":"Progress"}}
+ * <- {"id":3,"reply":{"is":"Progress","attempted":1200,"ok":1190, ...}}
  * }</pre>
  *
  * <p>Requests may overlap: answers carry the id of their request. A client node that was killed has
