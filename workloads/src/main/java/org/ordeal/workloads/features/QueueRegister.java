@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingException;
@@ -41,12 +40,7 @@ public final class QueueRegister {
   private final ClientEnvironment environment;
   private final MessageSizes sizes;
   private final long timeoutMillis;
-  private final Map<Layout.Queue, Reader> readers = new ConcurrentHashMap<>();
-
-  private static final class Reader {
-    final ReentrantLock lock = new ReentrantLock();
-    final RegisterReplay replay = new RegisterReplay();
-  }
+  private final Map<Layout.Queue, RegisterReplay> readers = new ConcurrentHashMap<>();
 
   /**
    * Makes the operations of one load.
@@ -97,8 +91,8 @@ public final class QueueRegister {
       RegisterReplay.Command command)
       throws InterruptedException {
     process.invoke(command.f(), queue.key() + "/" + command.register(), null, value);
-    Reader reader = readers.computeIfAbsent(queue, _ -> new Reader());
-    await(reader, command.id());
+    RegisterReplay reader = readers.computeIfAbsent(queue, _ -> new RegisterReplay());
+    reader.await(command.id());
     Sender.Sent sent =
         environment
             .sender()
@@ -106,10 +100,10 @@ public final class QueueRegister {
     Outcome outcome = sent.outcome();
     Long offset = sent.offset();
     if (outcome.kind() == Outcome.Kind.FAILED) {
-      take(reader, command.id());
+      reader.take(command.id());
       process.fail(sent.node(), value, outcome.reason());
     } else if (outcome.kind() != Outcome.Kind.ACKNOWLEDGED || offset == null || offset < 0) {
-      take(reader, command.id());
+      reader.take(command.id());
       process.info(sent.node(), value, outcome.reason());
     } else {
       acknowledged(process, queue, value, command, offset, reader, sent.node());
@@ -122,11 +116,11 @@ public final class QueueRegister {
       @Nullable Object value,
       RegisterReplay.Command command,
       long offset,
-      Reader reader,
+      RegisterReplay reader,
       @Nullable String node)
       throws InterruptedException {
     String why = replay(reader, queue, offset);
-    RegisterReplay.Outcome came = take(reader, command.id());
+    RegisterReplay.Outcome came = reader.take(command.id());
     if (came == null && why == null) {
       why =
           DisplacementCheck.DISPLACED
@@ -151,33 +145,15 @@ public final class QueueRegister {
     }
   }
 
-  private static void await(Reader reader, String id) {
-    reader.lock.lock();
-    try {
-      reader.replay.await(id);
-    } finally {
-      reader.lock.unlock();
-    }
-  }
-
-  private static RegisterReplay.@Nullable Outcome take(Reader reader, String id) {
-    reader.lock.lock();
-    try {
-      return reader.replay.take(id);
-    } finally {
-      reader.lock.unlock();
-    }
-  }
-
   /** Applies the queue up to an offset; returns why that was not possible, or null. */
-  private @Nullable String replay(Reader reader, Layout.Queue queue, long offset)
+  private @Nullable String replay(RegisterReplay reader, Layout.Queue queue, long offset)
       throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(REPLAY_MILLIS);
     String problem = "nobody served the queue";
     while (System.nanoTime() < deadline) {
-      reader.lock.lockInterruptibly();
+      reader.pulling.lockInterruptibly();
       try {
-        if (reader.replay.next() > offset) {
+        if (reader.next() > offset) {
           return null;
         }
         String master = environment.leaders().of(queue.group());
@@ -185,10 +161,10 @@ public final class QueueRegister {
           BrokerWire.Pulled pulled =
               environment
                   .wire()
-                  .pull(master, queue, reader.replay.next(), BrokerWire.PULL_MESSAGES, PULL_MILLIS);
+                  .pull(master, queue, reader.next(), BrokerWire.PULL_MESSAGES, PULL_MILLIS);
           for (MessageExt message : pulled.messages()) {
-            if (message.getQueueOffset() == reader.replay.next()) {
-              reader.replay.apply(message.getQueueOffset(), WholeMessage.read(message, queue));
+            if (message.getQueueOffset() == reader.next()) {
+              reader.apply(message.getQueueOffset(), WholeMessage.read(message, queue));
             }
           }
           if (!pulled.messages().isEmpty()) {
@@ -200,7 +176,7 @@ public final class QueueRegister {
       } catch (RemotingException | MQBrokerException e) {
         problem = Outcomes.text(e);
       } finally {
-        reader.lock.unlock();
+        reader.pulling.unlock();
       }
       Thread.sleep(PAUSE_MILLIS);
     }

@@ -4,12 +4,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The registers that live in one queue, as its messages make them one after the other. Every client
- * that reads the same queue comes to the same states and to the same outcome of each message. Not
- * thread-safe.
+ * that reads the same queue comes to the same states and to the same outcome of each message.
+ * Thread-safe.
  *
  * <p>A message is a {@link Command}; one that comes twice counts the first time only, and one that
  * is no command (an altered body) changes nothing.
@@ -62,18 +63,21 @@ final class RegisterReplay {
   private final Set<String> ours = new HashSet<>();
   private long next;
 
+  /** Held by the one process that pulls and applies the next messages. */
+  final ReentrantLock pulling = new ReentrantLock();
+
   /** Offset of the message to be applied next. */
-  long next() {
+  synchronized long next() {
     return next;
   }
 
   /** Keeps the outcome of this command, once it is there, until it is {@link #take taken}. */
-  void await(String id) {
+  synchronized void await(String id) {
     ours.add(id);
   }
 
   /** The outcome of a command; null where it has not been met. Forgets it. */
-  @Nullable Outcome take(String id) {
+  synchronized @Nullable Outcome take(String id) {
     ours.remove(id);
     return awaited.remove(id);
   }
@@ -84,7 +88,7 @@ final class RegisterReplay {
    * @throws IllegalArgumentException for another offset: a message that is left out would change
    *     everything behind it
    */
-  void apply(long offset, String text) {
+  synchronized void apply(long offset, String text) {
     if (offset != next) {
       throw new IllegalArgumentException(
           "The message at offset %d was to be applied, not that at %d.".formatted(next, offset));
