@@ -1,24 +1,22 @@
 package org.ordeal.faults.toxiproxy;
 
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
-import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,11 +31,9 @@ final class ApiConnections extends ChannelInitializer<Channel> {
   private static final int MAX_PIPELINED = 64;
 
   private final ToxiproxyApi api;
-  private final Executor workers;
 
-  ApiConnections(ToxiproxyApi api, Executor workers) {
+  ApiConnections(ToxiproxyApi api) {
     this.api = api;
-    this.workers = workers;
   }
 
   @Override
@@ -53,12 +49,19 @@ final class ApiConnections extends ChannelInitializer<Channel> {
 
   /** One connection to the API. Runs on its event loop, but for the work itself. */
   private final class Requests extends SimpleChannelInboundHandler<FullHttpRequest> {
-    private final ArrayDeque<ToxiproxyApi.Request> waiting = new ArrayDeque<>();
-    private boolean working;
+    /** Has a thread only while it has work. A request too many closes the connection. */
+    private final Executor worker =
+        new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MAX_PIPELINED),
+            Thread.ofVirtual().name("toxiproxy-api").factory());
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-      String userAgent = request.headers().get(HttpHeaderNames.USER_AGENT);
+      String userAgent = request.headers().get(HttpHeaderNames.USER_AGENT, "");
       byte[] body = ByteBufUtil.getBytes(request.content());
       String path;
       try {
@@ -67,45 +70,21 @@ final class ApiConnections extends ChannelInitializer<Channel> {
         path = "";
       }
       if (request.decoderResult().isFailure() || !path.startsWith("/")) {
-        reply(context, ToxiproxyApi.Response.text(400, "400 Bad Request"), false);
+        reply(context, ToxiproxyApi.text(400, "400 Bad Request"));
         Transport.close(context.channel());
         return;
       }
-      if (waiting.size() >= MAX_PIPELINED) {
-        Transport.close(context.channel());
-        return;
-      }
-      waiting.add(
-          new ToxiproxyApi.Request(
-              request.method().name(), path, userAgent == null ? "" : userAgent, body));
-      next(context);
+      var asked = new ToxiproxyApi.Request(request.method().name(), path, userAgent, body);
+      worker.execute(() -> reply(context, answer(asked)));
     }
 
-    private void next(ChannelHandlerContext context) {
-      if (!working && !waiting.isEmpty()) {
-        working = true;
-        ToxiproxyApi.Request asked = waiting.remove();
-        workers.execute(() -> answer(context, asked));
-      }
-    }
-
-    private void answer(ChannelHandlerContext context, ToxiproxyApi.Request asked) {
-      ToxiproxyApi.Response response;
+    private FullHttpResponse answer(ToxiproxyApi.Request asked) {
       try {
-        response = api.handle(asked);
+        return api.handle(asked);
       } catch (RuntimeException e) {
         log.error("the request {} {} failed", asked.method(), asked.path(), e);
-        response = ToxiproxyApi.Response.text(500, "the server failed: " + e);
+        return ToxiproxyApi.text(500, "the server failed: " + e);
       }
-      ToxiproxyApi.Response done = response;
-      context
-          .executor()
-          .execute(
-              () -> {
-                working = false;
-                reply(context, done, asked.method().equals("HEAD"));
-                next(context);
-              });
     }
 
     @Override
@@ -115,26 +94,9 @@ final class ApiConnections extends ChannelInitializer<Channel> {
     }
   }
 
-  private static void reply(
-      ChannelHandlerContext context, ToxiproxyApi.Response answer, boolean head) {
-    byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
-    FullHttpResponse response =
-        new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1,
-            HttpResponseStatus.valueOf(answer.status()),
-            head ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
-    if (answer.contentType() != null) {
-      response.headers().set(HttpHeaderNames.CONTENT_TYPE, answer.contentType());
-    }
-    if (answer.nosniff()) {
-      response.headers().set("X-Content-Type-Options", "nosniff");
-    }
-    if (answer.location() != null) {
-      response.headers().set(HttpHeaderNames.LOCATION, answer.location());
-    }
-    if (answer.status() != 204) {
-      response.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
-    }
+  /** Sends an answer. The codec leaves out what HEAD and the status 204 must not have. */
+  private static void reply(ChannelHandlerContext context, FullHttpResponse response) {
+    HttpUtil.setContentLength(response, response.content().readableBytes());
     var _ = context.writeAndFlush(response);
   }
 }

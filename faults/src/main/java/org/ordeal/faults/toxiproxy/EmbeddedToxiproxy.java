@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.faults.toxiproxy.link.ProxyStatistics;
 
@@ -37,14 +35,11 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
   private static final long CLOSE_SECONDS = 10;
 
   private final Transport transport;
-  private final ExecutorService workers;
   private final ProxyCollection proxies;
   private final Channel listener;
 
-  private EmbeddedToxiproxy(
-      Transport transport, ExecutorService workers, ProxyCollection proxies, Channel listener) {
+  private EmbeddedToxiproxy(Transport transport, ProxyCollection proxies, Channel listener) {
     this.transport = transport;
-    this.workers = workers;
     this.proxies = proxies;
     this.listener = listener;
   }
@@ -77,8 +72,6 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
               + " 127.0.0.1");
     }
     Transport transport = Transport.start(Math.max(2, Runtime.getRuntime().availableProcessors()));
-    ExecutorService workers =
-        Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("toxiproxy-api-", 0).factory());
     ProxyCollection proxies = new ProxyCollection(transport, loopbackOnly);
     ToxiproxyApi api = new ToxiproxyApi(proxies);
     ChannelFuture bound =
@@ -87,10 +80,10 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
             .channel(transport.listener())
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            .childHandler(new ApiConnections(api, workers))
+            .childHandler(new ApiConnections(api))
             .bind(new InetSocketAddress(address, port))
             .awaitUninterruptibly();
-    EmbeddedToxiproxy server = new EmbeddedToxiproxy(transport, workers, proxies, bound.channel());
+    EmbeddedToxiproxy server = new EmbeddedToxiproxy(transport, proxies, bound.channel());
     if (!bound.isSuccess()) {
       server.close();
       throw new IOException(
@@ -135,7 +128,6 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
   public void close() {
     listener.close().awaitUninterruptibly();
     proxies.clear();
-    workers.shutdown();
     transport
         .group()
         .shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)

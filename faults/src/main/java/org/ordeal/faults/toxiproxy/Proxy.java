@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
@@ -117,7 +117,7 @@ final class Proxy implements ToxicCollection.LinkChanger {
 
   private void bind() throws ApiException {
     InetSocketAddress address = listenAddress();
-    Accept accept = new Accept(era.incrementAndGet());
+    Begin begin = new Begin(era.incrementAndGet());
     ServerBootstrap bootstrap =
         new ServerBootstrap()
             .group(transport.group())
@@ -129,7 +129,7 @@ final class Proxy implements ToxicCollection.LinkChanger {
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, Transport.WATER_MARK)
             .childOption(ChannelOption.RCVBUF_ALLOCATOR, Transport.readBuffers())
-            .childHandler(accept);
+            .childHandler(begin);
     ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {
       String reason = String.valueOf(bound.cause().getMessage()).toLowerCase(Locale.ROOT);
@@ -194,21 +194,8 @@ final class Proxy implements ToxicCollection.LinkChanger {
     return json;
   }
 
-  /** Makes a {@link Connection} of what the listener accepts. */
-  private final class Accept extends ChannelInitializer<Channel> {
-    private final long acceptedIn;
-
-    Accept(long era) {
-      this.acceptedIn = era;
-    }
-
-    @Override
-    protected void initChannel(Channel client) {
-      client.pipeline().addLast(new Begin(acceptedIn));
-    }
-  }
-
   /** Opens the connection once the client's channel is active. */
+  @ChannelHandler.Sharable
   private final class Begin extends ChannelInboundHandlerAdapter {
     private final long acceptedIn;
 

@@ -4,10 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.toxiproxy.link.Toxic;
 
 /**
@@ -31,61 +36,57 @@ record ToxiproxyApi(ProxyCollection proxies) {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Request(String method, String path, String userAgent, byte[] body) {}
 
+  private static FullHttpResponse json(int status, JsonNode body) {
+    return response(status, JSON, body.toString());
+  }
+
+  private static FullHttpResponse empty(int status) {
+    return new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
+  }
+
   /**
-   * An answer.
-   *
-   * @param contentType null where there is no body
-   * @param location where to look instead, for status 301
+   * Returns an error as the Go server does: as plain text, of which no browser guesses the type.
    */
-  record Response(
-      int status, @Nullable String contentType, String body, @Nullable String location) {
+  static FullHttpResponse text(int status, String body) {
+    FullHttpResponse response = response(status, TEXT, body);
+    response.headers().set("X-Content-Type-Options", "nosniff");
+    return response;
+  }
 
-    private static Response json(int status, JsonNode body) {
-      return new Response(status, JSON, body.toString(), null);
-    }
-
-    private static Response empty(int status) {
-      return new Response(status, null, "", null);
-    }
-
-    static Response text(int status, String body) {
-      return new Response(status, TEXT, body, null);
-    }
-
-    /**
-     * Returns whether browsers are told not to guess the type: Go does so for all plain-text
-     * errors.
-     */
-    boolean nosniff() {
-      return status >= 400 && TEXT.equals(contentType);
-    }
+  private static FullHttpResponse response(int status, String type, String body) {
+    FullHttpResponse response = empty(status);
+    response.headers().set(HttpHeaderNames.CONTENT_TYPE, type);
+    response.content().writeCharSequence(body, StandardCharsets.UTF_8);
+    return response;
   }
 
   private interface Action {
-    Response run() throws ApiException;
+    FullHttpResponse run() throws ApiException;
   }
 
   /** Carries a request out. */
-  Response handle(Request request) {
+  FullHttpResponse handle(Request request) {
     String clean = clean(request.path());
     if (!clean.equals(request.path())) {
-      return new Response(301, null, "", clean);
+      FullHttpResponse moved = empty(301);
+      moved.headers().set(HttpHeaderNames.LOCATION, clean);
+      return moved;
     }
     Map<String, Action> route = route(clean.substring(1).split("/", -1), request.body());
     if (route.isEmpty()) {
-      return Response.text(404, "404 page not found\n");
+      return text(404, "404 page not found\n");
     }
     Action action = route.get(request.method());
     if (action == null) {
-      return Response.empty(405);
+      return empty(405);
     }
     if (request.userAgent().startsWith("Mozilla/")) {
-      return Response.text(403, "User agent not allowed\n");
+      return text(403, "User agent not allowed\n");
     }
     try {
       return action.run();
     } catch (ApiException e) {
-      return Response.text(e.status(), error(e) + "\n");
+      return text(e.status(), error(e) + "\n");
     }
   }
 
@@ -106,7 +107,7 @@ record ToxiproxyApi(ProxyCollection proxies) {
     if (path.length == 4) {
       return toxicRoute(path[1], path[3], body);
     }
-    Action list = () -> Response.json(200, proxies.get(path[1]).json().path("toxics"));
+    Action list = () -> json(200, proxies.get(path[1]).json().path("toxics"));
     Action add = () -> toxic(proxies.get(path[1]).toxics().add(RequestBodies.parse(body)));
     return Map.of("GET", list, "POST", add);
   }
@@ -122,17 +123,17 @@ record ToxiproxyApi(ProxyCollection proxies) {
   }
 
   private Map<String, Action> proxyRoute(String name, byte[] body) {
-    Action show = () -> Response.json(200, proxies.get(name).json());
+    Action show = () -> json(200, proxies.get(name).json());
     Action update =
         () -> {
           Proxy proxy = proxies.get(name);
           proxy.update(RequestBodies.proxy(RequestBodies.parse(body), proxy.current()));
-          return Response.json(200, proxy.json());
+          return json(200, proxy.json());
         };
     Action delete =
         () -> {
           proxies.remove(name);
-          return Response.empty(204);
+          return empty(204);
         };
     return Map.of("GET", show, "POST", update, "PATCH", update, "DELETE", delete);
   }
@@ -144,37 +145,35 @@ record ToxiproxyApi(ProxyCollection proxies) {
     Action delete =
         () -> {
           proxies.get(proxy).toxics().remove(name);
-          return Response.empty(204);
+          return empty(204);
         };
     return Map.of("GET", show, "POST", update, "PATCH", update, "DELETE", delete);
   }
 
-  private static Response version() {
-    return new Response(
-        200, JSON + ";charset=utf-8", object().put("version", VERSION) + "\n", null);
+  private static FullHttpResponse version() {
+    return response(200, JSON + ";charset=utf-8", object().put("version", VERSION) + "\n");
   }
 
-  private Response reset() throws ApiException {
+  private FullHttpResponse reset() throws ApiException {
     for (Proxy proxy : proxies.all()) {
       proxy.start();
       proxy.toxics().reset();
     }
-    return Response.empty(204);
+    return empty(204);
   }
 
-  private Response proxyIndex() {
+  private FullHttpResponse proxyIndex() {
     ObjectNode index = object();
     proxies.all().forEach(proxy -> index.set(proxy.name(), proxy.json()));
-    return Response.json(200, index);
+    return json(200, index);
   }
 
-  private Response createProxy(byte[] body) throws ApiException {
-    return Response.json(
-        201, proxies.create(RequestBodies.newProxy(RequestBodies.parse(body))).json());
+  private FullHttpResponse createProxy(byte[] body) throws ApiException {
+    return json(201, proxies.create(RequestBodies.newProxy(RequestBodies.parse(body))).json());
   }
 
   /** Creates proxies up to the first that fails, and lists those that were created. */
-  private Response populate(byte[] body) {
+  private FullHttpResponse populate(byte[] body) {
     ArrayNode done = JsonNodeFactory.instance.arrayNode();
     ObjectNode answer = object();
     try {
@@ -185,11 +184,11 @@ record ToxiproxyApi(ProxyCollection proxies) {
       answer = error(e);
     }
     answer.set("proxies", done.isEmpty() ? answer.nullNode() : done);
-    return Response.json(answer.path("status").asInt(201), answer);
+    return json(answer.path("status").asInt(201), answer);
   }
 
-  private static Response toxic(Toxic toxic) {
-    return Response.json(200, toxic.json());
+  private static FullHttpResponse toxic(Toxic toxic) {
+    return json(200, toxic.json());
   }
 
   private static ObjectNode error(ApiException error) {
