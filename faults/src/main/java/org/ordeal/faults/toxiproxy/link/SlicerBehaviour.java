@@ -1,8 +1,9 @@
 package org.ordeal.faults.toxiproxy.link;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts chunks into smaller ones of about the same size, each sent by itself.
@@ -17,8 +18,9 @@ final class SlicerBehaviour extends StageBehaviour {
   private final int averageBytes;
   private final int variationBytes;
   private final long delayMicros;
-  private int @Nullable [] pieces;
-  private int nextPiece;
+
+  /** Sizes of the parts of the held chunk, in order. A part may still be too large. */
+  private final Deque<Integer> parts = new ArrayDeque<>();
 
   SlicerBehaviour(ToxicStage stage, long averageBytes, long variationBytes, long delayMicros) {
     super(stage);
@@ -29,20 +31,19 @@ final class SlicerBehaviour extends StageBehaviour {
 
   @Override
   void onChunk(Chunk chunk) {
-    pieces = cut(chunk.size());
-    nextPiece = 0;
+    parts.push(chunk.size());
     hold(chunk);
     sendSome();
   }
 
   private void sendSome() {
     Chunk chunk = held();
-    int[] sizes = pieces;
-    if (chunk == null || sizes == null) {
+    if (chunk == null) {
       return;
     }
-    for (int sent = 0; sent < BURST && nextPiece < sizes.length; sent++) {
-      stage().emit(chunk.split(sizes[nextPiece++]));
+    boolean waits = delayMicros > 0 && !parts.isEmpty();
+    for (int sent = 0; sent < BURST && !parts.isEmpty(); sent++) {
+      stage().emit(chunk.split(nextPiece()));
       stage().flush();
       if (held() != chunk) {
         return; // the flush found the connection broken, and the link was abandoned
@@ -51,56 +52,26 @@ final class SlicerBehaviour extends StageBehaviour {
         break;
       }
     }
-    if (nextPiece < sizes.length || delayMicros > 0) {
-      waitFor(delayMicros, TimeUnit.MICROSECONDS, this::sendOn);
+    if (waits || !parts.isEmpty()) {
+      waitFor(delayMicros, TimeUnit.MICROSECONDS, this::sendSome);
     } else {
-      sendOn();
+      takeHeld();
+      chunk.data().release();
     }
   }
 
-  private void sendOn() {
-    int[] sizes = pieces;
-    if (sizes != null && nextPiece < sizes.length) {
-      sendSome();
-      return;
+  /** Halves the first part until it is small enough, and returns its size. */
+  private int nextPiece() {
+    int size = parts.pop();
+    while (size - averageBytes > variationBytes) {
+      int shift =
+          variationBytes == 0
+              ? 0
+              : ThreadLocalRandom.current().nextInt(-variationBytes, variationBytes);
+      int first = Math.clamp(size / 2 + shift, 1, size - 1);
+      parts.push(size - first);
+      size = first;
     }
-    Chunk spent = takeHeld();
-    if (spent != null) {
-      spent.data().release();
-    }
-  }
-
-  /** Sizes of the pieces of a chunk; {@code 0..size} is halved until each part is small enough. */
-  private int[] cut(int size) {
-    int[] starts = new int[64];
-    int[] ends = new int[64];
-    int depth = 0;
-    var sizes = java.util.stream.IntStream.builder();
-    starts[0] = 0;
-    ends[0] = size;
-    while (depth >= 0) {
-      int start = starts[depth];
-      int end = ends[depth];
-      depth--;
-      if (end - start <= 1 || end - start - (long) averageBytes <= variationBytes) {
-        sizes.add(end - start);
-        continue;
-      }
-      int middle = start + (end - start) / 2;
-      if (variationBytes > 0) {
-        middle += ThreadLocalRandom.current().nextInt(-variationBytes, variationBytes);
-      }
-      middle = Math.clamp(middle, start + 1, end - 1);
-      if (depth + 2 >= starts.length) {
-        starts = java.util.Arrays.copyOf(starts, starts.length * 2);
-        ends = java.util.Arrays.copyOf(ends, ends.length * 2);
-      }
-      starts[depth + 1] = middle;
-      ends[depth + 1] = end;
-      starts[depth + 2] = start;
-      ends[depth + 2] = middle;
-      depth += 2;
-    }
-    return sizes.build().toArray();
+    return size;
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.faults.toxiproxy.link;
 
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 class StageBehaviour {
   private final ToxicStage stage;
-  private ToxicStage.@Nullable Timer timer;
+  private @Nullable Future<?> timer;
   private @Nullable Chunk held;
   private boolean busy;
 
@@ -71,7 +72,9 @@ class StageBehaviour {
   }
 
   final void cancel() {
-    ToxicStage.Timer.cancel(timer);
+    if (timer != null) {
+      timer.cancel(false);
+    }
     timer = null;
     busy = false;
   }
@@ -99,7 +102,7 @@ class StageBehaviour {
 
   /** Sets a timer without being busy; replaces the one before. */
   final void alarm(long delay, TimeUnit unit, Runnable task) {
-    ToxicStage.Timer.cancel(timer);
+    cancel();
     timer = stage.after(delay, unit, task);
   }
 

@@ -1,8 +1,8 @@
 package org.ordeal.faults.toxiproxy.link;
 
 import java.util.ArrayDeque;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One toxic on one link: an inbox, and a {@link StageBehaviour} that works through it.
@@ -178,16 +178,7 @@ final class ToxicStage implements ChunkSink {
   }
 
   /** Calls {@code task} on the link's event loop after a delay. */
-  Timer after(long delay, TimeUnit unit, Runnable task) {
-    return new Timer(link.schedule(task, delay, unit));
-  }
-
-  /** Something that will happen later unless it is cancelled. */
-  record Timer(io.netty.util.concurrent.Future<?> future) {
-    static void cancel(@Nullable Timer timer) {
-      if (timer != null) {
-        timer.future.cancel(false);
-      }
-    }
+  Future<?> after(long delay, TimeUnit unit, Runnable task) {
+    return link.schedule(task, delay, unit);
   }
 }
