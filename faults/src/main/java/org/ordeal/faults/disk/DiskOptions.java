@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  *     on ext4 ({@code auto_da_alloc})
  * @param hostSync whether an {@code fsync} on the disk is also one on the host's file system, so
  *     that its latency is a real one; the simulated power loss needs it in no case
- * @param capacityBytes size that the disk shows and enforces (by file sizes); null for 1 TiB
  * @param link {@code host:port} of a TCP listener (a Toxiproxy) through which reads, writes and
  *     syncs are to travel to the daemon's own {@linkplain DiskInfo#linkTarget() storage end}; null
  *     for none
@@ -37,7 +36,6 @@ public record DiskOptions(
     long dirtyBytes,
     boolean flushOnReplace,
     boolean hostSync,
-    @Nullable Long capacityBytes,
     @Nullable String link) {
 
   /** Prefix of the mount source of every fault disk; the daemon's process id follows. */
@@ -63,9 +61,6 @@ public record DiskOptions(
       throw new IllegalArgumentException(
           "dirtyBytes of disk " + name + " must lie between 4 MiB and 1 TiB.");
     }
-    if (capacityBytes != null && capacityBytes <= 0) {
-      throw new IllegalArgumentException("capacityBytes of disk " + name + " must be positive.");
-    }
   }
 
   /** An ext4-like disk with a kernel's write-back ages and 256 MiB for unsynced data. */
@@ -80,7 +75,6 @@ public record DiskOptions(
         256L << 20,
         true,
         true,
-        null,
         null);
   }
 
@@ -96,7 +90,6 @@ public record DiskOptions(
         dirtyBytes,
         policy.metadata().journaled() && flushOnReplace,
         hostSync,
-        capacityBytes,
         link);
   }
 
@@ -112,7 +105,6 @@ public record DiskOptions(
         dirtyBytes,
         flushOnReplace,
         hostSync,
-        capacityBytes,
         hostAndPort);
   }
 }

@@ -56,7 +56,6 @@ public final class DiskVariant {
             dirtyBytes,
             base.flushOnReplace(),
             hostSync,
-            base.capacityBytes(),
             base.link())
         .withWriteBack(new WriteBackPolicy(metadata, dataAgeMillis, metadataAgeMillis));
   }

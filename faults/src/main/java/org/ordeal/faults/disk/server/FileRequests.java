@@ -31,6 +31,7 @@ record FileRequests(Volume volume, Toxics toxics) {
   private static final int FATTR_KILL_SUIDGID = 1 << 11;
 
   private static final int BLOCK = 4096;
+  private static final long CAPACITY_BYTES = 1L << 40;
   private static final long INODES = 1 << 20;
 
   /** Puts what follows an open into an answer. */
@@ -95,10 +96,9 @@ record FileRequests(Volume volume, Toxics toxics) {
   }
 
   int statfs(FuseRequest request) {
-    long capacity = volume.capacityBytes();
-    long free = toxics.room(Math.max(0, capacity - volume.usedBytes()) / BLOCK, BLOCK);
+    long free = toxics.room(Math.max(0, CAPACITY_BYTES - volume.usedBytes()) / BLOCK, BLOCK);
     request.clear(80);
-    request.put64(0, capacity / BLOCK);
+    request.put64(0, CAPACITY_BYTES / BLOCK);
     request.put64(8, free);
     request.put64(16, free);
     request.put64(24, INODES);

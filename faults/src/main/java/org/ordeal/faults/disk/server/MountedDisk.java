@@ -54,8 +54,7 @@ final class MountedDisk {
                 options.metadataAgeMillis(),
                 options.dirtyBytes(),
                 options.flushOnReplace(),
-                options.hostSync(),
-                options.capacityBytes()));
+                options.hostSync()));
     List<AutoCloseable> made = new ArrayList<>(List.of(volume));
     this.toxics = new Toxics(options.name());
     this.damage = new Damage(volume, PathBytes.bytesOf(sibling(backing, "snapshots")));

@@ -39,10 +39,6 @@ public final class FileContents {
   }
 
   private void allocate(Inode inode, long bytes, long growth) throws ErrnoException {
-    Long capacity = volume.settings.capacityBytes();
-    if (capacity != null && growth > 0 && volume.used.get() + growth > capacity) {
-      throw new ErrnoException(Errno.ENOSPC, "the disk is full");
-    }
     if (bytes > 0 && !volume.space().allocate(inode, bytes)) {
       throw new ErrnoException(Errno.ENOSPC, "the disk is full by a fault");
     }
@@ -133,7 +129,7 @@ public final class FileContents {
     ensureOpen(inode);
     FileData data = regular(inode);
     long growth = Math.max(0, offset + length - data.size());
-    if (volume.space().limited() || volume.settings.capacityBytes() != null) {
+    if (volume.space().limited()) {
       allocate(inode, data.unallocated(offset, offset + length), growth);
     } else {
       volume.used.addAndGet(growth);
@@ -182,7 +178,7 @@ public final class FileContents {
     }
     if (!punch) {
       long growth = keepSize ? 0 : Math.max(0, end - data.size());
-      if (volume.space().limited() || volume.settings.capacityBytes() != null) {
+      if (volume.space().limited()) {
         allocate(inode, data.unallocated(offset, end), growth);
       } else {
         volume.used.addAndGet(growth);

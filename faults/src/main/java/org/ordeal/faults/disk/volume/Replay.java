@@ -58,8 +58,7 @@ public final class Replay implements AutoCloseable {
   public Replay(Operation.Mount mount) throws IOException {
     scratch = Files.createTempDirectory("ordeal-replay");
     Volume.Settings settings =
-        new Volume.Settings(
-            mount.metadata(), -1, -1, DIRTY_BYTES, mount.flushOnReplace(), false, null);
+        new Volume.Settings(mount.metadata(), -1, -1, DIRTY_BYTES, mount.flushOnReplace(), false);
     String root = PathBytes.bytesOf(Files.createDirectory(scratch.resolve("root")).toString());
     volume = new Volume(root, root + ".orphans", settings, true);
     inodes.put(Volume.ROOT, volume.inode(Volume.ROOT));

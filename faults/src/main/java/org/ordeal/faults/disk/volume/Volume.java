@@ -49,8 +49,7 @@ public final class Volume implements AutoCloseable {
       long metadataAgeMillis,
       long dirtyBytes,
       boolean flushOnReplace,
-      boolean hostSync,
-      @Nullable Long capacityBytes) {}
+      boolean hostSync) {}
 
   final Settings settings;
   final Counters counters = new Counters();
@@ -107,20 +106,7 @@ public final class Volume implements AutoCloseable {
     this.contents = new FileContents(this);
     this.durability = new Durability(this);
     loadRoot();
-    if (settings.capacityBytes() != null) {
-      used.set(sizeOf(root));
-    }
     this.writeBack = new WriteBack(this);
-  }
-
-  private static long sizeOf(String directory) throws ErrnoException {
-    long bytes = 0;
-    for (String name : PathCalls.list(directory)) {
-      FileStat stat = PathCalls.lstat(directory + "/" + name);
-      boolean isDirectory = (stat.mode() & Inode.S_IFMT) == Inode.S_IFDIR;
-      bytes += isDirectory ? sizeOf(directory + "/" + name) : stat.size();
-    }
-    return bytes;
   }
 
   /** Operations on names. */
@@ -408,12 +394,6 @@ public final class Volume implements AutoCloseable {
     return Math.max(0, used.get());
   }
 
-  /** The size it shows. */
-  public long capacityBytes() {
-    Long capacity = settings.capacityBytes();
-    return capacity == null ? 1L << 40 : capacity;
-  }
-
   /** Forgets all volatile state; under the exclusive epoch lock. */
   void forget() throws IOException {
     namesBeforeCut = rootNames();
@@ -433,9 +413,6 @@ public final class Volume implements AutoCloseable {
     dirtyFiles.clear();
     tree.emptyOrphans();
     loadRoot();
-    if (settings.capacityBytes() != null) {
-      used.set(sizeOf(root));
-    }
   }
 
   /** The backing directory. */

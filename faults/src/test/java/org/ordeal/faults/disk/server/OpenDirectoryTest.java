@@ -55,7 +55,7 @@ class OpenDirectoryTest {
         new Volume(
             PathBytes.bytesOf(root.toString()),
             PathBytes.bytesOf(directory.resolve("orphans").toString()),
-            new Volume.Settings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false, null))) {
+            new Volume.Settings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false))) {
       FileSystemRequests requests =
           new FileSystemRequests(volume, new Toxics("d"), new DirectPath(volume), _ -> {});
       Inode lost = volume.names().make(volume.inode(Volume.ROOT), "lost", DIRECTORY, 0, 0, 0);

@@ -44,7 +44,7 @@ final class SmallDisk implements AutoCloseable {
         new Volume(
             PathBytes.bytesOf(root.toString()),
             PathBytes.bytesOf(directory.resolve("orphans").toString()),
-            new Volume.Settings(mode, ageMillis, ageMillis, 4 << 20, flushOnReplace, false, null));
+            new Volume.Settings(mode, ageMillis, ageMillis, 4 << 20, flushOnReplace, false));
   }
 
   private Inode root() throws IOException {

@@ -214,7 +214,7 @@ class VolumeModelTest {
     void run(List<Step> steps) throws IOException {
       Path directory = Files.createTempDirectory("ordeal-volume");
       Path root = Files.createDirectory(directory.resolve("root"));
-      Volume.Settings settings = new Volume.Settings(mode, -1, -1, DIRTY_BYTES, false, false, null);
+      Volume.Settings settings = new Volume.Settings(mode, -1, -1, DIRTY_BYTES, false, false);
       try (Volume volume =
           new Volume(
               PathBytes.bytesOf(root.toString()),
