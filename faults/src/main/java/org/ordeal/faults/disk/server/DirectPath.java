@@ -13,8 +13,7 @@ record DirectPath(Volume volume) implements DataPath {
 
   @Override
   public int carry(FuseRequest request, long epoch) throws IOException {
-    volume.enter(epoch);
-    try {
+    try (var _ = volume.enter(epoch)) {
       Inode inode = volume.inode(request.node());
       int opcode = request.opcode();
       if (opcode == Opcode.FSYNC) {
@@ -33,8 +32,6 @@ record DirectPath(Volume volume) implements DataPath {
       request.put32(0, length);
       request.put32(4, 0);
       return 8;
-    } finally {
-      volume.exit();
     }
   }
 }

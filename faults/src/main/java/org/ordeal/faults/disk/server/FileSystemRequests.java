@@ -117,11 +117,8 @@ final class FileSystemRequests implements FuseHandler {
       if (opcode == READ || opcode == WRITE || opcode == FSYNC) {
         return data.carry(request, epoch);
       }
-      volume.enter(epoch);
-      try {
+      try (var _ = volume.enter(epoch)) {
         return dispatch(request, opcode);
-      } finally {
-        volume.exit();
       }
     } catch (ErrnoException e) {
       if (kind == Kind.WRITE_MAPPED && e.errno() == Errno.ENOSPC) {
@@ -175,13 +172,8 @@ final class FileSystemRequests implements FuseHandler {
 
   /** Drops what a sync should have written. Of an earlier epoch's file there is nothing left. */
   private int forsake(FuseRequest request, long epoch) {
-    try {
-      volume.enter(epoch);
-      try {
-        return volume.durability().forsake(volume.inode(request.node()));
-      } finally {
-        volume.exit();
-      }
+    try (var _ = volume.enter(epoch)) {
+      return volume.durability().forsake(volume.inode(request.node()));
     } catch (ErrnoException late) {
       return 0;
     }
@@ -230,19 +222,14 @@ final class FileSystemRequests implements FuseHandler {
 
   private void forget(FuseRequest request, int opcode) {
     long epoch = volume.epoch();
-    try {
-      volume.enter(epoch);
-      try {
-        if (opcode == FORGET) {
-          forget(request.node(), request.u64(0));
-          return;
-        }
-        int count = request.u32(0);
-        for (int i = 0; i < count; i++) {
-          forget(request.u64(8 + 16 * i), request.u64(16 + 16 * i));
-        }
-      } finally {
-        volume.exit();
+    try (var _ = volume.enter(epoch)) {
+      if (opcode == FORGET) {
+        forget(request.node(), request.u64(0));
+        return;
+      }
+      int count = request.u32(0);
+      for (int i = 0; i < count; i++) {
+        forget(request.u64(8 + 16 * i), request.u64(16 + 16 * i));
       }
     } catch (ErrnoException e) {
       // An inode of an earlier epoch: it is forgotten already.

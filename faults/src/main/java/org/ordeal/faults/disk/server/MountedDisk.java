@@ -207,11 +207,8 @@ final class MountedDisk {
       throw new IOException(
           "The kernel did not hand over the dirty pages of " + options.name() + ".");
     }
-    volume.enter(volume.epoch());
-    try {
+    try (var _ = volume.enter(volume.epoch())) {
       volume.note(new Operation.Mark(label));
-    } finally {
-      volume.exit();
     }
   }
 
@@ -258,11 +255,8 @@ final class MountedDisk {
 
   /** Makes everything that the disk holds durable. */
   void syncAll() throws IOException {
-    volume.enter(volume.epoch());
-    try {
+    try (var _ = volume.enter(volume.epoch())) {
       volume.durability().syncAll();
-    } finally {
-      volume.exit();
     }
   }
 

@@ -170,21 +170,16 @@ final class StorageEnd implements AutoCloseable {
       int length,
       boolean flag,
       MemorySegment data) {
-    try {
-      volume.enter(epoch);
-      try {
-        Inode inode = volume.inode(node);
-        switch (opcode) {
-          case Opcode.READ -> {
-            return volume.contents().read(inode, offset, length, data);
-          }
-          case Opcode.WRITE -> volume.contents().write(inode, offset, length, data, flag);
-          default -> volume.durability().sync(inode, flag);
+    try (var _ = volume.enter(epoch)) {
+      Inode inode = volume.inode(node);
+      switch (opcode) {
+        case Opcode.READ -> {
+          return volume.contents().read(inode, offset, length, data);
         }
-        return 0;
-      } finally {
-        volume.exit();
+        case Opcode.WRITE -> volume.contents().write(inode, offset, length, data, flag);
+        default -> volume.durability().sync(inode, flag);
       }
+      return 0;
     } catch (ErrnoException e) {
       return -e.errno();
     } catch (IOException e) {

@@ -49,9 +49,8 @@ public final class Damage {
   /** Keeps a copy of each durable file that matches; returns the copy's name. */
   public String snapshot(String glob) throws IOException {
     // Alone: a sync beside it would leave the copies of two files at two instants.
-    volume.epochLock.writeLock().lock();
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.epochLock.writeLock());
+        var _ = Volume.hold(volume.names)) {
       if (taken.isEmpty()) {
         int ignored = PathCalls.mkdir(snapshots, 0700);
       }
@@ -64,9 +63,6 @@ public final class Damage {
       }
       taken.put(name, copies);
       return name;
-    } finally {
-      volume.names.unlock();
-      volume.epochLock.writeLock().unlock();
     }
   }
 
@@ -76,9 +72,8 @@ public final class Damage {
    * @throws IllegalArgumentException if it refers to a snapshot that was not taken
    */
   public Outcome inflict(Corruption corruption) throws IOException {
-    volume.epochLock.writeLock().lock();
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.epochLock.writeLock());
+        var _ = Volume.hold(volume.names)) {
       List<CorruptionReport.Damage> damages = new ArrayList<>();
       switch (corruption) {
         case Corruption.BitFlip flip -> flip(flip, damages);
@@ -96,9 +91,6 @@ public final class Damage {
         }
       }
       return new Outcome(new CorruptionReport(System.nanoTime(), damages), inodes);
-    } finally {
-      volume.names.unlock();
-      volume.epochLock.writeLock().unlock();
     }
   }
 

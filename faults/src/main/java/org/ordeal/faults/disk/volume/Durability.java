@@ -176,25 +176,19 @@ public final class Durability {
         return false;
       }
     }
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       return inode.journaled > 0
           || metadataPending.containsKey(inode)
           || volume.journal.directories().contains(inode);
-    } finally {
-      volume.names.unlock();
     }
   }
 
   private void syncStrictly(Inode inode) throws IOException {
     if (inode.isDirectory()) {
-      volume.names.lock();
-      try {
+      try (var _ = Volume.hold(volume.names)) {
         volume.tree.materialize(inode);
         volume.journal.commitDirectory(inode, volume.tree);
         volume.tree.commitAttributes(inode);
-      } finally {
-        volume.names.unlock();
       }
     } else if (!inode.materialized) {
       materialize(inode);
@@ -203,12 +197,9 @@ public final class Durability {
   }
 
   void materialize(Inode inode) throws IOException {
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       volume.tree.materialize(inode);
       volume.names().closeIfIdle(inode);
-    } finally {
-      volume.names.unlock();
     }
   }
 
@@ -224,11 +215,8 @@ public final class Durability {
   }
 
   private void commitAttributes(Inode inode) throws IOException {
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       volume.tree.commitAttributes(inode);
-    } finally {
-      volume.names.unlock();
     }
   }
 
@@ -247,8 +235,7 @@ public final class Durability {
     if (volume.journal.isEmpty() && metadataPending.isEmpty()) {
       return new Refusals();
     }
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       // First, so that what is written meanwhile counts as changed since.
       long next = commits + 1;
       commits = next;
@@ -265,8 +252,6 @@ public final class Durability {
         volume.counters.hostRefused(refused);
       }
       return refusals;
-    } finally {
-      volume.names.unlock();
     }
   }
 

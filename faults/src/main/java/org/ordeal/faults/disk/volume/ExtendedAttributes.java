@@ -25,20 +25,14 @@ public final class ExtendedAttributes {
 
   /** The value of an extended attribute, or null. */
   public byte @Nullable [] get(Inode inode, String name) throws IOException {
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       return all(inode).get(name);
-    } finally {
-      volume.names.unlock();
     }
   }
 
   public List<String> names(Inode inode) throws IOException {
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       return List.copyOf(all(inode).keySet());
-    } finally {
-      volume.names.unlock();
     }
   }
 
@@ -46,8 +40,7 @@ public final class ExtendedAttributes {
    * Sets an extended attribute, or with a null value removes it; flags as in {@code setxattr(2)}.
    */
   public void set(Inode inode, String name, byte @Nullable [] value, int flags) throws IOException {
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       Map<String, byte[]> xattrs = all(inode);
       boolean exists = xattrs.containsKey(name);
       if ((flags & 1) != 0 && exists) {
@@ -70,8 +63,6 @@ public final class ExtendedAttributes {
       }
       volume.durability().pending(inode);
       volume.note(new Operation.SetAttributes(inode.id(), null));
-    } finally {
-      volume.names.unlock();
     }
   }
 

@@ -47,27 +47,21 @@ public final class FileContents {
 
   /** Notes that somebody has a file or directory open. */
   public void opened(Inode inode) throws IOException {
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       if (inode.isRegular() && inode.materialized && inode.isPlaced()) {
         volume.tree.openForProgram(inode);
       }
       inode.opens.incrementAndGet();
-    } finally {
-      volume.names.unlock();
     }
   }
 
   /** Does the same for write-back, which must go on however many files programs have open. */
   void openedForWriteBack(Inode inode) throws IOException {
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       if (inode.materialized && inode.isPlaced()) {
         volume.tree.open(inode);
       }
       inode.opens.incrementAndGet();
-    } finally {
-      volume.names.unlock();
     }
   }
 
@@ -92,13 +86,10 @@ public final class FileContents {
 
   void ensureOpen(Inode inode) throws IOException {
     if (inode.isRegular() && inode.materialized && inode.file().fd() < 0) {
-      volume.names.lock();
-      try {
+      try (var _ = Volume.hold(volume.names)) {
         if (inode.isPlaced()) {
           volume.tree.openForProgram(inode);
         }
-      } finally {
-        volume.names.unlock();
       }
     }
   }

@@ -42,26 +42,20 @@ public final class NameSpace {
    */
   public @Nullable Inode lookup(Inode directory, String name, boolean counted) throws IOException {
     checkName(name);
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       Inode found = children(directory).get(name);
       if (found != null && counted) {
         found.lookups.incrementAndGet();
       }
       return found;
-    } finally {
-      volume.names.unlock();
     }
   }
 
   public List<Entry> list(Inode directory) throws IOException {
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       List<Entry> entries = new ArrayList<>();
       children(directory).forEach((name, inode) -> entries.add(new Entry(name, inode)));
       return entries;
-    } finally {
-      volume.names.unlock();
     }
   }
 
@@ -106,8 +100,7 @@ public final class NameSpace {
       Inode directory, String name, int mode, int rdev, int uid, int gid, @Nullable String target)
       throws IOException {
     checkName(name);
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       Map<String, Inode> children = alive(directory);
       if (children.containsKey(name)) {
         throw new ErrnoException(Errno.EEXIST, name);
@@ -133,16 +126,13 @@ public final class NameSpace {
       volume.journal.add(new Change.Create(directory, name, inode));
       volume.note(new Operation.Make(directory.id(), name, inode.id(), mode, target));
       return inode;
-    } finally {
-      volume.names.unlock();
     }
   }
 
   /** Gives a file a further name. */
   public void link(Inode inode, Inode directory, String name) throws IOException {
     checkName(name);
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       Map<String, Inode> children = alive(directory);
       if (children.containsKey(name)) {
         throw new ErrnoException(Errno.EEXIST, name);
@@ -162,16 +152,13 @@ public final class NameSpace {
       changed(inode);
       volume.journal.add(new Change.Link(directory, name, inode));
       volume.note(new Operation.Link(directory.id(), name, inode.id()));
-    } finally {
-      volume.names.unlock();
     }
   }
 
   /** Removes a name: of a directory, which must be empty, or of anything else. */
   public void remove(Inode directory, String name, boolean isDirectory) throws IOException {
     checkName(name);
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       Map<String, Inode> children = children(directory);
       Inode inode = children.get(name);
       if (inode == null) {
@@ -189,8 +176,6 @@ public final class NameSpace {
       volume.journal.add(new Change.Unlink(directory, name, inode));
       volume.note(new Operation.Remove(directory.id(), name, isDirectory));
       idle(inode);
-    } finally {
-      volume.names.unlock();
     }
   }
 
@@ -212,8 +197,7 @@ public final class NameSpace {
     if ((flags & ~(RENAME_NOREPLACE | RENAME_EXCHANGE)) != 0) {
       throw new ErrnoException(Errno.EINVAL, "rename flags " + flags);
     }
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       Map<String, Inode> source = children(from);
       Map<String, Inode> destination = alive(to);
       Inode inode = source.get(fromName);
@@ -233,8 +217,6 @@ public final class NameSpace {
         move(from, fromName, to, toName, inode, other);
       }
       volume.note(new Operation.Rename(from.id(), fromName, to.id(), toName, flags));
-    } finally {
-      volume.names.unlock();
     }
   }
 
@@ -327,8 +309,7 @@ public final class NameSpace {
    * a cut may keep a part of the journal in which it still has a name.
    */
   void idle(Inode inode) {
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       if (inode.opens.get() > 0) {
         return;
       }
@@ -354,8 +335,6 @@ public final class NameSpace {
         int ignored = PathCalls.unlink(inode.orphanPath);
         inode.orphanPath = null;
       }
-    } finally {
-      volume.names.unlock();
     }
   }
 

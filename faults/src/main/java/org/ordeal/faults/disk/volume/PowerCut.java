@@ -67,8 +67,7 @@ public final class PowerCut {
 
   private Loss one(Target target) throws IOException {
     Volume volume = target.volume();
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       long pending = volume.pendingMetadata();
       if (random.nextDouble() < spec.keepMetadata()) {
         keepMetadata(volume);
@@ -104,8 +103,6 @@ public final class PowerCut {
           pending - lostMetadata,
           0,
           tally.files);
-    } finally {
-      volume.names.unlock();
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,12 @@ public final class Volume implements AutoCloseable {
       long dirtyBytes,
       boolean flushOnReplace,
       boolean hostSync) {}
+
+  /** A lock that the current thread holds until the end of a {@code try} statement. */
+  public interface Held extends AutoCloseable {
+    @Override
+    void close();
+  }
 
   final Settings settings;
   final Counters counters = new Counters();
@@ -170,12 +177,13 @@ public final class Volume implements AutoCloseable {
    * @param expected the epoch in which the operation was asked for
    * @throws ErrnoException ESTALE if the power has been cut since
    */
-  public void enter(long expected) throws ErrnoException {
+  public Held enter(long expected) throws ErrnoException {
     enterAnyEpoch();
     if (epoch.get() != expected || closed) {
       exit();
       throw new ErrnoException(Errno.ESTALE, "the disk lost power");
     }
+    return this::exit;
   }
 
   void enterAnyEpoch() {
@@ -198,8 +206,7 @@ public final class Volume implements AutoCloseable {
    * {@link #endRecord}, which must come before a power loss, damage or {@link #close}.
    */
   public void record(Path file) throws IOException {
-    epochLock.writeLock().lock();
-    try {
+    try (var _ = hold(epochLock.writeLock())) {
       if (recorder != null) {
         throw new IllegalArgumentException("The disk is being recorded already.");
       }
@@ -216,8 +223,6 @@ public final class Volume implements AutoCloseable {
           begun.end();
         }
       }
-    } finally {
-      epochLock.writeLock().unlock();
     }
   }
 
@@ -236,15 +241,12 @@ public final class Volume implements AutoCloseable {
 
   /** Ends the record, if there is one. */
   public void endRecord() throws IOException {
-    epochLock.writeLock().lock();
-    try {
+    try (var _ = hold(epochLock.writeLock())) {
       Recorder ended = recorder;
       recorder = null;
       if (ended != null) {
         ended.end();
       }
-    } finally {
-      epochLock.writeLock().unlock();
     }
   }
 
@@ -296,12 +298,9 @@ public final class Volume implements AutoCloseable {
    * them.
    */
   public Set<String> rootNames() {
-    names.lock();
-    try {
+    try (var _ = hold(names)) {
       Inode top = inodes.get(ROOT);
       return top == null || top.children == null ? Set.of() : Set.copyOf(top.children.keySet());
-    } finally {
-      names.unlock();
     }
   }
 
@@ -315,6 +314,12 @@ public final class Volume implements AutoCloseable {
     List<Inode> open = new ArrayList<>(inodes.values());
     open.removeIf(i -> !i.isRegular() || i.opens.get() == 0 || i.links == 0);
     return open;
+  }
+
+  @SuppressWarnings("LockNotBeforeTry") // the caller's try releases it
+  static Held hold(Lock lock) {
+    lock.lock();
+    return lock::unlock;
   }
 
   // ---- loading ----
@@ -427,8 +432,8 @@ public final class Volume implements AutoCloseable {
   @Override
   public void close() throws IOException {
     writeBack.close();
-    epochLock.writeLock().lock();
-    try (pool) {
+    try (var _ = hold(epochLock.writeLock());
+        pool) {
       try {
         durability.syncAll();
       } finally {
@@ -436,8 +441,6 @@ public final class Volume implements AutoCloseable {
         tree.removeOrphans();
         closed = true;
       }
-    } finally {
-      epochLock.writeLock().unlock();
     }
   }
 }
