@@ -27,7 +27,7 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
 /** A disk whose data path is a TCP connection. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DiskLinkIT {
-  private static final int HEADER = 48;
+  private static final int HEADER = 20;
 
   @TempDir private Path directory;
   private DiskDaemon daemon;
@@ -93,10 +93,10 @@ class DiskLinkIT {
               try (Socket first = listener.accept();
                   Socket storage = connect()) {
                 for (int request = 0; request < 2; request++) {
-                  storage.getOutputStream().write(frame(first));
-                  first.getOutputStream().write(storage.getInputStream().readNBytes(4));
+                  storage.getOutputStream().write(frame(first, HEADER));
+                  first.getOutputStream().write(frame(storage, Integer.BYTES));
                 }
-                byte[] held = frame(first);
+                byte[] held = frame(first, HEADER);
                 new Relay(listener, target);
                 delayed.complete(held);
               } catch (IOException e) {
@@ -120,12 +120,12 @@ class DiskLinkIT {
     return new Socket(target.substring(0, colon), Integer.parseInt(target.substring(colon + 1)));
   }
 
-  /** One request, as it came. */
-  private static byte[] frame(Socket from) throws IOException {
-    byte[] header = from.getInputStream().readNBytes(HEADER);
-    int payload = ByteBuffer.wrap(header).getInt();
-    byte[] frame = Arrays.copyOf(header, HEADER + payload);
-    assertThat(from.getInputStream().readNBytes(frame, HEADER, payload)).isEqualTo(payload);
+  /** One request or answer, as it came. Its header ends with the length of the rest. */
+  private static byte[] frame(Socket from, int headerBytes) throws IOException {
+    byte[] header = from.getInputStream().readNBytes(headerBytes);
+    int payload = ByteBuffer.wrap(header).getInt(headerBytes - Integer.BYTES);
+    byte[] frame = Arrays.copyOf(header, headerBytes + payload);
+    assertThat(from.getInputStream().readNBytes(frame, headerBytes, payload)).isEqualTo(payload);
     return frame;
   }
 }

@@ -5,6 +5,8 @@ import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
 import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
 
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import org.ordeal.faults.disk.libc.Libc;
@@ -64,7 +66,7 @@ public final class FuseRequest {
     beforeLong.run();
   }
 
-  void free() {
+  public void free() {
     Memory.release(in);
     Memory.release(out);
   }
@@ -159,5 +161,22 @@ public final class FuseRequest {
   /** Returns whether this write comes from the page cache, which holds back pages of maps only. */
   public boolean writesMappedPages() {
     return (u32(20) & WRITE_CACHE) != 0;
+  }
+
+  /** Returns a copy of the request, as the kernel has written it. */
+  public byte[] bytes() {
+    return in.asSlice(0, received).toArray(JAVA_BYTE);
+  }
+
+  /** Reads a request that has travelled over a connection: its length, then its {@link #bytes}. */
+  public void receive(DataInputStream link) throws IOException {
+    int length = link.readInt();
+    if (length < IN_HEADER || length > BUFFER) {
+      throw new IOException("No request has " + length + " bytes.");
+    }
+    byte[] bytes = new byte[length];
+    link.readFully(bytes);
+    in.copyFrom(MemorySegment.ofArray(bytes));
+    received = length;
   }
 }

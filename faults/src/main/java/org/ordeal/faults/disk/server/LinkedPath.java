@@ -1,11 +1,8 @@
 package org.ordeal.faults.disk.server;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -22,7 +19,6 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.LinkStatistics;
 import org.ordeal.faults.disk.fuse.FuseRequest;
-import org.ordeal.faults.disk.fuse.Opcode;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.toxic.CallerState;
@@ -37,10 +33,9 @@ import org.ordeal.faults.disk.volume.Volume;
  * gets EIO. Thread-safe.
  */
 final class LinkedPath implements DataPath, AutoCloseable {
-  static final int HEADER = 48;
-  private static final int ATTEMPT_AT = 8;
+  private static final int HEADER = 20;
+  private static final int ATTEMPT_AT = 0;
   private static final int CONNECT_MILLIS = 5_000;
-  private static final int WRITE_HEADER = 40;
   private static final int MOST_IDLE = 8;
   private static final int MOST_EARLY = 1_024;
 
@@ -110,14 +105,14 @@ final class LinkedPath implements DataPath, AutoCloseable {
       if (pooled != null) {
         Integer result = exchange(call, pooled, frame, request);
         if (result != null) {
-          return late(request, result);
+          return late(result);
         }
         // It may have been dead since it was last used, which says nothing of the link now.
       }
       if (!call.dying) {
         Integer result = exchange(call, connect(), frame, request);
         if (result != null) {
-          return late(request, result);
+          return late(result);
         }
       }
       if (call.dying) {
@@ -131,36 +126,17 @@ final class LinkedPath implements DataPath, AutoCloseable {
     }
   }
 
-  private static int late(FuseRequest request, int result) throws ErrnoException {
+  private static int late(int result) throws ErrnoException {
     if (result < 0) {
       throw new ErrnoException(-result, "the storage end");
-    }
-    if (request.opcode() == Opcode.WRITE) {
-      request.put32(0, request.u32(16));
-      request.put32(4, 0);
-      return 8;
     }
     return result;
   }
 
   private static byte[] frame(FuseRequest request, long epoch) {
-    boolean fsync = request.opcode() == Opcode.FSYNC;
-    boolean write = request.opcode() == Opcode.WRITE;
-    int length = fsync ? 0 : Math.min(request.u32(16), FuseRequest.MAX_DATA);
-    byte[] frame = new byte[HEADER + (write ? length : 0)];
-    ByteBuffer.wrap(frame)
-        .putInt(write ? length : 0)
-        .putInt(request.opcode())
-        .putLong(0)
-        .putLong(epoch)
-        .putLong(request.node())
-        .putLong(fsync ? 0 : request.u64(8))
-        .putInt(length)
-        .putInt((write && (request.u32(20) & 4) != 0) || request.isDataSync() ? 1 : 0);
-    if (write) {
-      MemorySegment.copy(request.data(WRITE_HEADER, length), JAVA_BYTE, 0, frame, HEADER, length);
-    }
-    return frame;
+    byte[] bytes = request.bytes();
+    ByteBuffer frame = ByteBuffer.allocate(HEADER + bytes.length);
+    return frame.putLong(0).putLong(epoch).putInt(bytes.length).put(bytes).array();
   }
 
   private Socket connect() throws IOException {
@@ -191,7 +167,7 @@ final class LinkedPath implements DataPath, AutoCloseable {
       DataInputStream in = new DataInputStream(socket.getInputStream());
       int status = in.readInt();
       int length = 0;
-      if (status > 0 && request.opcode() == Opcode.READ) {
+      if (status > 0) {
         byte[] data = in.readNBytes(status);
         if (data.length < status) {
           throw new EOFException("a short answer");

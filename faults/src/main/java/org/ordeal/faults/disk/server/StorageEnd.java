@@ -1,13 +1,9 @@
 package org.ordeal.faults.disk.server;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -17,29 +13,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.faults.disk.fuse.FuseRequest;
-import org.ordeal.faults.disk.fuse.Opcode;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
-import org.ordeal.faults.disk.volume.Inode;
 import org.ordeal.faults.disk.volume.Volume;
 
 /**
  * The storage of a disk whose data path is a TCP connection.
  *
  * <pre>
- *   request   u32 payload | u32 opcode | u64 attempt | u64 epoch | u64 node | u64 offset | u32 length | u32 flag | payload
- *   answer    i32 payload, or negated errno | payload
+ * request  u64 attempt | u64 epoch | u32 length | the kernel's request
+ * answer   i32 length, or negated errno | the answer for the kernel
  * </pre>
- *
- * The flag says that a write drops the set-id bits, or that a sync is one of data only.
  *
  * <p>An attempt that was given up is never carried out, however late it arrives: it would overwrite
  * what was written since. Thread-safe.
  */
 final class StorageEnd implements AutoCloseable {
-  private static final int SMALL = 64 << 10;
 
-  private final Volume volume;
+  private final DirectPath direct;
   private final String name;
   private final ServerSocket listener;
   private final Set<Socket> accepted = ConcurrentHashMap.newKeySet();
@@ -52,7 +43,7 @@ final class StorageEnd implements AutoCloseable {
   }
 
   private StorageEnd(Volume volume, String name, ServerSocket listener) {
-    this.volume = volume;
+    this.direct = new DirectPath(volume);
     this.name = name;
     this.listener = listener;
   }
@@ -114,31 +105,15 @@ final class StorageEnd implements AutoCloseable {
 
   /** The storage end of one connection. */
   private void serve(Socket socket) {
-    try (socket;
-        Arena arena = Arena.ofConfined()) {
+    FuseRequest request = new FuseRequest();
+    try (socket) {
       DataInputStream in =
           new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16));
       OutputStream out = socket.getOutputStream();
-      MemorySegment segment = arena.allocate(SMALL);
-      byte[] bytes = new byte[4 + SMALL];
       while (true) {
-        int payload = in.readInt();
-        int opcode = in.readInt();
         long attempt = in.readLong();
         long epoch = in.readLong();
-        long node = in.readLong();
-        long offset = in.readLong();
-        int length = in.readInt();
-        boolean flag = in.readInt() != 0;
-        if (payload < 0 || payload > FuseRequest.MAX_DATA) {
-          return;
-        }
-        if (Math.max(payload, length) > segment.byteSize()) {
-          segment = arena.allocate(FuseRequest.MAX_DATA);
-          bytes = new byte[4 + FuseRequest.MAX_DATA];
-        }
-        in.readFully(bytes, 4, payload);
-        MemorySegment.copy(bytes, 4, segment, JAVA_BYTE, 0, payload);
+        request.receive(in);
         Attempt wanted = attempts.get(attempt);
         if (wanted == null) {
           return; // given up: nobody reads this connection any more
@@ -148,38 +123,22 @@ final class StorageEnd implements AutoCloseable {
           if (wanted.givenUp) {
             return;
           }
-          status = apply(opcode, epoch, node, offset, length, flag, segment);
+          status = apply(request, epoch);
         }
-        int answer = opcode == Opcode.READ ? Math.max(0, status) : 0;
-        MemorySegment.copy(segment, JAVA_BYTE, 0, bytes, 4, answer);
-        ByteBuffer.wrap(bytes).putInt(status);
-        out.write(bytes, 0, 4 + answer);
+        ByteBuffer answer = request.answer().asSlice(0, Math.max(0, status)).asByteBuffer();
+        out.write(ByteBuffer.allocate(4 + answer.limit()).putInt(status).put(answer).array());
       }
     } catch (IOException e) {
       // The connection ended, or was cut.
     } finally {
       accepted.remove(socket);
+      request.free();
     }
   }
 
-  private int apply(
-      int opcode,
-      long epoch,
-      long node,
-      long offset,
-      int length,
-      boolean flag,
-      MemorySegment data) {
-    try (var _ = volume.enter(epoch)) {
-      Inode inode = volume.inode(node);
-      switch (opcode) {
-        case Opcode.READ -> {
-          return volume.contents().read(inode, offset, length, data);
-        }
-        case Opcode.WRITE -> volume.contents().write(inode, offset, length, data, flag);
-        default -> volume.durability().sync(inode, flag);
-      }
-      return 0;
+  private int apply(FuseRequest request, long epoch) {
+    try {
+      return direct.carry(request, epoch);
     } catch (ErrnoException e) {
       return -e.errno();
     } catch (IOException e) {
