@@ -78,22 +78,10 @@ public final class StaleMounts {
     if (source.length == 3
         && right[1].startsWith(DiskOptions.MOUNT_SOURCE_PREFIX)
         && source[1].matches("[0-9]{1,18}")) {
-      mounts.add(new Mount(Long.parseLong(source[1]), source[2], Path.of(unescape(left[4]))));
+      // The kernel writes blanks and backslashes as octal escapes, as Java does.
+      mounts.add(
+          new Mount(Long.parseLong(source[1]), source[2], Path.of(left[4].translateEscapes())));
     }
-  }
-
-  /** mountinfo writes blanks and the like as three octal digits. */
-  private static String unescape(String path) {
-    StringBuilder out = new StringBuilder();
-    for (int i = 0; i < path.length(); i++) {
-      if (path.charAt(i) == '\\' && i + 3 < path.length()) {
-        out.append((char) Integer.parseInt(path.substring(i + 1, i + 4), 8));
-        i += 3;
-      } else {
-        out.append(path.charAt(i));
-      }
-    }
-    return out.toString();
   }
 
   /**

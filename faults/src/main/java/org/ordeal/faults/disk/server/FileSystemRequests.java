@@ -17,7 +17,6 @@ import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.toxic.Kind;
 import org.ordeal.faults.disk.toxic.Toxics;
 import org.ordeal.faults.disk.toxic.Toxics.Outcome;
-import org.ordeal.faults.disk.toxic.Toxics.Verdict;
 import org.ordeal.faults.disk.volume.Inode;
 import org.ordeal.faults.disk.volume.Volume;
 
@@ -96,7 +95,7 @@ final class FileSystemRequests implements FuseHandler {
                 () -> path(request, opcode),
                 bytes(request, opcode),
                 () -> forsake(request, epoch));
-        if (outcome.verdict() != Verdict.PASS) {
+        if (outcome.errno() != 0) {
           return -outcome.errno();
         }
         int answer = perform(request, kind, epoch);

@@ -19,24 +19,16 @@ import org.ordeal.faults.disk.libc.Errno;
 public final class Toxics {
   private static final int MAX_EARLY = 1024;
 
-  /** Decision about an operation. */
-  public enum Verdict {
-    /** It goes on. */
-    PASS,
-    /** It fails with {@link Outcome#errno()}. */
-    FAIL
-  }
-
   /**
-   * A verdict and its error number.
+   * The error with which an operation fails; 0 if it may go on.
    *
    * @param afterwards to be run between the operation and its answer; may take long
    */
-  public record Outcome(Verdict verdict, int errno, Runnable afterwards) {
-    static final Outcome PASSED = new Outcome(Verdict.PASS, 0);
+  public record Outcome(int errno, Runnable afterwards) {
+    static final Outcome PASSED = new Outcome(0);
 
-    Outcome(Verdict verdict, int errno) {
-      this(verdict, errno, () -> {});
+    Outcome(int errno) {
+      this(errno, () -> {});
     }
   }
 
@@ -170,7 +162,7 @@ public final class Toxics {
       } else if (slow) {
         toxic.owe(where, size);
       }
-      if (outcome.verdict() != Verdict.PASS) {
+      if (outcome.errno() != 0) {
         return outcome;
       }
     }
@@ -199,7 +191,6 @@ public final class Toxics {
       if (springs && Boolean.TRUE.equals(trap.spec.attributes().get("after"))) {
         // Even a caller that is killed gets the true answer, or the kernel's caches would be wrong.
         return new Outcome(
-            Verdict.PASS,
             0,
             () -> {
               Outcome _ = hold.get();
@@ -238,7 +229,7 @@ public final class Toxics {
       return Outcome.PASSED;
     }
     toxic.countFailure(kind, path, bytes, outcome);
-    return new Outcome(Verdict.FAIL, toxic.errno);
+    return new Outcome(toxic.errno);
   }
 
   private Outcome delay(
@@ -268,7 +259,7 @@ public final class Toxics {
     }
     boolean interrupted = end == Waiter.End.INTERRUPTED;
     toxic.countDelay(kind, path, bytes, System.nanoTime() - began, interrupted);
-    return interrupted ? new Outcome(Verdict.FAIL, Errno.EINTR) : Outcome.PASSED;
+    return interrupted ? new Outcome(Errno.EINTR) : Outcome.PASSED;
   }
 
   private static long jitter(long millis) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.faults.disk.Corruption;
 import org.ordeal.faults.disk.CorruptionReport;
@@ -117,7 +118,7 @@ public final class Damage {
 
   private void walk(String directory, PathMatcher matcher, List<String> found) throws IOException {
     String base = volume.root() + (directory.isEmpty() ? "" : "/" + directory);
-    for (String name : new TreeMap<>(index(PathCalls.list(base))).keySet()) {
+    for (String name : new TreeSet<>(PathCalls.list(base))) {
       String path = directory.isEmpty() ? name : directory + "/" + name;
       int type = PathCalls.lstat(base + "/" + name).mode() & Inode.S_IFMT;
       if (type == Inode.S_IFDIR) {
@@ -126,12 +127,6 @@ public final class Damage {
         found.add(path);
       }
     }
-  }
-
-  private static Map<String, Boolean> index(List<String> names) {
-    Map<String, Boolean> index = new HashMap<>();
-    names.forEach(name -> index.put(name, true));
-    return index;
   }
 
   private void flip(Corruption.BitFlip flip, List<CorruptionReport.Damage> damages)

@@ -60,7 +60,7 @@ class ToxicsTest {
     toxics.add(DiskToxic.error("t", "fsync").with("count", 1));
     assertThat(toxics.standstill()).isFalse();
     assertThat(toxics.standstill(() -> "f")).isTrue();
-    assertThat(sync(1).verdict()).isEqualTo(Toxics.Verdict.FAIL);
+    assertThat(sync(1).errno()).isEqualTo(Errno.EIO);
     assertThat(toxics.standstill(() -> "f")).as("all failures are spent").isFalse();
   }
 
