@@ -6,19 +6,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.FuseSupport;
@@ -91,31 +88,20 @@ public final class DiskDaemon implements AutoCloseable {
             "-Dsun.net.httpserver.nodelay=true",
             "--enable-native-access=ALL-UNNAMED",
             "-cp",
-            classPath(),
+            String.join(":", classPath().stream().map(Path::toString).toList()),
             DiskMain.class.getName(),
             "--parent",
             Long.toString(ProcessHandle.current().pid())));
     return command;
   }
 
-  /**
-   * Only what the daemon needs: this module and Jackson. A long class path costs it half a second.
-   */
-  private static String classPath() {
-    Set<String> entries = new LinkedHashSet<>();
-    for (Class<?> type :
-        List.of(DiskMain.class, ObjectMapper.class, JsonFactory.class, JsonCreator.class)) {
-      CodeSource source = type.getProtectionDomain().getCodeSource();
-      if (source == null || source.getLocation() == null) {
-        return System.getProperty("java.class.path");
-      }
-      try {
-        entries.add(Path.of(source.getLocation().toURI()).toString());
-      } catch (URISyntaxException | IllegalArgumentException e) {
-        return System.getProperty("java.class.path");
-      }
-    }
-    return String.join(":", entries);
+  /** Returns the jars or folders that the daemon needs: its own, and Jackson's. */
+  public static List<Path> classPath() {
+    return Stream.of(DiskMain.class, ObjectMapper.class, JsonFactory.class, JsonCreator.class)
+        .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+        .map(location -> Path.of(URI.create(location.toString())))
+        .distinct()
+        .toList();
   }
 
   private static DiskControl awaitControl(Process process, Path log) throws DiskException {

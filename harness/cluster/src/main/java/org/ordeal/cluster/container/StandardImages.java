@@ -1,11 +1,7 @@
 package org.ordeal.cluster.container;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectImageResponse;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,12 +11,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.image.ContainerImage;
 import org.ordeal.cluster.image.Images;
 import org.ordeal.cluster.systems.ReferenceProvider;
-import org.ordeal.faults.disk.daemon.DiskMain;
+import org.ordeal.faults.disk.daemon.DiskDaemon;
 import org.ordeal.model.failure.EnvironmentException;
 
 /** The images that users run by hand: broker, harness, fault disk and Toxiproxy. */
@@ -94,7 +89,7 @@ public final class StandardImages {
     recipes.put(
         "harness with the reference broker",
         () -> images.harness("ordeal/harness:" + tag, NodeProgram.ownClassPath(), broker));
-    recipes.put("fault disk", () -> images.disk("ordeal/disk:" + tag, diskClassPath()));
+    recipes.put("fault disk", () -> images.disk("ordeal/disk:" + tag, DiskDaemon.classPath()));
     NodeImages.server()
         .ifPresent(server -> recipes.put("Toxiproxy", () -> images.toxiproxy(server)));
     return recipes;
@@ -105,14 +100,5 @@ public final class StandardImages {
     return NodeImages.hasToxiproxy(Engine.connect().client())
         ? Optional.empty()
         : Optional.of("No image of Toxiproxy was made: " + NodeImages.NO_SERVER);
-  }
-
-  /** Returns only the jars that the daemon needs: its module and Jackson. */
-  private static List<Path> diskClassPath() {
-    return Stream.of(DiskMain.class, ObjectMapper.class, JsonFactory.class, JsonCreator.class)
-        .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
-        .map(location -> Path.of(URI.create(location.toString())))
-        .distinct()
-        .toList();
   }
 }
