@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.log.LogAnalysis;
 import org.ordeal.checks.log.LongList;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -73,17 +74,12 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
       Meter meter = new Meter();
       for (long events = 1; operations.hasNext(); events++) {
         meter.take(operations.next());
-        if (events % BUDGET_EVERY != 0) {
-          continue;
-        }
-        if (Duration.ofNanos(System.nanoTime() - start).compareTo(budget.time()) > 0) {
-          throw new BudgetSpentException(
-              "After %d events the time of %s was used up.".formatted(events, budget.time()));
-        }
-        if (meter.bytes() > budget.bytes()) {
-          throw new BudgetSpentException(
-              "After %d events the memory of %d bytes was used up."
-                  .formatted(events, budget.bytes()));
+        String spent =
+            events % BUDGET_EVERY == 0
+                ? LogAnalysis.spent(events, meter.bytes(), budget, start)
+                : null;
+        if (spent != null) {
+          throw new BudgetSpentException(spent);
         }
       }
       return meter.result();

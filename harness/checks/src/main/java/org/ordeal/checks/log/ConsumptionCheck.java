@@ -1,5 +1,7 @@
 package org.ordeal.checks.log;
 
+import static org.ordeal.checks.log.CompletionReader.whole;
+
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -133,33 +135,14 @@ public final class ConsumptionCheck extends DescribedCheck {
     }
   }
 
-  private static long whole(@Nullable Object value, Operation operation) {
-    if (value instanceof Long number) {
-      return number;
-    }
-    throw malformed(operation);
-  }
-
-  private static IllegalArgumentException malformed(Operation operation) {
-    return new IllegalArgumentException(
-        "The value %s of the %s at index %d has not the form that the model gives it."
-            .formatted(operation.value(), operation.f(), operation.index()));
-  }
-
   /** Returns how many messages a poll received. */
   private static int polled(
       LogAnomalies findings, Open invoked, Operation operation, int position) {
     String key = invoked.key;
-    if (!(operation.value() instanceof List<?> pairs)) {
-      throw malformed(operation);
-    }
+    List<?> pairs = CompletionReader.list(operation.value(), operation);
     long expected = whole(invoked.asked, operation);
     for (Object entry : pairs) {
-      if (!(entry instanceof List<?> pair)
-          || pair.size() != 2
-          || !(pair.get(0) instanceof Long offset)) {
-        throw malformed(operation);
-      }
+      long offset = CompletionReader.pair(entry, operation).offset();
       long wanted = expected;
       if (offset < wanted) {
         findings.add(

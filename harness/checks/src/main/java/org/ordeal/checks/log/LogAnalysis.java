@@ -17,7 +17,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 
 /** Runs the pass and turns what it found into a result. */
-record LogAnalysis(String check, boolean drainRequired) {
+public record LogAnalysis(String check, boolean drainRequired) {
 
   private static final int BUDGET_EVERY = 1 << 12;
 
@@ -100,7 +100,7 @@ record LogAnalysis(String check, boolean drainRequired) {
   }
 
   /** Returns a sentence where the time or the memory is used up after so many events. */
-  static @Nullable String spent(long events, long bytes, CheckBudget budget, long start) {
+  public static @Nullable String spent(long events, long bytes, CheckBudget budget, long start) {
     if (System.nanoTime() - start > nanos(budget)) {
       return timeIsUp(events, budget);
     }
