@@ -46,4 +46,14 @@ public record Operation(
   public Operation withValue(@Nullable Object other) {
     return new Operation(index, time, process, type, f, other, key, node, error);
   }
+
+  /** Returns this operation on another object. */
+  public Operation withKey(String other) {
+    return new Operation(index, time, process, type, f, value, other, node, error);
+  }
+
+  /** Returns this operation with another type. */
+  public Operation withType(OperationType other) {
+    return new Operation(index, time, process, other, f, value, key, node, error);
+  }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
@@ -39,6 +40,21 @@ public abstract class DerivedStream implements OperationStream {
         }
         ahead = null;
         return next;
+      }
+    };
+  }
+
+  /** Returns a stream in which each operation is replaced by another, once and in order. */
+  static OperationStream mapped(OperationStream all, UnaryOperator<Operation> mapping) {
+    return new DerivedStream(all) {
+      @Override
+      public boolean hasNext() {
+        return operations.hasNext();
+      }
+
+      @Override
+      public Operation next() {
+        return mapping.apply(operations.next());
       }
     };
   }

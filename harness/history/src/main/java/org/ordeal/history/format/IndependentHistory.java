@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -24,7 +23,7 @@ public record IndependentHistory(HistorySource tuples) implements HistorySource 
 
   @Override
   public OperationStream open() throws IOException {
-    return new MappedStream(tuples.open(), new Untupled(name()));
+    return DerivedStream.mapped(tuples.open(), new Untupled(name()));
   }
 
   private static final class Untupled implements UnaryOperator<Operation> {
@@ -61,20 +60,7 @@ public record IndependentHistory(HistorySource tuples) implements HistorySource 
       if (invocation) {
         keys.put(operation.process(), key);
       }
-      return withKey(operation, key, tuple.isEmpty() ? null : tuple.get(1));
-    }
-
-    private static Operation withKey(Operation operation, String key, @Nullable Object value) {
-      return new Operation(
-          operation.index(),
-          operation.time(),
-          operation.process(),
-          operation.type(),
-          operation.f(),
-          value,
-          key,
-          operation.node(),
-          operation.error());
+      return operation.withKey(key).withValue(tuple.isEmpty() ? null : tuple.get(1));
     }
   }
 }

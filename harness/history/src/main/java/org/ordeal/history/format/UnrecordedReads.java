@@ -19,7 +19,7 @@ public record UnrecordedReads(HistorySource history) implements HistorySource {
 
   @Override
   public OperationStream open() throws IOException {
-    return new MappedStream(history.open(), UnrecordedReads::withoutResult);
+    return DerivedStream.mapped(history.open(), UnrecordedReads::withoutResult);
   }
 
   /** A read that failed says nothing either, and leaves its process free to go on. */
@@ -27,16 +27,7 @@ public record UnrecordedReads(HistorySource history) implements HistorySource {
     return operation.type() == OperationType.OK
             && operation.value() == null
             && operation.f().equals("read")
-        ? new Operation(
-            operation.index(),
-            operation.time(),
-            operation.process(),
-            OperationType.FAIL,
-            operation.f(),
-            null,
-            operation.key(),
-            operation.node(),
-            operation.error())
+        ? operation.withType(OperationType.FAIL)
         : operation;
   }
 }
