@@ -98,11 +98,6 @@ public final class StoreIndex {
     }
   }
 
-  /** Writes {@code index.html} into a store, and returns the file. */
-  public static Path write(Path store) throws IOException {
-    return Templates.write(store.resolve("index.html"), "reports/store.html", model(store));
-  }
-
   /** Returns the index of a store; its links are relative to the store. */
   public static String page(Path store) throws IOException {
     return Templates.fill("reports/store.html", model(store));

@@ -212,7 +212,7 @@ final class ReportPageTest {
     Files.writeString(scratch.resolve("store/w x/cut/run.json"), "{}");
     Files.createDirectories(scratch.resolve("store/matrix"));
     Files.writeString(scratch.resolve("store/matrix/matrix.html"), "");
-    String page = Files.readString(StoreIndex.write(scratch.resolve("store")));
+    String page = StoreIndex.page(scratch.resolve("store"));
     assertThat(page)
         .contains("4 runs: 1 failed, 1 inconclusive, 1 passed.")
         .contains("Matrices: ", "href=\"./matrix/matrix.html\"")

@@ -28,7 +28,9 @@ final class ScreenshotGallery {
         Chromium.run(directory, page, "--print-to-pdf=" + pdf);
       }
     }
-    shoot(directory, StoreIndex.write(directory.resolve("store")), "index", 1400, 500, false);
+    Path store = directory.resolve("store");
+    Path index = Files.writeString(store.resolve("index.html"), StoreIndex.page(store));
+    shoot(directory, index, "index", 1400, 500, false);
     Path matrix = SampleMatrix.matrix().write(directory, Map.of());
     shoot(directory, matrix, "matrix-wide", 1400, 1000, false);
     shoot(directory, matrix, "matrix-phone-dark", 500, 900, true);

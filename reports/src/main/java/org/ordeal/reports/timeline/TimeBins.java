@@ -11,7 +11,6 @@ import java.util.TreeMap;
 final class TimeBins {
   static final int MOST_BINS = 400;
   private static final long FIRST_WIDTH_NANOS = 50_000_000L;
-  private static final int MOST_SERIES = 64;
 
   private final Map<String, long[]> series = new TreeMap<>();
   private long widthNanos = FIRST_WIDTH_NANOS;
@@ -24,14 +23,7 @@ final class TimeBins {
       merge();
     }
     endNanos = Math.max(endNanos, at);
-    long[] bins = series.get(name);
-    if (bins == null) {
-      if (series.size() >= MOST_SERIES) {
-        return;
-      }
-      bins = new long[MOST_BINS];
-      series.put(name, bins);
-    }
+    long[] bins = series.computeIfAbsent(name, _ -> new long[MOST_BINS]);
     bins[(int) (at / widthNanos)]++;
   }
 
