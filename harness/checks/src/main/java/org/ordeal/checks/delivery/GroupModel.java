@@ -90,6 +90,23 @@ final class GroupModel {
           .orElse(null);
     }
 
+    /**
+     * Returns the position of a new step. The answer to a pop can be so slow that its time ends,
+     * and the answer to the next pop overtakes it.
+     */
+    int placeOf(Step step, long sentNanos) {
+      long hiddenUntil = step.hiddenUntil() + Math.max(0, sentNanos - step.begun.time());
+      int last = steps.size() - 1;
+      while (last >= 0 && !steps.get(last).is(DeliveryOperations.POP)) {
+        last--;
+      }
+      boolean overtaken =
+          last >= 0
+              && hiddenUntil <= steps.get(last).nanos()
+              && step.nanos() < last().hiddenUntil();
+      return overtaken ? last : steps.size();
+    }
+
     Step last() {
       return steps.get(steps.size() - 1);
     }
@@ -365,7 +382,7 @@ final class GroupModel {
       return null;
     }
     Delivery delivery = group.deliveries.computeIfAbsent(message, any -> new Delivery());
-    delivery.steps.add(step);
+    delivery.steps.add(delivery.placeOf(step, message.send.time()), step);
     return delivery;
   }
 

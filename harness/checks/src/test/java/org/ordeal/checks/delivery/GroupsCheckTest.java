@@ -455,4 +455,18 @@ class GroupsCheckTest {
     consume(25, "a", "b", "c");
     assertFinds(anomaly);
   }
+
+  @ParameterizedTest
+  @CsvSource({"1,", "4, redelivered"})
+  void shouldLetAPopOvertakeOnlyOneWhoseTimeCanBeOver(int sent, String anomaly) {
+    join(Kind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    at(0.5).on(group.key("t0-b")).invoke(5, "pop", 3_000L);
+    send(sent, "a");
+    pop(5, "a");
+    at(5.3).ok(5, List.of(List.of(-1L, "a")));
+    acknowledge("a");
+    assertThat(settled().anomalies())
+        .extracting(one -> one.kind().id())
+        .matches(ids -> anomaly == null ? ids.isEmpty() : ids.contains(anomaly));
+  }
 }
