@@ -62,8 +62,11 @@ record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
         found.add(command(step).getFirst());
       }
       long reached = MutantSystem.reached(directory);
-      // Whoever knows nothing of the bug takes any failure for it.
-      DetectionOutcome outcome = DetectionOutcome.of(subject, verdict, true, reached);
+      // A failure of a run that does not name the bug may be a false alarm: somebody has to look.
+      boolean named =
+          found.contains(command(step).getFirst())
+              || subject.anomalies().stream().anyMatch(found::contains);
+      DetectionOutcome outcome = DetectionOutcome.of(subject, verdict, named, reached);
       return new Trial(
           subject.id(),
           Mode.BLIND,
