@@ -43,6 +43,16 @@ public interface FaultEnvironment {
   List<Link> links(String from, String to);
 
   /**
+   * Lets a node's name lead to another address from now on, and closes the former address.
+   *
+   * @return the evidence, a line for each link that has moved
+   * @throws FaultException where a peer could not follow, or the change was not seen
+   */
+  default List<String> changeAddress(String node) throws FaultException {
+    throw new FaultException("This runtime cannot give %s another address.".formatted(node));
+  }
+
+  /**
    * Returns who leads a group now, by asking its nodes over the wire; empty where nobody claims to,
    * or where several do in the same term.
    */

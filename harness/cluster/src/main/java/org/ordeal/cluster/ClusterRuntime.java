@@ -84,6 +84,11 @@ public interface ClusterRuntime {
       Provisions provisions,
       Consumer<String> progress) {
 
+    /** Returns the directory of a node on this machine. */
+    public Path directory(PlannedNode node) {
+      return directory.toAbsolutePath().normalize().resolve("nodes").resolve(node.name());
+    }
+
     /** Returns the program of a node. */
     public NodeProgram program(PlannedNode node, Addresses addresses) {
       return node.kind() == NodeKind.CLIENT

@@ -45,6 +45,7 @@ class ScenariosChaosIT {
             "durability dledger sync membership,transfer",
             "durability dledger sync partition:sites",
             "durability dledger sync disk-loss:leader",
+            "durability dledger sync new-address:leader",
             "durability dledger sync upgrade@to=reference",
             "durability dledger sync transfer,kill:new-leader",
             "replica-reads dledger sync kill:majority",

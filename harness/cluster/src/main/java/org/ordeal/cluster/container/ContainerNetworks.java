@@ -24,11 +24,8 @@ record ContainerNetworks(ContainerAddresses addresses, Map<PlannedNode, String> 
       Map<PlannedNode, String> ids = new LinkedHashMap<>();
       teardown.add(() -> ids.values().forEach(engine::removeNetwork));
       for (PlannedNode member : spec.members()) {
-        Optional<String> id =
-            engine.createNetwork(
-                "ordeal-%s-%s".formatted(run, member.name()), addresses.subnet(member));
+        Optional<String> id = engine.createNetwork(name(run, member), addresses.subnet(member));
         if (id.isEmpty()) {
-
           break;
         }
         ids.put(member, id.get());
@@ -42,6 +39,11 @@ record ContainerNetworks(ContainerAddresses addresses, Map<PlannedNode, String> 
     throw new EnvironmentException(
         "The container engine has no room for the networks of a cluster: every subnet of"
             + " 172.28.0.0/16 that Ordeal uses is taken. 'docker network ls' shows by whom.");
+  }
+
+  /** Returns the name of a node's network, and of its container. */
+  static String name(String run, PlannedNode member) {
+    return "ordeal-%s-%s".formatted(run, member.name());
   }
 
   String id(PlannedNode member) {

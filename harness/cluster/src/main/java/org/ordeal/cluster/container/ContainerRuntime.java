@@ -20,6 +20,7 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.image.Images;
 import org.ordeal.cluster.runtime.Disks;
+import org.ordeal.cluster.runtime.HostsFile;
 import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.cluster.runtime.Teardown;
@@ -75,15 +76,15 @@ public final class ContainerRuntime implements ClusterRuntime {
     engine.describe(toxiproxy, "toxiproxy", "ordeal-%s-toxiproxy".formatted(run));
     Teardown teardown = atExit();
     try {
-      ContainerNetworks networks = ContainerNetworks.open(engine, launch.spec(), run, teardown);
-      teardown.add(() -> engine.removeContainer(toxiproxy.getContainerId()));
-      ToxiproxyGateway proxies = ToxiproxyGateway.start(engine, toxiproxy, networks);
+      ToxiproxyGateway proxies = new ToxiproxyGateway(engine, toxiproxy, launch.spec(), run);
+      teardown.add(proxies::close);
+      ContainerNetworks networks = proxies.start();
       List<ClusterNode> nodes = new ArrayList<>();
       for (PlannedNode member : launch.spec().members()) {
         nodes.add(node(launch, member, engine, images, networks, run));
       }
       // A bind mount takes along what is mounted below it when the container is started.
-      Disks disks = Disks.mount(launch, node -> directory(launch, node).resolve("store"), teardown);
+      Disks disks = Disks.mount(launch, node -> launch.directory(node).resolve("store"), teardown);
       return new ServingCluster(launch, networks.addresses(), proxies, disks, nodes, teardown)
           .start();
     } catch (IOException e) {
@@ -112,10 +113,6 @@ public final class ContainerRuntime implements ClusterRuntime {
     return teardown;
   }
 
-  private static Path directory(Launch launch, PlannedNode member) {
-    return launch.directory().toAbsolutePath().normalize().resolve("nodes").resolve(member.name());
-  }
-
   /** Describes a node's container and writes its directory. */
   @SuppressWarnings("resource") // removed by ContainerNode.destroy
   private static ContainerNode node(
@@ -131,7 +128,7 @@ public final class ContainerRuntime implements ClusterRuntime {
       throw new UsageException(
           "A program that is none of Java runs as a process only: drop --runtime container.");
     }
-    Path directory = directory(launch, member);
+    Path directory = launch.directory(member);
     Files.createDirectories(directory.resolve("store"));
     program.writeFiles(directory);
     // The directory's owner runs it, so that what the container writes is the harness's.
@@ -142,16 +139,16 @@ public final class ContainerRuntime implements ClusterRuntime {
             member.kind().isClientOfBrokers() ? member.group() : launch.system().name(),
             program.classPath());
     GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
-    engine.describe(container, "node", "ordeal-%s-%s".formatted(run, member.name()));
+    engine.describe(container, "node", ContainerNetworks.name(run, member));
     container.withEnv(program.environment());
     NodeClock clock = NodeClock.of(launch, member, directory);
     if (clock != null) {
       container.withEnv(NodeClock.environment(ContainerAddresses.MOUNT));
     }
-    container.withCommand(
-        program
-            .javaArguments(ContainerAddresses.MOUNT, Images.classPath(program.classPath()))
-            .toArray(String[]::new));
+    List<String> command = new ArrayList<>(HostsFile.jvmFlags(member, ContainerAddresses.MOUNT));
+    command.addAll(
+        program.javaArguments(ContainerAddresses.MOUNT, Images.classPath(program.classPath())));
+    container.withCommand(command.toArray(String[]::new));
     container.withCreateContainerCmdModifier(
         create ->
             create

@@ -4,66 +4,106 @@ import com.github.dockerjava.api.model.ContainerNetwork;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.cluster.runtime.ProxyLinks;
+import org.ordeal.cluster.runtime.Teardown;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.toxiproxy.ToxiproxyMain;
 import org.ordeal.model.failure.EnvironmentException;
 import org.testcontainers.containers.GenericContainer;
 
-/** Toxiproxy's container, which is on every node's network under the names of all other nodes. */
-record ToxiproxyGateway(ToxiproxyClient client, ContainerAddresses addresses)
-    implements ProxyLinks.Server {
+/**
+ * Toxiproxy's container, and the networks on which the nodes reach it. The engine gives a container
+ * one address on each network, so each generation of addresses has networks of its own.
+ */
+final class ToxiproxyGateway implements ProxyLinks.Server {
   private static final Duration READY_BOUND = Duration.ofSeconds(30);
 
+  private final Engine engine;
+  private final GenericContainer<?> container;
+  private final ClusterSpec spec;
+  private final String run;
+  private final Teardown networks = new Teardown();
+  private final List<ContainerAddresses> generations = new ArrayList<>();
+
   /**
-   * Starts the container, connects it to every network and waits until it answers.
-   *
    * @param container described, not created
    */
-  static ToxiproxyGateway start(
-      Engine engine, GenericContainer<?> container, ContainerNetworks networks)
-      throws InterruptedException {
-    container.start();
-    List<PlannedNode> members = List.copyOf(networks.ids().keySet());
-    for (PlannedNode member : members) {
-      List<String> others =
-          members.stream().filter(other -> !other.equals(member)).map(PlannedNode::name).toList();
-      engine
-          .client()
-          .connectToNetworkCmd()
-          .withNetworkId(networks.id(member))
-          .withContainerId(container.getContainerId())
-          .withContainerNetwork(
-              new ContainerNetwork()
-                  .withAliases(others)
-                  .withIpamConfig(
-                      new ContainerNetwork.Ipam()
-                          .withIpv4Address(networks.addresses().toxiproxy(member))))
-          .exec();
-    }
-    String host = networks.addresses().toxiproxy(members.getFirst());
-    ToxiproxyClient client = new ToxiproxyClient(host, ToxiproxyMain.PORT);
-    if (!Polling.until(READY_BOUND, () -> answers(client))) {
-      throw new EnvironmentException(
-          "Toxiproxy's container does not answer at %s:%d; its log: %s"
-              .formatted(host, ToxiproxyMain.PORT, container.getLogs()));
-    }
-    return new ToxiproxyGateway(client, networks.addresses());
+  ToxiproxyGateway(Engine engine, GenericContainer<?> container, ClusterSpec spec, String run) {
+    this.engine = engine;
+    this.container = container;
+    this.spec = spec;
+    this.run = run;
   }
 
-  private static boolean answers(ToxiproxyClient client) {
+  /** Starts the container, waits until it answers, and returns the nodes' first networks. */
+  ContainerNetworks start() throws InterruptedException {
+    container.start();
+    ContainerNetworks first = addGeneration(run);
+    if (!Polling.until(READY_BOUND, this::answers)) {
+      throw new EnvironmentException(
+          "Toxiproxy's container does not answer at %s:%d; its log: %s"
+              .formatted(host(), ToxiproxyMain.PORT, container.getLogs()));
+    }
+    return first;
+  }
+
+  private ContainerNetworks addGeneration(String name) {
+    ContainerNetworks added = ContainerNetworks.open(engine, spec, name, networks);
+    ContainerAddresses addresses = added.addresses();
+    for (PlannedNode node : spec.members()) {
+      connect(container.getContainerId(), added.id(node), addresses.toxiproxy(node));
+      if (!generations.isEmpty()) { // A node is created on its first network.
+        connect(ContainerNetworks.name(run, node), added.id(node), addresses.bindAddress(node));
+      }
+    }
+    generations.add(addresses);
+    return added;
+  }
+
+  private void connect(String containerId, String networkId, String address) {
+    ContainerNetwork.Ipam fixed = new ContainerNetwork.Ipam().withIpv4Address(address);
+    engine
+        .client()
+        .connectToNetworkCmd()
+        .withNetworkId(networkId)
+        .withContainerId(containerId)
+        .withContainerNetwork(new ContainerNetwork().withIpamConfig(fixed))
+        .exec();
+  }
+
+  private boolean answers() {
     try {
-      client.version();
+      client().version();
       return true;
     } catch (IOException e) {
       return false;
     }
   }
 
+  private String host() {
+    return generations.getFirst().toxiproxy(spec.members().getFirst());
+  }
+
   @Override
-  public String listenAddress(PlannedNode from, PlannedNode to) {
-    return addresses.toxiproxy(from);
+  public ToxiproxyClient client() {
+    return new ToxiproxyClient(host(), ToxiproxyMain.PORT);
+  }
+
+  @Override
+  public synchronized String listenAddress(PlannedNode from, PlannedNode to, int generation) {
+    while (generations.size() <= generation) {
+      addGeneration(run + "-" + generations.size());
+    }
+    return generations.get(generation).toxiproxy(from);
+  }
+
+  /** Removes the container and all networks, which the nodes must have left. */
+  synchronized void close() {
+    engine.removeContainer(container.getContainerId());
+    networks.run();
   }
 }

@@ -12,8 +12,8 @@
  *   +-----------------------------+         +-----------------------------+
  * </pre>
  *
- * On n0's network the names of all <em>other</em> nodes are aliases of Toxiproxy. Since they share
- * its address there, every node has port numbers of its own ({@link
+ * In n0's hosts file the names of all <em>other</em> nodes lead to Toxiproxy. Since they share its
+ * address there, every node has port numbers of its own ({@link
  * org.ordeal.cluster.container.ContainerAddresses}); the address that a connection arrives at tells
  * who dialled, the port tells whom: one proxy for every directed link.
  *

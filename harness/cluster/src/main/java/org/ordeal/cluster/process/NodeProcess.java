@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.NodeProgram;
+import org.ordeal.cluster.runtime.HostsFile;
 import org.ordeal.cluster.runtime.LogTail;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
@@ -28,9 +29,6 @@ import org.ordeal.faults.Throttle;
 
 /** A node that is a process on this machine, usually a JVM. */
 final class NodeProcess extends ServerNode {
-
-  /** File in a node's directory with the addresses at which it sees all nodes. */
-  static final String HOSTS = "hosts";
 
   private static final Duration SIGNAL_BOUND = Duration.ofSeconds(30);
   private static final Duration TERMINATE_BOUND = Duration.ofSeconds(30);
@@ -303,7 +301,7 @@ final class NodeProcess extends ServerNode {
     if (cache != null && Files.isReadable(cache)) {
       command.add("-XX:AOTCache=" + cache);
     }
-    command.add("-Djdk.net.hosts.file=" + directory.resolve(HOSTS));
+    command.addAll(HostsFile.jvmFlags(member, directory));
     command.addAll(program.javaArguments(directory, Machine.classPath(program.classPath())));
     return command;
   }

@@ -128,7 +128,6 @@ public final class ProcessRuntime implements ClusterRuntime {
       ProcessRegister register)
       throws IOException {
     Path directory = Files.createDirectories(addresses.directory(member));
-    Files.writeString(directory.resolve(NodeProcess.HOSTS), hosts(launch, member, addresses));
     boolean client = member.kind() == NodeKind.CLIENT;
     if (client && launch.clients().outside()) {
       return new OutsideClient(member, directory);
@@ -163,8 +162,8 @@ public final class ProcessRuntime implements ClusterRuntime {
     }
 
     @Override
-    public String listenAddress(PlannedNode from, PlannedNode to) {
-      return addresses.viewAddress(from, to);
+    public String listenAddress(PlannedNode from, PlannedNode to, int generation) {
+      return addresses.viewAddress(from, to, generation);
     }
 
     @Override
@@ -179,27 +178,5 @@ public final class ProcessRuntime implements ClusterRuntime {
                       counted.downstreamBytes().received(),
                       counted.downstreamBytes().sent()));
     }
-  }
-
-  private static String machineName() {
-    try {
-      return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-    } catch (IOException e) {
-      return "";
-    }
-  }
-
-  /** Returns a node's hosts file: its own real address, and a proxy for every other node. */
-  private static String hosts(Launch launch, PlannedNode viewer, SlotAddresses addresses) {
-    StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
-    // RocketMQ's clients look this machine's own name up, which may be in no hosts file and no DNS.
-    String machine = machineName();
-    if (!machine.isEmpty()) {
-      hosts.append("127.0.0.1 ").append(machine).append('\n');
-    }
-    for (PlannedNode member : launch.spec().members()) {
-      hosts.append("%s %s\n".formatted(addresses.host(viewer, member), member.name()));
-    }
-    return hosts.toString();
   }
 }

@@ -32,7 +32,7 @@ final class SlotAddresses implements Addresses {
 
   @Override
   public String host(PlannedNode from, PlannedNode to) {
-    return from.equals(to) ? bindAddress(to) : viewAddress(from, to);
+    return from.equals(to) ? bindAddress(to) : viewAddress(from, to, 0);
   }
 
   @Override
@@ -70,8 +70,9 @@ final class SlotAddresses implements Addresses {
   }
 
   /** Returns where {@code from} sees {@code to}: the address that its proxies listen on. */
-  String viewAddress(PlannedNode from, PlannedNode to) {
-    return "127.%d.%d.%d".formatted(slot, 1 + members.indexOf(from), host(to));
+  String viewAddress(PlannedNode from, PlannedNode to, int generation) {
+    int view = 1 + members.indexOf(from) + 80 * (generation / 2);
+    return "127.%d.%d.%d".formatted(slot, view, host(to) + 128 * (generation % 2));
   }
 
   private static int host(PlannedNode node) {

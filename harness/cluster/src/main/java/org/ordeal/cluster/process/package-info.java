@@ -8,6 +8,7 @@
  *   127.s.0.(10+j)        where broker n_j really listens      ns_j: 40+j     c_j: 70+j
  *   127.s.(1+i).(10+j)    where node i, by number, sees n_j: a proxy of the embedded Toxiproxy
  *                         listens there on the same port numbers and leads to the real ones
+ *                         (after n_j has changed its address: i + 80 or 160, j + 128, or both)
  * </pre>
  *
  * Each node's JVM has a hosts file of its own in which its own name is its real address and every

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterRuntime.Launch;
@@ -14,14 +16,21 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.wire.Probes;
+import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.workloads.control.HostPort;
 
-/** A Toxiproxy proxy on every directed link of a cluster. Immutable. */
+/**
+ * A Toxiproxy proxy on every directed link of a cluster, and the names that lead to it.
+ * Thread-safe.
+ */
 public final class ProxyLinks {
+
+  /** Number of further addresses that a node takes in turn. It never gets its first one back. */
+  private static final int GENERATIONS = 5;
 
   /** The Toxiproxy server of a runtime. */
   public interface Server {
@@ -29,8 +38,12 @@ public final class ProxyLinks {
     /** Returns a client of its API. */
     ToxiproxyClient client();
 
-    /** Returns the IP address at which {@code from} reaches the proxies before {@code to}. */
-    String listenAddress(PlannedNode from, PlannedNode to);
+    /**
+     * Returns the IP address at which {@code from} reaches the proxies before {@code to}.
+     *
+     * @param generation 0 until {@code to} changes its address, then 1 to 5
+     */
+    String listenAddress(PlannedNode from, PlannedNode to, int generation);
 
     /** Returns the bytes that a proxy has passed on; empty if the server does not tell them. */
     default Optional<Link.Traffic> traffic(String proxy) {
@@ -38,25 +51,33 @@ public final class ProxyLinks {
     }
   }
 
-  private final List<Link> links = new ArrayList<>();
+  private final Launch launch;
+  private final Addresses addresses;
+  private final Server server;
+  private final List<ProxiedLink> links = new ArrayList<>();
+  private final Map<PlannedNode, Integer> generations = new HashMap<>();
 
   /**
-   * Creates every proxy; they end with their server.
+   * Creates every proxy and hosts file. The proxies end with their server.
    *
    * @throws EnvironmentException if a proxy cannot listen
    */
   ProxyLinks(Launch launch, Addresses addresses, Server server) {
+    this.launch = launch;
+    this.addresses = addresses;
+    this.server = server;
     ToxiproxyClient client = server.client();
     for (PlannedNode from : launch.spec().members()) {
+      writeHosts(from);
       for (PlannedNode to : launch.spec().members()) {
         for (Port port : dialled(launch.system(), launch.spec(), from, to)) {
           InetSocketAddress listen =
-              new InetSocketAddress(server.listenAddress(from, to), addresses.seen(from, to, port));
+              new InetSocketAddress(host(from, to), addresses.seen(from, to, port));
           InetSocketAddress real = addresses.real(to, port);
           String name = from.name() + "-" + to.name() + "-" + port.name();
           try {
             Proxy proxy = client.createProxy(name, HostPort.text(listen), HostPort.text(real));
-            links.add(new ProxiedLink(from.name(), to.name(), port, proxy, listen, real, server));
+            links.add(new ProxiedLink(from.name(), to.name(), port, proxy, real, server));
           } catch (IOException e) {
             throw new EnvironmentException(
                 "The proxy from %s to the port %s of %s could not listen on %s: %s. Another program may hold that port; 'ss -ltnp' shows which."
@@ -85,19 +106,68 @@ public final class ProxyLinks {
         .toList();
   }
 
-  List<Link> between(String from, String to) {
+  List<ProxiedLink> between(String from, String to) {
     return links.stream().filter(link -> link.from().equals(from) && link.to().equals(to)).toList();
   }
 
-  private record ProxiedLink(
-      String from,
-      String to,
-      Port target,
-      Proxy proxy,
-      InetSocketAddress listen,
-      InetSocketAddress real,
-      Server server)
+  private String host(PlannedNode from, PlannedNode to) {
+    return from.equals(to)
+        ? addresses.bindAddress(to)
+        : server.listenAddress(from, to, generations.getOrDefault(to, 0));
+  }
+
+  private void writeHosts(PlannedNode viewer) {
+    HostsFile.write(launch.directory(viewer), launch.spec().members(), to -> host(viewer, to));
+  }
+
+  /** Moves the proxies before a node. The user's own clients know no names, so theirs stay. */
+  synchronized List<String> changeAddress(PlannedNode node) throws FaultException {
+    List<PlannedNode> viewers =
+        launch.spec().members().stream()
+            .filter(from -> !between(from.name(), node.name()).isEmpty())
+            .filter(from -> from.kind() != NodeKind.CLIENT || !launch.clients().outside())
+            .toList();
+    for (PlannedNode from : viewers) {
+      if (from.kind() != NodeKind.CLIENT && launch.program(from, addresses).isForeign()) {
+        throw new FaultException(
+            "%s cannot follow %s to another address: only Java programs are given names."
+                .formatted(from.name(), node.name()));
+      }
+    }
+    generations.put(node, generations.getOrDefault(node, 0) % GENERATIONS + 1);
+    List<String> evidence = new ArrayList<>();
+    try {
+      for (PlannedNode from : viewers) {
+        for (ProxiedLink link : between(from.name(), node.name())) {
+          evidence.add(link.move(host(from, node)));
+        }
+        writeHosts(from);
+      }
+    } catch (IOException | RuntimeException e) {
+      throw new FaultException("%s got no other address: %s.".formatted(node.name(), e), e);
+    }
+    return evidence;
+  }
+
+  record ProxiedLink(
+      String from, String to, Port target, Proxy proxy, InetSocketAddress real, Server server)
       implements Link {
+
+    private synchronized InetSocketAddress listen() {
+      return HostPort.parse(proxy.getListen());
+    }
+
+    /** Lets the proxy listen on another host, with the toxics that it has; returns the evidence. */
+    private synchronized String move(String host) throws IOException {
+      InetSocketAddress former = listen();
+      InetSocketAddress next = new InetSocketAddress(host, former.getPort());
+      proxy.setListen(HostPort.text(next));
+      if (ServerNode.accepts(former) || !ServerNode.accepts(next)) {
+        throw new IOException("the proxy of %s has not moved to %s".formatted(label(), host));
+      }
+      return "%s: %s is closed, %s is open"
+          .formatted(label(), HostPort.text(former), HostPort.text(next));
+    }
 
     @Override
     public String port() {
@@ -106,7 +176,7 @@ public final class ProxyLinks {
 
     @Override
     public Probe probe(int payloadBytes, Duration atMost) {
-      return Probes.probe(listen, target.protocol(), payloadBytes, atMost);
+      return Probes.probe(listen(), target.protocol(), payloadBytes, atMost);
     }
 
     @Override

@@ -107,7 +107,7 @@ public abstract class ServerNode implements ClusterNode {
         && state() == NodeState.RUNNING;
   }
 
-  private static boolean accepts(InetSocketAddress port) {
+  static boolean accepts(InetSocketAddress port) {
     int dialMillis = 500;
     try (Socket socket = new Socket()) {
       socket.connect(port, dialMillis);

@@ -37,6 +37,7 @@ import org.ordeal.cluster.wire.OldMessages;
 import org.ordeal.cluster.wire.Probes;
 import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.Link;
@@ -121,7 +122,12 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public List<Link> links(String from, String to) {
-    return links.between(from, to);
+    return List.copyOf(links.between(from, to));
+  }
+
+  @Override
+  public List<String> changeAddress(String node) throws FaultException {
+    return links.changeAddress(node(node).member());
   }
 
   /** Returns the requirements of faults that this machine can meet with any runtime. */

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +27,7 @@ import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
@@ -90,6 +92,28 @@ class NodeFaultsIT {
     Injection loss = inject("disk-loss", Map.of(), "n2");
     assertThat(loss.took()).isFalse();
     loss.heal();
+  }
+
+  @Test
+  void shouldNeverGiveANodeItsFirstAddressBack() throws Exception {
+    Path hosts = cluster.node("c0").directory().resolve("hosts");
+    List<String> seen = new ArrayList<>(List.of(Files.readString(hosts)));
+    for (int i = 0; i < 7; i++) {
+      assertThat(cluster.changeAddress("ns0")).hasSize(4);
+      seen.add(Files.readString(hosts));
+    }
+    assertThat(seen.subList(0, 6)).doesNotHaveDuplicates();
+    assertThat(seen).containsOnlyOnce(seen.getFirst());
+  }
+
+  @Test
+  void shouldKeepANodeCutOffAtItsNewAddress() throws Exception {
+    Link link = cluster.links("n0", "n2").getFirst();
+    Injection cut = inject("blackhole", Map.of(), "n2");
+    inject("new-address", Map.of(), "n2").heal();
+    assertThat(link.probe(0, Duration.ofMillis(300)).answered()).isFalse();
+    cut.heal();
+    assertThat(link.probe(0, PATIENCE).answered()).isTrue();
   }
 
   @Test

@@ -1,0 +1,66 @@
+package org.ordeal.faults.process;
+
+import java.util.List;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.Injection;
+import org.ordeal.faults.Order;
+import org.ordeal.faults.Selection;
+import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.TargetOption;
+import org.ordeal.faults.disk.DiskException;
+import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.NodeKind;
+
+/**
+ * {@code new-address}: nodes are killed, and come back with their names and data at other
+ * addresses, as pods do. A peer that does not look the name up again never reaches them.
+ */
+public final class NewAddressFault extends ProcessFault {
+
+  public NewAddressFault() {
+    super(
+        "new-address",
+        "kills nodes, and starts them at other addresses when healed",
+        FaultTraits.of(Trait.ENDS_PROCESS)
+            .worded("{nodes} {was} killed {at}, and moved to another address."));
+  }
+
+  @Override
+  public List<TargetOption> options() {
+    return Selection.options().stream()
+        .filter(option -> option.target().kind() != NodeKind.CLIENT)
+        .toList();
+  }
+
+  /** A JVM remembers an address for 30 s, so a second move would hit a group that is not whole. */
+  @Override
+  public boolean once() {
+    return true;
+  }
+
+  @Override
+  public Injection inject(FaultEnvironment environment, Order order)
+      throws FaultException, InterruptedException {
+    return new Moving(environment, resolve(environment, order)).inject();
+  }
+
+  private static final class Moving extends KillFault.Killing {
+
+    Moving(FaultEnvironment environment, Order order) {
+      super(environment, order);
+    }
+
+    @Override
+    protected boolean crash() throws FaultException, DiskException, InterruptedException {
+      boolean showed = super.crash();
+      for (TargetNode node : hit) {
+        List<String> changes = environment.changeAddress(node.name());
+        changes.forEach(change -> log.add(node.name(), change));
+        showed &= !changes.isEmpty();
+      }
+      return showed;
+    }
+  }
+}
