@@ -17,11 +17,17 @@ import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.StoreDisks;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.NodeClock;
+import org.ordeal.faults.Injection;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.Link.Probe;
+import org.ordeal.faults.Order;
 import org.ordeal.faults.WallClock;
+import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.faults.storage.SlowFsyncFault;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 
@@ -33,17 +39,18 @@ class ApacheInContainersIT {
   @TempDir Path directory;
 
   @Test
-  void shouldServeBehindProxiesAndReadAClockOfItsOwn() throws Exception {
+  void shouldServeBehindProxiesWithAClockAndAFaultDiskOfItsOwn() throws Exception {
     assumeThat(Engine.missing()).as(Engine.missing().orElse("")).isEmpty();
     assumeThat(NodeClock.available()).as("the clock's library is built").isTrue();
+    assumeThat(FuseSupport.probe().available()).as("FUSE is available").isTrue();
     Launch launch =
         new Launch(
-            Systems.resolve("rocketmq:5.5.0", line -> {}),
-            new ClusterSpec(Topology.SINGLE, Flush.ASYNC, 1, 1, 1, 0, Map.of(), Map.of()),
+            Systems.resolve("rocketmq", line -> {}),
+            new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 0, Map.of(), Map.of()),
             ClientPrograms.ofTheUser(),
             directory,
             System.nanoTime(),
-            new Provisions(null, true, null),
+            new Provisions(StoreDisks.PLAIN, true, null),
             line -> {});
 
     try (RunningCluster cluster = new ContainerRuntime().launch(launch)) {
@@ -54,6 +61,12 @@ class ApacheInContainersIT {
       WallClock clock = cluster.node("n0").clock().orElseThrow();
       clock.shift(1_000, 0);
       await().atMost(PATIENCE).until(() -> clock.shiftedReadings() > 0);
+
+      Order order = new Order("slow", FaultTarget.ONE, List.of("n0"), Map.of("latency_ms", 20), 1);
+      Injection slow = new SlowFsyncFault().inject(cluster, order);
+      assertThat(cluster.fillLogs(1)).as("messages are acknowledged").isTrue();
+      slow.heal();
+      assertThat(slow.took()).as("%s", slow.evidence()).isTrue();
     }
 
     String owner = Owner.current().label();
