@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.live.audit.AuditRequest;
+import org.ordeal.live.audit.AuditRequest.Breaker;
 import org.ordeal.live.audit.Audits;
 import org.ordeal.live.audit.Canary;
-import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Command;
@@ -30,7 +30,7 @@ final class AuditCanaryCommand extends Subcommand {
 
   private static final Pattern ADDRESS = Pattern.compile("(?:(.+):)?(\\d{1,5})");
 
-  @Mixin private AuditTarget where;
+  @Mixin private AuditTarget.WithLoad where;
 
   @Option(
       names = "--period",
@@ -46,40 +46,19 @@ final class AuditCanaryCommand extends Subcommand {
   private Duration time = Duration.ofNanos(Long.MAX_VALUE);
 
   @Option(
-      names = "--rate",
-      paramLabel = "N",
-      defaultValue = "50",
-      description = "Messages per second. Default: ${DEFAULT-VALUE}.")
-  private int rate;
-
-  @Option(
       names = "--metrics",
       paramLabel = "[HOST:]PORT",
       description = "Serve /metrics for Prometheus. The default host is 127.0.0.1.")
   private @Nullable String metrics;
 
-  @Option(
-      names = "--require",
-      paramLabel = "PROMISE",
-      description = "Losses that are failures: documented, keeps or none. Default: documented.")
-  private Requirement require = Requirement.DOCUMENTED;
-
   @Override
   public Integer call() {
-    AuditRequest.Target target = where.target(System.getenv());
-    if (target.nameServers().isEmpty() || where.topic != null) {
+    AuditRequest request =
+        where.request(commandLine(), "--period", period, new Breaker(null, null));
+    if (request.target().nameServers().isEmpty() || request.load().topic() != null) {
       throw new UsageException("A canary needs --namesrv, and makes its own topics: no --topic.");
     }
-    AuditCommand.checkLoad(rate, "--period", period);
     InetSocketAddress address = metrics == null ? null : address(metrics);
-    AuditRequest request =
-        new AuditRequest(
-            commandLine(),
-            target,
-            new AuditRequest.Load(null, where.group, period, rate, where.recovery),
-            new AuditRequest.Breaker(null, null),
-            require,
-            where.store);
     Console console = Console.of(spec, false);
     return console.interruptible(
         "The audit was interrupted.",

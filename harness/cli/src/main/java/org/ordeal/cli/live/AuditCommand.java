@@ -8,11 +8,9 @@ import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.kubernetes.AuditJobOptions;
 import org.ordeal.live.audit.AuditRequest;
+import org.ordeal.live.audit.AuditRequest.Breaker;
 import org.ordeal.live.audit.Audits;
-import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.Promise;
-import org.ordeal.verdict.promise.Promises;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,10 +33,7 @@ import picocli.CommandLine.Option;
     subcommands = {AuditResumeCommand.class, AuditCanaryCommand.class})
 public final class AuditCommand extends Subcommand {
 
-  private static final int MOST_RATE = 10_000;
-  private static final Duration LEAST_TIME = Duration.ofSeconds(5);
-
-  @Mixin private AuditTarget where;
+  @Mixin private AuditTarget.WithLoad where;
 
   @Option(
       names = "--endpoint",
@@ -56,13 +51,6 @@ public final class AuditCommand extends Subcommand {
   private Duration time;
 
   @Option(
-      names = "--rate",
-      paramLabel = "N",
-      defaultValue = "50",
-      description = "Messages per second. Default: ${DEFAULT-VALUE}.")
-  private int rate;
-
-  @Option(
       names = "--during",
       paramLabel = "COMMAND",
       description =
@@ -78,14 +66,6 @@ public final class AuditCommand extends Subcommand {
               + " power-loss BROKER'. A command of --during writes them to $$ORDEAL_FAULT_LOG.")
   private @Nullable Path faultLog;
 
-  @Option(
-      names = "--require",
-      paramLabel = "PROMISE",
-      description =
-          "Losses that are failures: documented (by the brokers' configuration), keeps (all) or none."
-              + " Default: ${DEFAULT-VALUE}.")
-  private Requirement require = Requirement.DOCUMENTED;
-
   @Mixin private AuditJobOptions kubernetes;
 
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
@@ -93,7 +73,9 @@ public final class AuditCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    AuditRequest.Target target = where.target(System.getenv());
+    AuditRequest request =
+        where.request(commandLine(), "--time", time, new Breaker(during, faultLog));
+    AuditRequest.Target target = request.target();
     boolean asJob = kubernetes.asked(spec);
     String door = endpoint;
     if (door != null) {
@@ -106,20 +88,10 @@ public final class AuditCommand extends Subcommand {
       throw new UsageException(
           "--namesrv names the cluster to audit, such as --namesrv HOST:9876; or give --endpoint HOST:8081.");
     }
-    checkLoad(rate, "--time", time);
     Path log = faultLog;
     if (log != null && !Files.isWritable(log.toAbsolutePath().getParent())) {
       throw new UsageException("There is no folder for the log of faults %s.".formatted(log));
     }
-    Promise _ = Promises.required(require, new Promise(true, "")); // refuses an unknown word now
-    AuditRequest request =
-        new AuditRequest(
-            commandLine(),
-            target,
-            new AuditRequest.Load(where.topic, where.group, time, rate, where.recovery),
-            new AuditRequest.Breaker(during, log),
-            require,
-            where.store);
     Console console = Console.of(spec, json);
     return asJob
         ? kubernetes.run(spec, console, request, pods -> audit(request.with(pods), console))
@@ -136,15 +108,5 @@ public final class AuditCommand extends Subcommand {
                     ? Audits.audit(request, console.progress(), console.interruption())
                     : Audits.throughEndpoint(
                         door, request, console.progress(), console.interruption())));
-  }
-
-  static void checkLoad(int rate, String option, Duration time) {
-    if (rate < 1 || rate > MOST_RATE) {
-      throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MOST_RATE, rate));
-    }
-    if (time.compareTo(LEAST_TIME) < 0) {
-      throw new UsageException(
-          "%s must be at least %d s.".formatted(option, LEAST_TIME.toSeconds()));
-    }
   }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.live.audit.AuditRequest;
+import org.ordeal.live.audit.AuditRequest.Breaker;
 import org.ordeal.live.audit.Audits;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.store.RunDirectory;
@@ -46,13 +47,8 @@ final class AuditResumeCommand extends Subcommand {
   public Integer call() {
     RunDirectory run = RunDirectory.existing(ledger);
     AuditRequest request =
-        new AuditRequest(
-            commandLine(),
-            where.target(System.getenv()),
-            new AuditRequest.Load(where.topic, where.group, Duration.ZERO, 0, where.recovery),
-            new AuditRequest.Breaker(null, null),
-            Requirement.DOCUMENTED,
-            where.store);
+        where.request(
+            commandLine(), Duration.ZERO, 0, new Breaker(null, null), Requirement.DOCUMENTED);
     Console console = Console.of(spec, json);
     return console.interruptible(
         "The audit was interrupted.",

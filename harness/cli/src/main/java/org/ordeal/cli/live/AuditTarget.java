@@ -1,15 +1,18 @@
 package org.ordeal.cli.live;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cli.options.StoreOption;
 import org.ordeal.live.audit.AuditRequest;
+import org.ordeal.live.audit.AuditRequest.Breaker;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that say which cluster is audited, and how clients get into it. */
@@ -40,13 +43,13 @@ final class AuditTarget {
       names = "--topic",
       paramLabel = "NAME",
       description = "An empty or new topic. Default: a new one, ordeal-audit-TIME.")
-  @Nullable String topic;
+  private @Nullable String topic;
 
   @Option(
       names = "--group",
       paramLabel = "NAME",
       description = "Consumer group for reading. Default: ordeal-audit.")
-  @Nullable String group;
+  private @Nullable String group;
 
   @Option(
       names = "--tls",
@@ -60,24 +63,21 @@ final class AuditTarget {
       defaultValue = "5m",
       description =
           "Time limit for the cluster to be whole again after the load. Default: ${DEFAULT-VALUE}.")
-  Duration recovery;
+  private Duration recovery;
 
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Where the run directory goes. Default: ${DEFAULT-VALUE}.")
-  Path store;
+  @Mixin private StoreOption store;
 
   /**
-   * Returns the cluster.
+   * Returns the request to audit this cluster.
    *
-   * @param environment variables of this process
    * @throws UsageException where an address is invalid, or only one key of an account is given
    */
-  AuditRequest.Target target(Map<String, String> environment) {
+  AuditRequest request(
+      List<String> command, Duration time, int rate, Breaker breaker, Requirement require) {
     nameServers.forEach(address -> checkAddress("--namesrv", "rocketmq-namesrv:9876", address));
-    return new AuditRequest.Target(nameServers, cluster, tls, credentials(environment));
+    var target = new AuditRequest.Target(nameServers, cluster, tls, credentials(System.getenv()));
+    var load = new AuditRequest.Load(topic, group, time, rate, recovery);
+    return new AuditRequest(command, target, load, breaker, require, store.path());
   }
 
   static void checkAddress(String option, String example, String address) {
@@ -97,5 +97,40 @@ final class AuditTarget {
     return access == null || secret == null
         ? null
         : new Credentials(access, secret, environment.get(SECURITY_TOKEN));
+  }
+
+  /** The options of the audits that send messages. */
+  static final class WithLoad {
+    private static final int MOST_RATE = 10_000;
+    private static final Duration LEAST_TIME = Duration.ofSeconds(5);
+
+    @Mixin private AuditTarget where;
+
+    @Option(
+        names = "--rate",
+        paramLabel = "N",
+        defaultValue = "50",
+        description = "Messages per second. Default: ${DEFAULT-VALUE}.")
+    private int rate;
+
+    @Option(
+        names = "--require",
+        paramLabel = "PROMISE",
+        description =
+            "Losses that are failures: documented (by the brokers' configuration), keeps (all) or none."
+                + " Default: ${DEFAULT-VALUE}.")
+    private Requirement require = Requirement.DOCUMENTED;
+
+    /** Returns the request to send for a time, which the named option gave. */
+    AuditRequest request(List<String> command, String option, Duration time, Breaker breaker) {
+      if (rate < 1 || rate > MOST_RATE) {
+        throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MOST_RATE, rate));
+      }
+      if (time.compareTo(LEAST_TIME) < 0) {
+        throw new UsageException(
+            "%s must be at least %d s.".formatted(option, LEAST_TIME.toSeconds()));
+      }
+      return where.request(command, time, rate, breaker, require);
+    }
   }
 }
