@@ -71,6 +71,19 @@ class ProofsTest {
   }
 
   @Test
+  void shouldLeaveATakeOverToTheFaultThatFollowsAtOnce() throws IOException {
+    role(1_000, "n0", BrokerRole.FOLLOWER);
+    role(1_000, "n1", BrokerRole.LEADER);
+    fault(KILL, 3_000, 5_000);
+    fault(KILL, 5_000, 7_000);
+    role(8_000, "n0", BrokerRole.LEADER);
+
+    assertThat(sends(_ -> true).drained().judge().proven())
+        .map(proof -> proof.sentence().contains("n0 took over"))
+        .containsExactly(false, true);
+  }
+
+  @Test
   void shouldPassAKillAfterWhichTheLeaderStayedAndCallItNoFailOver() throws IOException {
     fault(KILL, 5_000, 6_000);
     Results results = sends(_ -> true).drained().judge();

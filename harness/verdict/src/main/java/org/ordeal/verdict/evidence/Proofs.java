@@ -108,10 +108,11 @@ public final class Proofs {
       }
       sizes = service.roles.sizes(groups);
       long end = Losses.end(fault);
+      // In a rolling restart, the next fault begins at the very end of this fault.
       long until =
           acted.stream()
               .mapToLong(FaultRecord::startNanos)
-              .filter(next -> next > end)
+              .filter(next -> next > end || (next == end && next > start && !hitLeader()))
               .reduce(Math.max(end, end + ELECTION_NANOS), Math::min);
       takeOver =
           service.roles.takeOvers.stream()
