@@ -46,6 +46,7 @@ public final class Audits {
           "--recovery must be at least %d s with --endpoint: a message that has not come in that time counts as lost."
               .formatted(Receivers.QUIET.toSeconds()));
     }
+    BreakerCommand.check(request.breaker().command());
     Path jar = RocketmqProvider.grpcClient(progress::say);
     GrpcEndpoint door =
         new GrpcEndpoint(
@@ -67,6 +68,7 @@ public final class Audits {
    */
   public static RunOutcome audit(AuditRequest request, Progress progress, Interruption interruption)
       throws InterruptedException {
+    BreakerCommand.check(request.breaker().command());
     try (BrokerWire wire = wire(request.target())) {
       return Audit.of(request, context(wire, request, progress, interruption)).execute();
     }

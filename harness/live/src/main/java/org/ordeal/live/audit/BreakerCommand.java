@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.EnvironmentException;
 
 /**
@@ -19,10 +22,32 @@ final class BreakerCommand implements AutoCloseable {
 
   private static final long END_SECONDS = 5;
 
+  /** A first word that is neither an assignment nor the name of a new function. */
+  private static final Pattern PROGRAM = Pattern.compile("([\\w./-]+)($|\\s+[^\\s(])");
+
   private final Process process;
 
   private BreakerCommand(Process process) {
     this.process = process;
+  }
+
+  /**
+   * Refuses a command that begins with a program which the shell does not find.
+   *
+   * @param command null for none
+   */
+  static void check(@Nullable String command) {
+    Matcher first = PROGRAM.matcher(command == null ? "" : command.strip());
+    Path nowhere = Path.of("/dev/null");
+    if (first.lookingAt()) {
+      String program = first.group(1);
+      Process search = start("command -v " + program, nowhere, nowhere, System.getenv()).process;
+      if (search.onExit().join().exitValue() != 0) {
+        throw new EnvironmentException(
+            "--during needs %s, which was not found. To break pods, use --kubernetes with --faults."
+                .formatted(program));
+      }
+    }
   }
 
   /**

@@ -1,11 +1,13 @@
 package org.ordeal.live.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +20,14 @@ class BreakerCommandIT {
         Map.of("PATH", System.getenv("PATH"), "ORDEAL_SECRET_KEY", "hunter2", "KUBECONFIG", "/k");
     return BreakerCommand.start(
         command, directory.resolve("out"), directory.resolve("log"), environment);
+  }
+
+  @Test
+  void shouldRefuseOnlyAProgramThatIsMissing() {
+    assertThatThrownBy(() -> BreakerCommand.check("no-kubectl delete pod broker-0"))
+        .hasMessageContaining("needs no-kubectl");
+    Stream.of(null, "env", "A=b env", "cd /; x", "for i in 1; do x; done", "f () { x; }; f", "(x)")
+        .forEach(BreakerCommand::check);
   }
 
   @Test
