@@ -29,6 +29,7 @@ import org.ordeal.kubernetes.audit.Installation.Server;
 import org.ordeal.kubernetes.audit.PodFault.Kind;
 import org.ordeal.kubernetes.audit.PodFault.Target;
 import org.ordeal.kubernetes.job.Namespace;
+import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.live.audit.Injector;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -108,6 +109,7 @@ public final class PodInjector implements Injector {
 
     @Override
     public void inject(List<Member> brokers, Recorder recorder) throws InterruptedException {
+      PodMain.awaitCommand(); // Whoever has killed the command wants no further fault.
       Installation now = Installation.find(namespace, plan.selector());
       List<Server> victims = victims(fault.target(), now, brokers);
       if (fault.kind().rolls()) {

@@ -2,6 +2,7 @@ package org.ordeal.kubernetes.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,16 @@ class JobRunTest {
         plan(false, true),
         new JobRun.Cargo(Map.of(), Map.of(), List.of(), _ -> folder, false),
         new JobRun.Terminal(_ -> {}, _ -> {}, () -> false));
+  }
+
+  @Test
+  void shouldBeginAFaultOnlyWhileTheCommandAsks() throws Exception {
+    Path question = folder.resolve("question");
+    Thread.startVirtualThread(() -> await().until(() -> Files.deleteIfExists(question)));
+    PodMain.awaitCommand(question, Duration.ofMinutes(1));
+
+    assertThatThrownBy(() -> PodMain.awaitCommand(question, Duration.ZERO))
+        .hasMessageContaining("does not answer");
   }
 
   @Test
