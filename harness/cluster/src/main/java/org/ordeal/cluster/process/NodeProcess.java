@@ -81,6 +81,11 @@ final class NodeProcess extends ServerNode {
   }
 
   @Override
+  protected boolean readsHostsFile() {
+    return !program.isForeign();
+  }
+
+  @Override
   public NodeState state() {
     return stat().map(ProcStat::nodeState).orElse(NodeState.GONE);
   }

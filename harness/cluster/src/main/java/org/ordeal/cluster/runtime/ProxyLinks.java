@@ -120,20 +120,9 @@ public final class ProxyLinks {
     HostsFile.write(launch.directory(viewer), launch.spec().members(), to -> host(viewer, to));
   }
 
-  /** Moves the proxies before a node. The user's own clients know no names, so theirs stay. */
-  synchronized List<String> changeAddress(PlannedNode node) throws FaultException {
-    List<PlannedNode> viewers =
-        launch.spec().members().stream()
-            .filter(from -> !between(from.name(), node.name()).isEmpty())
-            .filter(from -> from.kind() != NodeKind.CLIENT || !launch.clients().outside())
-            .toList();
-    for (PlannedNode from : viewers) {
-      if (from.kind() != NodeKind.CLIENT && launch.program(from, addresses).isForeign()) {
-        throw new FaultException(
-            "%s cannot follow %s to another address: only Java programs are given names."
-                .formatted(from.name(), node.name()));
-      }
-    }
+  /** Moves the proxies by which these viewers reach a node, and returns the evidence. */
+  synchronized List<String> changeAddress(PlannedNode node, List<PlannedNode> viewers)
+      throws FaultException {
     generations.put(node, generations.getOrDefault(node, 0) % GENERATIONS + 1);
     List<String> evidence = new ArrayList<>();
     try {

@@ -62,6 +62,11 @@ public abstract class ServerNode implements ClusterNode {
     return Optional.ofNullable(clock);
   }
 
+  /** Returns whether its program finds other nodes by its {@link HostsFile}. */
+  protected boolean readsHostsFile() {
+    return true;
+  }
+
   /** Kills the node and ignores errors, for clean-up. */
   public abstract void destroy();
 

@@ -127,7 +127,19 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public List<String> changeAddress(String node) throws FaultException {
-    return links.changeAddress(node(node).member());
+    List<PlannedNode> viewers = new ArrayList<>();
+    for (ClusterNode from : nodes) {
+      // The user's own clients know no names, and keep the address that they have.
+      if (from instanceof ServerNode ours && !links(from.name(), node).isEmpty()) {
+        if (!ours.readsHostsFile()) {
+          throw new FaultException(
+              "%s cannot follow %s to another address: only Java programs are given names."
+                  .formatted(from.name(), node));
+        }
+        viewers.add(from.member());
+      }
+    }
+    return links.changeAddress(node(node).member(), viewers);
   }
 
   /** Returns the requirements of faults that this machine can meet with any runtime. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
+import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.wire.WireConnection;
@@ -114,6 +115,23 @@ class NodeFaultsIT {
     assertThat(link.probe(0, Duration.ofMillis(300)).answered()).isFalse();
     cut.heal();
     assertThat(link.probe(0, PATIENCE).answered()).isTrue();
+  }
+
+  @Test
+  void shouldNotMoveANodeAwayFromAProgramThatKnowsNoNames(@TempDir Path other) throws Exception {
+    Launch launch =
+        new Launch(
+            new ToySystem(""),
+            new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 1, Map.of(), Map.of()),
+            (_, _) -> NodeProgram.foreign(List.of("tail", "-f", "/dev/null"), Map.of()),
+            other,
+            System.nanoTime(),
+            Provisions.NONE,
+            line -> {});
+    try (RunningCluster foreign = new ProcessRuntime().launch(launch)) {
+      assertThatThrownBy(() -> foreign.changeAddress("n0"))
+          .hasMessageContaining("c0 cannot follow");
+    }
   }
 
   @Test
