@@ -80,6 +80,7 @@ class MixedScheduleTest {
             "disk-full",
             "disk-nearly-full",
             "disk-link",
+            "new-address",
             "upgrade");
     assertThat(drawn.stream().map(entry -> entry.target().kind()))
         .contains(NodeKind.BROKER, NodeKind.NAMESERVER, NodeKind.CLIENT);
