@@ -80,6 +80,7 @@
     <googlejavaformat.version>1.35.0</googlejavaformat.version>
     <guava.version>32.1.2-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <hppc.version>0.10.0</hppc.version>
     <jackson.version>2.21.8</jackson.version>
     <jib.version>0.28.1</jib.version>
     <jmh.version>1.37</jmh.version>
@@ -182,6 +183,12 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Later versions need a newer Java than the checks do. -->
+        <groupId>com.carrotsearch</groupId>
+        <artifactId>hppc</artifactId>
+        <version>${hppc.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -12,7 +12,7 @@ cd "$root"
 . reference-broker/bin/launch.bash # the JDK, looked for where the scripts of the reference broker look
 ./ordeal --version >/dev/null      # builds what is not built yet, and brings the libraries together
 mvn -q -pl harness/checks -am -DskipTests test-compile
-lib=(harness/cli/target/lib/{jackson,jspecify}*.jar)
+lib=(harness/cli/target/lib/{hppc,jackson,jspecify}*.jar)
 classpath="$(printf 'harness/%s:' history/target/classes checks/target/classes checks/target/test-classes)"
 classpath+="$(IFS=:; printf '%s' "${lib[*]}")"
 

@@ -1,5 +1,6 @@
 package org.ordeal.checks.availability;
 
+import com.carrotsearch.hppc.LongArrayList;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,11 +10,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.log.LogAnalysis;
-import org.ordeal.checks.log.LongList;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
@@ -98,10 +97,10 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
      * The successes that were invoked later than every one that ended before: only these can be the
      * first to end of those invoked after a failure.
      */
-    final LongList succeededInvoked = new LongList();
+    final LongArrayList succeededInvoked = new LongArrayList();
 
-    final LongList succeededEnded = new LongList();
-    final LongList failedInvoked = new LongList();
+    final LongArrayList succeededEnded = new LongArrayList();
+    final LongArrayList failedInvoked = new LongArrayList();
     final List<Unavailability.Window> hangs = new ArrayList<>();
     long lastEnded = Long.MIN_VALUE;
     final BitSet triedSeconds = new BitSet();
@@ -127,8 +126,7 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
     }
 
     Unavailability windows(String key, long endOfLoad) {
-      long[] failures =
-          IntStream.range(0, failedInvoked.size()).mapToLong(failedInvoked::get).sorted().toArray();
+      long[] failures = failedInvoked.stream().sorted().toArray();
       List<Unavailability.Window> single = new ArrayList<>(hangs);
       int next = 0;
       for (long failure : failures) {

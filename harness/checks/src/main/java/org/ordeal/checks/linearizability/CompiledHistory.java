@@ -1,5 +1,6 @@
 package org.ordeal.checks.linearizability;
 
+import com.carrotsearch.hppc.LongArrayList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,7 +15,6 @@ import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.checks.linearizability.search.ValueTable;
-import org.ordeal.checks.log.LongList;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -30,7 +30,7 @@ import org.ordeal.history.OperationType;
  */
 record CompiledHistory(
     List<Partition> partitions,
-    Map<@Nullable String, LongList> events,
+    Map<@Nullable String, LongArrayList> events,
     long operations,
     Optional<String> truncated) {
 
@@ -58,7 +58,7 @@ record CompiledHistory(
   }
 
   /** Returns where each event of a partition stands in the history, from 0. */
-  LongList eventsOf(Partition partition) {
+  LongArrayList eventsOf(Partition partition) {
     return Objects.requireNonNull(events.get(partition.key));
   }
 
@@ -88,7 +88,7 @@ record CompiledHistory(
   private static final class Builder {
     private final ValueTable values = new ValueTable();
     private final List<Row> rows = new ArrayList<>();
-    private final LongList events = new LongList();
+    private final LongArrayList events = new LongArrayList();
 
     /** Adds the event at a position of the history, and returns its position in the object. */
     int event(long position) {
@@ -184,7 +184,7 @@ record CompiledHistory(
 
     CompiledHistory finish(Optional<String> truncated) {
       List<Partition> partitions = new ArrayList<>();
-      Map<@Nullable String, LongList> events = new HashMap<>();
+      Map<@Nullable String, LongArrayList> events = new HashMap<>();
       byKey.forEach(
           (key, object) -> {
             partitions.add(object.finish(key, model));

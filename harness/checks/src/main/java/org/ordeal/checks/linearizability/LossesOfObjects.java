@@ -1,7 +1,9 @@
 package org.ordeal.checks.linearizability;
 
+import com.carrotsearch.hppc.LongArrayList;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.ordeal.checks.explanation.Explanations;
@@ -12,7 +14,6 @@ import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
-import org.ordeal.checks.log.LongList;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Verdict;
@@ -59,11 +60,11 @@ final class LossesOfObjects {
   /** Returns sets of faults: one fault of each explains the failure; empty where nothing does. */
   private List<Suspects> explaining(
       Partition partition, List<LossWindow> windows, RemainingBudget limits) {
-    LongList positions = compiled.eventsOf(partition);
+    LongArrayList positions = compiled.eventsOf(partition);
     if (!(partition.model instanceof RegisterModel || partition.model instanceof LogModel)) {
       // What began after the object had gone wrong explains nothing.
       return windows.stream()
-          .filter(window -> sound(partition, 0, positions.countBelow(window.beganAt()), limits))
+          .filter(window -> sound(partition, 0, countBelow(positions, window.beganAt()), limits))
           .map(LossWindow::faults)
           .reduce(Suspects::or)
           .stream()
@@ -114,17 +115,20 @@ final class LossesOfObjects {
   }
 
   private static boolean explained(
-      Partition partition, LongList positions, List<LossWindow> windows, RemainingBudget limits) {
+      Partition partition,
+      LongArrayList positions,
+      List<LossWindow> windows,
+      RemainingBudget limits) {
     List<Window> own = new ArrayList<>();
     for (LossWindow window : windows) {
       int settled =
           window.settledAt() == Long.MAX_VALUE
               ? positions.size()
-              : positions.countBelow(window.settledAt() + 1);
+              : countBelow(positions, window.settledAt() + 1);
       own.add(
           new Window(
-              positions.countBelow(window.reachesBackTo()),
-              positions.countBelow(window.beganAt()),
+              countBelow(positions, window.reachesBackTo()),
+              countBelow(positions, window.beganAt()),
               settled));
     }
     if (!(partition.model instanceof RegisterModel register)) {
@@ -229,5 +233,11 @@ final class LossesOfObjects {
       held.and(read);
       return held.stream().toArray();
     }
+  }
+
+  /** Returns the number of positions below a given one; they are in rising order. */
+  private static int countBelow(LongArrayList positions, long position) {
+    int at = Arrays.binarySearch(positions.buffer, 0, positions.size(), position);
+    return at < 0 ? -at - 1 : at;
   }
 }

@@ -1,11 +1,11 @@
 package org.ordeal.checks.linearizability;
 
+import com.carrotsearch.hppc.LongArrayList;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Partition;
-import org.ordeal.checks.log.LongList;
 import org.ordeal.history.Operation;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
@@ -27,7 +27,7 @@ final class Witnesses {
 
   /** Asks for both events of a row. */
   void want(Partition partition, int row) {
-    LongList events = compiled.eventsOf(partition);
+    LongArrayList events = compiled.eventsOf(partition);
     wanted.put(events.get(partition.call[row]), null);
     if (partition.completed(row)) {
       wanted.put(events.get(partition.ret[row]), null);

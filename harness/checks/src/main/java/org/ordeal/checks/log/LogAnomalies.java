@@ -1,5 +1,6 @@
 package org.ordeal.checks.log;
 
+import com.carrotsearch.hppc.LongArrayList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,7 +44,7 @@ final class LogAnomalies {
   final Endings endings = new Endings();
 
   /** Positions of the last witnesses of all occurrences whose time counts. */
-  private final Map<AnomalyKind, LongList> shown = new EnumMap<>(AnomalyKind.class);
+  private final Map<AnomalyKind, LongArrayList> shown = new EnumMap<>(AnomalyKind.class);
 
   private record Kept(
       AnomalyKind name,
@@ -67,7 +68,7 @@ final class LogAnomalies {
     counts.merge(name.id(), 1L, Long::sum);
     if (Occurrences.timed(name)) {
       shown
-          .computeIfAbsent(name, n -> new LongList())
+          .computeIfAbsent(name, n -> new LongArrayList())
           .add(Arrays.stream(positions).max().orElse(ValueRecords.NONE));
     }
     List<Kept> ofName = kept.computeIfAbsent(name, n -> new ArrayList<>());

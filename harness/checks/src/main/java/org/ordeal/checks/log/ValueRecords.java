@@ -1,5 +1,6 @@
 package org.ordeal.checks.log;
 
+import com.carrotsearch.hppc.LongIntHashMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,8 +42,8 @@ final class ValueRecords {
   private static final byte WHOLE = 1;
   private static final byte OTHER = 2;
 
-  private final LongIntMap numbered = new LongIntMap();
-  private final LongIntMap whole = new LongIntMap();
+  private final LongIntHashMap numbered = new LongIntHashMap();
+  private final LongIntHashMap whole = new LongIntHashMap();
   private final Map<Object, Integer> other = new HashMap<>();
   private final List<Object> others = new ArrayList<>();
   private int size;
@@ -127,11 +128,11 @@ final class ValueRecords {
     }
     int found =
         switch (itsKind) {
-          case NUMBERED -> numbered.get(itsKey);
-          case WHOLE -> whole.get(itsKey);
-          default -> other.getOrDefault(value, LongIntMap.ABSENT);
+          case NUMBERED -> numbered.getOrDefault(itsKey, NONE);
+          case WHOLE -> whole.getOrDefault(itsKey, NONE);
+          default -> other.getOrDefault(value, NONE);
         };
-    if (found != LongIntMap.ABSENT) {
+    if (found != NONE) {
       return found;
     }
     int number = add(itsKind, itsKey);

@@ -1,5 +1,6 @@
 package org.ordeal.checks.linearizability.search;
 
+import com.carrotsearch.hppc.LongHashSet;
 import java.util.SplittableRandom;
 import org.ordeal.checks.linearizability.search.Automaton.Kind;
 
@@ -20,6 +21,7 @@ final class DepthFirstSearch {
 
   private static final int STEPS_BETWEEN_CHECKS = 1 << 10;
   private static final int MOST_HASHES = 1 << 23;
+  private static final int BYTES_PER_HASH = 16;
   private static final int END = 0;
 
   private final Partition partition;
@@ -41,8 +43,7 @@ final class DepthFirstSearch {
   /** By row, a random number: the sum of those that took effect is the hash of their set. */
   private final long[] marks;
 
-  private long[] seen = new long[1 << 12];
-  private int seenCount;
+  private final LongHashSet seen = new LongHashSet();
   private long taken;
 
   private DepthFirstSearch(Partition partition, RemainingBudget limits) {
@@ -120,7 +121,7 @@ final class DepthFirstSearch {
           event = next[END];
           continue;
         }
-        if (depth == 0 || seenCount >= MOST_HASHES) {
+        if (depth == 0 || seen.size() >= MOST_HASHES) {
           return false;
         }
         depth--;
@@ -188,36 +189,11 @@ final class DepthFirstSearch {
 
   /** Notes a configuration; false where one with the same hash was there before. */
   private boolean isNew(long set, int state) {
-    long hash = (set ^ (state + 1L) * 0x9E3779B97F4A7C15L) * 0xD6E8FEB86659FD93L;
-    hash = (hash ^ (hash >>> 32)) | 1;
-    int at = (int) (hash >>> 33) & (seen.length - 1);
-    while (seen[at] != 0) {
-      if (seen[at] == hash) {
-        return false;
-      }
-      at = (at + 1) & (seen.length - 1);
+    if (!seen.add(set ^ (state + 1L) * 0x9E3779B97F4A7C15L)) {
+      return false;
     }
-    seen[at] = hash;
-    if (++seenCount * 2 > seen.length) {
-      grow();
-    }
+    limits.take(BYTES_PER_HASH);
+    taken += BYTES_PER_HASH;
     return true;
-  }
-
-  private void grow() {
-    long bytes = 8L * seen.length;
-    limits.take(bytes);
-    taken += bytes;
-    long[] old = seen;
-    seen = new long[old.length * 2];
-    for (long hash : old) {
-      if (hash != 0) {
-        int at = (int) (hash >>> 33) & (seen.length - 1);
-        while (seen[at] != 0) {
-          at = (at + 1) & (seen.length - 1);
-        }
-        seen[at] = hash;
-      }
-    }
   }
 }
