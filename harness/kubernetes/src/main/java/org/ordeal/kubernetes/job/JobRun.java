@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -80,6 +81,9 @@ public final class JobRun {
   private final Terminal terminal;
   private final String token = UUID.randomUUID().toString();
   private final String name;
+
+  /** Few at once, so that the first pods work while the others wait for the same line. */
+  private final Semaphore uploads = new Semaphore(8);
 
   /** The Job's pods at the last look. */
   private volatile List<Pod> pods = List.of();
@@ -343,11 +347,15 @@ public final class JobRun {
           link.fetch(folder);
         } else if (interrupted) {
           return Optional.of(ExitCode.INCONCLUSIVE);
-        } else {
-          terminal
-              .progress()
-              .accept("%s  sending the command and its files to %s".formatted(prefix, pod));
-          link.start(new PodMain.Order(plan.arguments(), cargo.environment()), input(folder));
+        } else if (uploads.tryAcquire()) {
+          try {
+            terminal
+                .progress()
+                .accept("%s  sending the command and its files to %s".formatted(prefix, pod));
+            link.start(new PodMain.Order(plan.arguments(), cargo.environment()), input(folder));
+          } finally {
+            uploads.release();
+          }
         }
         answeredNanos = System.nanoTime();
         failures = 0;
