@@ -83,7 +83,7 @@ public record Names(ClientEnvironment environment, String prefix, long timeoutMi
         }
       } else if (topic) {
         wire.createTopic(leader, bare, 1, TOPIC_ATTRIBUTES, timeoutMillis);
-        wire.createTopic(leader, bare, number(bare), timeoutMillis);
+        wire.createTopic(leader, bare, number(bare), TOPIC_ATTRIBUTES, timeoutMillis);
       } else {
         wire.createGroup(leader, bare, timeoutMillis);
         SubscriptionGroupConfig changed = new SubscriptionGroupConfig();
