@@ -292,10 +292,12 @@ class HeldBackMessagesTest {
                         _ ->
                             !((List<?>) arguments[0]).isEmpty() && refusals.getAndDecrement() > 0));
     var settings =
-        "messageDelayLevel=1s\n"
-            + "transactionTimeOut=10\n"
-            + "transactionCheckInterval=50\n"
-            + "transactionCheckMax=1\n";
+        """
+        messageDelayLevel=1s
+        transactionTimeOut=10
+        transactionCheckInterval=50
+        transactionCheckMax=1
+        """;
     try (var cluster = TestCluster.withManualClock(directory, 1, 1, settings, refusing);
         var requests = new Requests()) {
       var broker = cluster.broker(0);
