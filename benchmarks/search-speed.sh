@@ -22,7 +22,7 @@ dir="$(cd "$dir" && pwd -P)"
 trap 'exit 130' INT
 
 build() {
-  if [ -f "$dir/$before/harness/cli/target/ordeal.built" ]; then return; fi
+  if [ -f "$dir/$before/harness/runner/target/ordeal.built" ]; then return; fi
   mkdir -p "$dir/$before"
   git -C "$root" archive "$before" | tar -x -C "$dir/$before"
   ORDEAL_BUILD=always "$dir/$before/ordeal" --version >/dev/null
