@@ -44,6 +44,10 @@ class KnownImagesTest {
           torn-message        | SINGLE  | NOT_AS_SENT       | the commit log | it differs from what was sent in its properties. | |
           new                 | SINGLE  | NOT_AS_SENT       | the commit log | it differs from what was sent in its body, properties. | |
           new                 | SINGLE  | NOT_AS_SENT       | a queue        | it differs from what was sent in its keys. | |
+          epoch-file          | CONTROLLER | DOES_NOT_START | a file of epochs or identity | java.lang.NumberFormatException | | epochFileCheckpoint
+          epoch-file          | CONTROLLER | DOES_NOT_START |                | java.lang.NumberFormatException | | epochFileCheckpoint
+          new                 | CONTROLLER | DOES_NOT_START |                | java.lang.NumberFormatException | | brokerIdentity
+          new                 | CONTROLLER | DOES_NOT_START |                | java.lang.NullPointerException | | epochFileCheckpoint
           forgotten-keys      | SINGLE  | NOT_FOUND_BY_KEY  |                | The first is m0. | |
           new                 | SINGLE  | NOT_FOUND_BY_KEY  | an index       | The first is m0. | |
           """)

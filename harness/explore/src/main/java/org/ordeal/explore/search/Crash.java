@@ -112,7 +112,10 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
 
   @Override
   public Story story(Finding finding) {
-    List<String> losses = new ArrayList<>(point.describe(with(losses()).image));
+    // A tear that has written none of its page's data is a plain loss.
+    CrashImage untorn = point.losing(losses().stream().map(Loss::write).toList());
+    boolean same = point.store(untorn).hash() == point.store(image).hash();
+    List<String> losses = new ArrayList<>(point.describe(same ? untorn : with(losses()).image));
     if (losses.size() > MOST_TOLD) {
       int more = losses.size() - MOST_TOLD;
       losses = new ArrayList<>(losses.subList(0, MOST_TOLD));

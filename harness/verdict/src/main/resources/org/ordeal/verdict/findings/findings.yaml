@@ -308,13 +308,17 @@
       - anomalies: []
         log: (?s)NumberFormatException.*CheckpointFile\.read
         fault: {effects: [drops-unsynced], hits: BROKER}
+    images:
+      - symptoms: [does-not-start]
+        lacks: [a page of a file of epochs or identity, the name or size of a file of epochs or identity]
+        shows: (?sm)NumberFormatException.*^empty epochFileCheckpoint$
   remedy:
     text: Run sync on a broker's machine after it has joined.
     trial: Brokers then restarted in 6 of 6 runs.
   analysis:
     effect: A power loss within 30 s of joining leaves `epochFileCheckpoint` empty. Every start then fails.
     cause: "`CheckpointFile` does not sync, and cannot read an empty file."
-    seen: Seen in 6 of 6 runs, only in such young clusters.
+    seen: Seen in 6 of 6 runs, only in such young clusters. An exploration shows that a kill just after the file is created does the same.
     command: ordeal run durability --system rocketmq:5.5.1 --topology controller --flush sync --faults power-loss:all --time 6s --rate 50 --recovery 20s --nameservers 1 --clients 1 --seed 1
     diagram: |
       Broker->>Disk: write the epoch, no sync
@@ -324,7 +328,7 @@
       title: 新加入的 Broker 断电后无法启动
       effect: 加入后 30 秒内断电会使 `epochFileCheckpoint` 为空。此后每次启动都失败。
       cause: "`CheckpointFile` 不刷盘，也无法读取空文件。"
-      seen: 6 次运行全部出现，仅见于这样的新集群。
+      seen: 6 次运行全部出现，仅见于这样的新集群。一次探索表明，刚创建该文件时进程被杀也有同样后果。
       remedy: Broker 加入后，在其机器上执行 sync。
       trial: 此后 6 次运行中 Broker 都能重启。
 
