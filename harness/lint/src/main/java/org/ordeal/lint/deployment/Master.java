@@ -56,9 +56,7 @@ public record Master(
 
   /** Returns whether a fault costs no acknowledged message. */
   boolean keeps(FaultImpact impact) {
-    return promises(impact)
-        && !(impact == FaultImpact.POWER_MANY && has("truncated-synced"))
-        && !(impact == FaultImpact.FAIL_OVER && has("separated-master"));
+    return promises(impact) && KnownFindings.losing(system, configuration, impact).isEmpty();
   }
 
   private boolean promises(FaultImpact impact) {

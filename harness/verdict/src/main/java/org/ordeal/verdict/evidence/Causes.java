@@ -61,6 +61,11 @@ public final class Causes {
     this.lapses = lapses;
   }
 
+  /** Returns whether only a drain shows an anomaly, so that its operations do not date it. */
+  public static boolean shownByDrain(AnomalyKind kind) {
+    return SHOWN_BY_DRAIN.contains(kind);
+  }
+
   /** Returns the anomalies that a check found and that are wrong, also those without an example. */
   public static Set<AnomalyKind> anomalies(CheckResult check) {
     Set<AnomalyKind> kinds = EnumSet.noneOf(AnomalyKind.class);

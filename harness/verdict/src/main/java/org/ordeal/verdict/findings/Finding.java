@@ -10,6 +10,7 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.verdict.promise.FaultImpact;
 
 /**
  * A defect of Apache RocketMQ that was traced to its source. Immutable.
@@ -64,9 +65,17 @@ public record Finding(
    * @param topologies null for all
    * @param flush null for both modes
    * @param on a property that must be true; null for none
+   * @param losesTo the faults under which the defect takes acknowledged messages
    */
   public record Scope(
-      @Nullable Set<Topology> topologies, @Nullable Flush flush, @Nullable String on) {
+      @Nullable Set<Topology> topologies,
+      @Nullable Flush flush,
+      @Nullable String on,
+      Set<FaultImpact> losesTo) {
+
+    public Scope {
+      losesTo = losesTo == null ? Set.of() : Set.copyOf(losesTo);
+    }
 
     boolean contains(Configuration other) {
       return (topologies == null || topologies.contains(other.topology()))

@@ -11,8 +11,10 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.verdict.promise.FaultImpact;
 import org.yaml.snakeyaml.Yaml;
 
 /** The one list of known findings. Thread-safe. */
@@ -46,6 +48,14 @@ public final class KnownFindings {
     return ALL.stream().filter(finding -> finding.affects(system, configuration)).toList();
   }
 
+  /** Returns the defects by which a system may lose messages to a fault, whatever it promises. */
+  public static List<Finding> losing(
+      SystemTraits system, Configuration configuration, FaultImpact fault) {
+    return of(system, configuration).stream()
+        .filter(finding -> finding.configuration().losesTo().contains(fault))
+        .toList();
+  }
+
   /**
    * Returns the same results, in which each failure names the first finding whose signature fits
    * it. Every failure of a run with an upgrade is new: it is not known which release caused it.
@@ -54,13 +64,18 @@ public final class KnownFindings {
     List<Finding> possible =
         run.setup().upgrade() == null ? of(run.traits(), run.configuration()) : List.of();
     return results.withFailures(
-        results.failures().stream().map(failure -> named(failure, results, possible)).toList());
+        results.failures().stream()
+            .map(failure -> named(failure, results, run.flush(), possible))
+            .toList());
   }
 
-  private static Failure named(Failure failure, Results results, List<Finding> possible) {
+  private static Failure named(
+      Failure failure, Results results, Flush flush, List<Finding> possible) {
     return failure.as(
         possible.stream()
-            .filter(one -> one.signatures().runs().stream().anyMatch(s -> s.fits(failure, results)))
+            .filter(
+                one ->
+                    one.signatures().runs().stream().anyMatch(s -> s.fits(failure, results, flush)))
             .findFirst()
             .map(Finding::known)
             .orElse(null));

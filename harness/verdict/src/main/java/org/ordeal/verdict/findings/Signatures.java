@@ -7,17 +7,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.verdict.evidence.Causes;
 
 /**
@@ -28,6 +32,9 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
 
   /** The space before the last log lines of a node, in the reason of a run. */
   private static final Pattern QUOTED_LOG = Pattern.compile(" (?=\\S+ did not serve again )");
+
+  /** The key of a queue: topic, group of brokers, number. */
+  private static final Pattern QUEUE = Pattern.compile(".+-(g\\d+)-\\d+");
 
   public Signatures {
     runs = runs == null ? List.of() : List.copyOf(runs);
@@ -44,15 +51,19 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    * @param log is found in the last log lines of each node that did not come back, which the run's
    *     reason quotes
    * @param fault the fault that must have acted
+   * @param most the most occurrences that the defect explains
+   * @param keepsSynced whether a master with SYNC_FLUSH must still have all that it acknowledged
    */
   public record OfRun(
       Set<AnomalyKind> anomalies,
       @Nullable String check,
       @Nullable Pattern examples,
       @Nullable Pattern log,
-      @Nullable Trigger fault) {
+      @Nullable Trigger fault,
+      @Nullable Integer most,
+      boolean keepsSynced) {
 
-    boolean fits(Failure failure, Results run) {
+    boolean fits(Failure failure, Results run, Flush flush) {
       Set<AnomalyKind> kinds = new HashSet<>(failure.anomalies().keySet());
       if (kinds.contains(AnomalyKind.LOST)) {
         kinds.removeIf(kind -> kind != AnomalyKind.LOST && !kind.causes().isEmpty());
@@ -62,9 +73,10 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           && run.checks().values().stream()
               .filter(result -> result.verdict() == Verdict.FAIL)
               .allMatch(result -> fits(result, kinds))
+          && (most == null || failure.anomalies().values().stream().allMatch(n -> n <= most))
+          && !(keepsSynced && flush == Flush.SYNC && run.followerOnly() > 0)
           && (log == null || logged(run).containsAll(failure.unrecovered()))
-          && (fault == null
-              || run.proven().stream().anyMatch(proof -> fault.fits(proof, failure, run)));
+          && (fault == null || fault.explains(failure, kinds, run));
     }
 
     /** Returns the brokers that a fault hit and whose own log fits, and their groups. */
@@ -112,7 +124,8 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    * @param effects the fault has at least one of them
    * @param fact was seen under the fault
    * @param lostSinceSeconds every lost message was acknowledged during the fault, or at most so
-   *     long before it; null if the defect loses nothing
+   *     long before it; if negative, at least so long after its start; null if the defect loses
+   *     nothing
    */
   public record Trigger(
       Set<Trait> effects,
@@ -123,7 +136,31 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     /** A deposed master acknowledges until it hears of its successor, some heartbeats later. */
     private static final long AFTER_HEALING_NANOS = SECONDS.toNanos(5);
 
-    boolean fits(FaultProof proof, Failure failure, Results run) {
+    /** Returns whether such faults acted, and no example showed before them or in another group. */
+    boolean explains(Failure failure, Set<AnomalyKind> kinds, Results run) {
+      List<FaultProof> acted =
+          run.proven().stream().filter(proof -> fits(proof, failure, run)).toList();
+      // The examples of losses are those of all faults; a failure has the times of its own.
+      return !acted.isEmpty()
+          && run.checks().values().stream()
+              .flatMap(check -> check.anomalies().stream())
+              .filter(
+                  example -> kinds.contains(example.kind()) && example.kind() != AnomalyKind.LOST)
+              .allMatch(example -> acted.stream().anyMatch(proof -> follows(example, proof, run)));
+    }
+
+    private static boolean follows(Anomaly example, FaultProof proof, Results run) {
+      Matcher queue = QUEUE.matcher(String.valueOf(example.key()));
+      long shown =
+          example.operations().stream().mapToLong(Operation::time).max().orElse(Long.MAX_VALUE);
+      // A message that was read before a fault can be gone after it.
+      return (Causes.shownByDrain(example.kind())
+              || shown >= run.faults().get(proof.number()).startNanos())
+          && (!queue.matches()
+              || proof.nodes().stream().anyMatch(hit -> hit.group().equals(queue.group(1))));
+    }
+
+    private boolean fits(FaultProof proof, Failure failure, Results run) {
       FaultRecord fault = run.faults().get(proof.number());
       long brokers =
           proof.nodes().stream().filter(hit -> hit.role() != FaultProof.Role.NO_BROKER).count();

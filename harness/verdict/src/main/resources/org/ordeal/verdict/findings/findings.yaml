@@ -5,11 +5,11 @@
 - id: separated-master
   title: A separated master acknowledges alone
   releases: {since: 5.4.0, seen: [5.5.0, 5.5.1]}
-  configuration: {topologies: [controller], "on": allAckInSyncStateSet}
+  configuration: {topologies: [controller], "on": allAckInSyncStateSet, losesTo: [FAIL_OVER]}
   signatures:
     runs:
       - anomalies: [lost]
-        fault: {effects: [cuts-network], hits: FAIL_OVER, lostSinceSeconds: 0}
+        fault: {effects: [cuts-network], hits: FAIL_OVER, lostSinceSeconds: -10}
   remedy:
     text: No setting is known to prevent it. minInSyncReplicas=2 limits the loss to the sends in flight.
     properties: {minInSyncReplicas: "2"}
@@ -36,7 +36,7 @@
 - id: dledger-unsynced
   title: DLedger mode acknowledges before any disk has the message
   releases: {since: 4.5.0, seen: [5.1.0, 5.5.0, 5.5.1]}
-  configuration: {topologies: [dledger], flush: sync}
+  configuration: {topologies: [dledger], flush: sync, losesTo: [POWER_ONE, POWER_MANY]}
   signatures:
     runs:
       - anomalies: [lost, consumed-then-lost]
@@ -94,7 +94,7 @@
 - id: truncated-synced
   title: A synced message is truncated after a power loss
   releases: {since: 5.0.0, seen: [5.5.0]}
-  configuration: {topologies: [controller], flush: sync}
+  configuration: {topologies: [controller], flush: sync, losesTo: [POWER_MANY]}
   signatures:
     runs:
       - anomalies: [lost]
@@ -121,7 +121,7 @@
 - id: failed-sync
   title: Messages are acknowledged after a failed sync
   releases: {since: 4.1.0, orEarlier: true, seen: [5.1.0, 5.5.0, 5.5.1]}
-  configuration: {topologies: [single, async-master, sync-master], flush: sync}
+  configuration: {topologies: [single, async-master, sync-master], flush: sync, losesTo: [DISK_ERROR, DISK_ERROR_MANY]}
   signatures:
     runs:
       - anomalies: [lost]
@@ -187,6 +187,7 @@
   signatures:
     runs:
       - anomalies: [skipped-by-tag]
+        most: 20
         fault: {effects: [drops-unsynced], hits: BROKER}
     images:
       - symptoms: [skipped-by-tag]
@@ -223,7 +224,10 @@
   signatures:
     runs:
       - anomalies: [divergence, inconsistent-offset, nonmonotonic-offset]
-        fault: {effects: [drops-unsynced, loses-disk], hits: LEADER}
+        fault: {effects: [loses-disk], hits: LEADER}
+      - anomalies: [divergence, inconsistent-offset, nonmonotonic-offset]
+        fault: {effects: [drops-unsynced], hits: LEADER}
+        keepsSynced: true
   remedy:
     text: No remedy is known. Never start a master with an empty disk.
   analysis:
@@ -245,7 +249,7 @@
 
 - id: other-queues
   title: A restarted leader serves messages of other queues
-  releases: {since: 5.2.0, seen: [5.5.0]}
+  releases: {since: 5.2.0, seen: [5.5.0, 5.5.1]}
   configuration: {topologies: [dledger]}
   signatures:
     runs:
@@ -258,7 +262,7 @@
   analysis:
     effect: After a kill, some offsets return another queue's message, or none.
     cause: Since apache/rocketmq#7599, `dledgerRecoverAbnormally` queues the log's uncommitted end. The entries outlive its truncation.
-    seen: Seen in 5 of 6 runs of 5.5.0, not in one of 5.5.1.
+    seen: Seen in 5 of 6 runs of 5.5.0, and in runs of 5.5.1.
     command: ordeal run durability --system rocketmq:5.5.0 --topology dledger --flush sync --faults kill:leader --time 30s --rate 500 --seed 1
     diagram: |
       Log->>Queue: entry for uncommitted A
@@ -268,7 +272,7 @@
       title: 重启后的 Leader 返回其他队列的消息
       effect: 进程被杀后，某些位点返回其他队列的消息，或什么也不返回。
       cause: 自 apache/rocketmq#7599 起，`dledgerRecoverAbnormally` 会为日志中未提交的尾部建立队列条目。尾部被截断后，这些条目仍然保留。
-      seen: 5.5.0 的 6 次运行中出现 5 次，5.5.1 的一次运行未出现。
+      seen: 5.5.0 的 6 次运行中出现 5 次，5.5.1 上也出现过。
       remedy: 除使用 5.2.0 之前的版本外，尚无已知对策。
       trial: 5.1.0 通过了测试。
 

@@ -133,6 +133,9 @@ class RecognitionTest {
           separated-master | "toNanos":\\d+              | "toNanos":999000000000
           separated-master | "truncated":                | "duplicate":
           separated-master | "setup":\\{                 | "setup":{"upgrade":{"system":"x","digest":""},
+          separated-master | "fromNanos":42              | "fromNanos":23
+          slave-ahead      | -g0-                        | -g1-
+          slave-ahead      | "loses-disk"                | "drops-unsynced"
           failed-sync      | "flush":"sync"              | "flush":"async"
           failed-sync      | dropped-by-failed-sync      | ended
           failed-sync      | "role":"leader"             | "role":"follower"
@@ -225,5 +228,15 @@ class RecognitionTest {
       assertThat(finding.releases().seen()).allMatch(finding.releases()::contain);
       assertThat(finding.report()).startsWith(finding.title()).doesNotContain("null");
     }
+  }
+
+  @Test
+  void shouldCallNewWhatShowedBeforeTheFault() throws IOException {
+    String none = "\"operations\":\\[]";
+    String one =
+        "\"operations\":[{\"index\":0,\"time\":%d000000000,\"process\":0,\"type\":\"ok\",\"f\":\"send\"}]";
+
+    assertThat(ids("slave-ahead", none, one.formatted(19))).contains("new");
+    assertThat(ids("slave-ahead", none, one.formatted(22))).containsExactly("slave-ahead");
   }
 }

@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# Runs the commands of docs/findings.md, and says whether each ends with the id of its finding.
+# A report that names its finding replaces the one in docs/findings. Timing varies: a finding may not show.
+#
+#   benchmarks/findings.sh [ID...]     default: all that have a command; about 45 minutes on two cores
+#
+# Runs go below DIR (store/findings). A command that has ended there is not run again.
+set -euo pipefail
+root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)"
+mkdir -p "${DIR:=$root/store/findings}"
+dir="$(cd "$DIR" && pwd -P)"
+trap 'exit 130' INT
+missed=0
+
+while read -r id _ command; do
+  [ $# = 0 ] || [[ " $* " == *" $id "* ]] || continue
+  place="$dir/$(cksum <<<"$command" | cut -d' ' -f1)" # some findings share a command
+  if [ ! -f "$place/log" ]; then
+    mkdir -p "$place"
+    # shellcheck disable=SC2086  # the command is words
+    (cd "$place" && "$root/ordeal" $command </dev/null >part 2>&1) || [ $? -le 2 ] ||
+      { echo "$id gave no verdict: see $place/part." >&2 && exit 75; }
+    mv "$place/part" "$place/log"
+  fi
+  report="$(grep -rlF --include=report.html "($id)" "$place" | head -n 1 || true)"
+  if [ -n "$report" ] && grep -qF "($id)" "$place/log"; then
+    echo "$id: shown$(! grep -q 'New: ' "$place/log" || echo ', beside a new failure'); $place/log"
+    # The files of the run are not published, nor the paths of this machine.
+    sed -e 's|<a href="\./[^"]*"|<a|g' -e "s|$place/||g" -e "s|$root/||g" -e "s|$HOME/|~/|g" \
+      "$report" >"$root/docs/findings/$id.html"
+  else
+    echo "$id: NOT shown; $place/log"
+    missed=1
+  fi
+done < <(awk -F'"' '/^<a id=/ { id = $2 } /^ordeal / { print id, $0 }' "$root/docs/findings.md")
+exit "$missed"
