@@ -2,9 +2,12 @@ package org.ordeal.junit;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -18,7 +21,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * with it.
  */
 public final class OrdealExtension
-    implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+    implements ParameterResolver, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
   private static final Namespace NAMESPACE = Namespace.create(OrdealExtension.class);
 
@@ -81,6 +84,16 @@ public final class OrdealExtension
             () ->
                 new ParameterResolutionException(
                     "Neither the method nor its class says on which @Cluster it runs."));
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    Method test = context.getRequiredTestMethod();
+    if (test.isAnnotationPresent(Faults.class)
+        && !List.of(test.getParameterTypes()).contains(TestRun.class)) {
+      throw new ExtensionConfigurationException(
+          "@Faults injects nothing without a parameter TestRun. To break a TestCluster, call its methods.");
+    }
   }
 
   @Override

@@ -14,12 +14,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -40,13 +43,19 @@ public final class TestCluster implements AutoCloseable {
   private final ObjectMapper json = new ObjectMapper();
   private final HttpClient http = HttpClient.newHttpClient();
   private final List<Injected> faults = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean clocksShifted = new AtomicBoolean();
+
+  /** The ids of the messages that assertions of this test, and of earlier tests, have matched. */
+  private final Set<String> matched = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> matchedEarlier = ConcurrentHashMap.newKeySet();
   private final JsonNode addresses;
   private final Runnable stop;
 
   /** A fault, and when it was in force: by the clock of this JVM, and by that of the cluster. */
   private record Injected(String words, long ownMillis, long clusterMillis) {
 
-    /** Returns whether a message came later. A fault may have set the broker's clock back. */
+    /** Returns whether a message came later, by a clock that no fault has shifted. */
     boolean precedes(JsonNode message) {
       return message.path("bornMillis").asLong() > ownMillis
           || message.path("storedMillis").asLong() > clusterMillis;
@@ -180,7 +189,9 @@ public final class TestCluster implements AutoCloseable {
   public void inject(String fault, String... words) {
     JsonNode done = command("inject", Map.of("fault", fault, "words", List.of(words)));
     String said = (fault + " " + String.join(" ", words)).strip();
-    faults.add(new Injected(said, System.currentTimeMillis(), done.path("millis").asLong()));
+    clocksShifted.compareAndSet(false, fault.equals("clock"));
+    long clusterMillis = clocksShifted.get() ? Long.MAX_VALUE : done.path("millis").asLong();
+    faults.add(new Injected(said, System.currentTimeMillis(), clusterMillis));
   }
 
   /** Heals every fault, and waits until all nodes are back. */
@@ -192,6 +203,7 @@ public final class TestCluster implements AutoCloseable {
   public void reset() {
     heal();
     faults.clear();
+    matchedEarlier.addAll(matched);
   }
 
   /**
@@ -218,14 +230,15 @@ public final class TestCluster implements AutoCloseable {
    * Heals every fault, reads a topic, and fails the test if messages are missing. Equal bodies are
    * counted: a body that was acknowledged three times must be stored at least three times. A
    * message that was stored without an acknowledgement, or twice, can still stand in for a lost one
-   * with the same body; {@link #assertStoredIds} has no such gap.
+   * with the same body; {@link #assertStoredIds} has no such gap. A message that an earlier test of
+   * this cluster has matched does not count: check such messages by their ids.
    *
    * @param acknowledged bodies of messages that were answered with {@code SEND_OK}
    * @throws AssertionError which says how many are lost, and names some; also where the test proves
    *     nothing: no message was acknowledged, or none since the last fault took effect
    */
   public void assertStored(String topic, Collection<String> acknowledged) {
-    requireOneAfterFault(topic, find(topic, acknowledged, TestCluster::body));
+    requireOneAfterFault(topic, find(topic, acknowledged, this::ownBody));
   }
 
   /**
@@ -234,7 +247,7 @@ public final class TestCluster implements AutoCloseable {
    * @param acknowledged from {@code SendResult.getMsgId()}, or {@code SendReceipt.getMessageId()}
    */
   public void assertStoredIds(String topic, Collection<String> acknowledged) {
-    requireOneAfterFault(topic, find(topic, acknowledged, message -> message.path("id").asText()));
+    requireOneAfterFault(topic, find(topic, acknowledged, TestCluster::id));
   }
 
   /**
@@ -242,7 +255,23 @@ public final class TestCluster implements AutoCloseable {
    * that these messages survived, and nothing about a fail-over.
    */
   public void assertSurvived(String topic, Collection<String> acknowledged) {
-    find(topic, acknowledged, TestCluster::body);
+    find(topic, acknowledged, this::ownBody);
+  }
+
+  /** Does what {@link #assertSurvived} does, and matches messages by their ids. */
+  public void assertSurvivedIds(String topic, Collection<String> acknowledged) {
+    find(topic, acknowledged, TestCluster::id);
+  }
+
+  private static String id(JsonNode message) {
+    return message.path("id").asText();
+  }
+
+  /**
+   * Returns a key that no body has for a message of an earlier test, which may have equal bodies.
+   */
+  private String ownBody(JsonNode message) {
+    return matchedEarlier.contains(id(message)) ? "\0" + id(message) : body(message);
   }
 
   /** Returns the stored messages with acknowledged keys, after checking that none is missing. */
@@ -256,7 +285,10 @@ public final class TestCluster implements AutoCloseable {
     }
     heal();
     awaitLeader();
-    Map<String, List<JsonNode>> stored = read(topic).stream().collect(Collectors.groupingBy(key));
+    Map<String, List<JsonNode>> stored =
+        read(topic).stream()
+            .sorted(Comparator.comparingLong(message -> message.path("bornMillis").asLong()))
+            .collect(Collectors.groupingBy(key));
     Map<String, Integer> used = new HashMap<>();
     List<JsonNode> found = new ArrayList<>();
     List<String> lost = new ArrayList<>();
@@ -265,10 +297,11 @@ public final class TestCluster implements AutoCloseable {
       int count = used.merge(each, 1, Integer::sum);
       if (count > equal.size()) {
         lost.add(each);
-      } else if (count == 1) {
-        found.addAll(equal);
+      } else {
+        found.add(equal.get(count - 1)); // later copies may never have been acknowledged
       }
     }
+    found.forEach(message -> matched.add(id(message)));
     if (!lost.isEmpty()) {
       String after = faults.stream().map(Injected::words).collect(Collectors.joining(", "));
       throw new AssertionError(
@@ -288,7 +321,7 @@ public final class TestCluster implements AutoCloseable {
     Injected last = faults.isEmpty() ? null : faults.get(faults.size() - 1);
     if (last != null && found.stream().noneMatch(last::precedes)) {
       throw new AssertionError(
-          "No message is lost, but nothing was stored in the topic %s during or after '%s', so the test does not show that your client gets through it. Call awaitLeader() and send more; a client asks for routes every 30 s, unless you call setPollNameServerInterval(1000). To check only the earlier messages, call assertSurvived."
+          "No message is lost, but nothing was stored in the topic %s during or after '%s', so the test does not show that your client gets through it. Call awaitLeader() and send more; a client asks for routes every 30 s, unless you call setPollNameServerInterval(1000). To check only the earlier messages, call assertSurvivedIds or assertSurvived."
               .formatted(topic, last.words()));
     }
   }

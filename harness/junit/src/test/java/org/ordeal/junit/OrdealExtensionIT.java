@@ -143,12 +143,14 @@ class OrdealExtensionIT {
   @Cluster
   static class SendsEqualBodies {
     @Test
+    @Cluster
     void keep(TestCluster cluster) {
       cluster.assertStored("orders", List.of("b", "a", "b"));
       cluster.assertStored("orders", List.of("b"));
     }
 
     @Test
+    @Cluster
     void lose(TestCluster cluster) {
       cluster.assertStored("orders", List.of("b", "b", "b", "b", "a"));
     }
@@ -196,7 +198,9 @@ class OrdealExtensionIT {
   void shouldSayThatNothingWasStoredAfterTheLastFault() {
     try (TestCluster cluster = TestCluster.builder().start()) {
       cluster.partition("leader");
-      cluster.assertStored("orders", List.of("a", "b"));
+      cluster.assertStored("orders", List.of("a", "b", "b"));
+      assertThatThrownBy(() -> cluster.assertStored("orders", List.of("a", "b")))
+          .hasMessageContaining("nothing was stored");
       // What was stored later does not count unless it was acknowledged.
       assertThatThrownBy(() -> cluster.assertStoredIds("orders", List.of("1", "2")))
           .hasMessageContaining(
@@ -297,5 +301,42 @@ class OrdealExtensionIT {
         .hasMessageContaining("ORDEAL_HOME");
     assertThatThrownBy(() -> Harness.at(empty.toString()))
         .hasMessageContaining(empty + " is no release of Ordeal");
+  }
+
+  @Test
+  void shouldLetNoMessageOfAnEarlierTestStandIn() {
+    try (TestCluster cluster = TestCluster.builder().start()) {
+      cluster.assertSurvived("orders", List.of("a", "b"));
+      cluster.reset();
+      cluster.assertSurvived("orders", List.of("b"));
+      cluster.assertSurvivedIds("orders", List.of("1"));
+      assertThatThrownBy(() -> cluster.assertSurvived("orders", List.of("a")))
+          .hasMessageContaining("are lost");
+    }
+  }
+
+  @Test
+  void shouldNotDateMessagesByAShiftedClock() {
+    try (TestCluster cluster = TestCluster.builder().start()) {
+      cluster.inject("clock", "leader");
+      cluster.partition("leader");
+      assertThatThrownBy(() -> cluster.assertStoredIds("orders", List.of("3")))
+          .hasMessageContaining("nothing was stored");
+    }
+  }
+
+  @Cluster
+  static class HasFaultsAndNoRun {
+    @Test
+    @Faults("kill:leader")
+    void send() {}
+  }
+
+  @Test
+  void shouldRefuseFaultsThatNothingWouldInject() {
+    assertThat(failures(HasFaultsAndNoRun.class))
+        .singleElement()
+        .asString()
+        .contains("injects nothing");
   }
 }

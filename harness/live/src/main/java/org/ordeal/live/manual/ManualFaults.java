@@ -18,6 +18,7 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
+import org.ordeal.faults.storage.Crash;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.EnvironmentException;
@@ -75,10 +76,11 @@ final class ManualFaults {
       Injection injection =
           fault.inject(cluster, new Order("m" + number, target, nodes, settings, seed, others));
       action.injected(injection);
-      if (fault.momentary()) {
+      // Other faults may show later, when traffic comes.
+      if (fault.momentary() || (injection instanceof Crash && !injection.took())) {
         Optional<String> failure = action.heal(cluster);
-        if (failure.isPresent()) {
-          throw new FaultException(failure.get());
+        if (failure.isPresent() || !injection.took()) {
+          throw new FaultException(failure.orElse("nothing shows that it acted."));
         }
         return "%s of %s is done.".formatted(name, String.join(", ", injection.nodes()));
       }
