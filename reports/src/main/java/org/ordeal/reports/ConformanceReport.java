@@ -1,5 +1,6 @@
 package org.ordeal.reports;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -203,6 +204,7 @@ public record ConformanceReport(
   /**
    * Returns a pass where no case has ever differed; unknown where one is unsteady or unrecorded.
    */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public Verdict verdict() {
     if (!with(Outcome.DIFFERENT).isEmpty()) {
       return Verdict.FAIL;

@@ -45,10 +45,15 @@ class GateRecipeChaosIT {
     assertThat(ordeal(1, recipe.get(1))).contains("  ordeal run durability");
     assertThat(ordeal(0, run)).contains("1 command to go", "The gate is open");
     assertThat(ordeal(0, run)).doesNotContain("to go");
-    // The mutant is compiled first, which takes too long for every build.
+    // The mutant is compiled first, and the whole policy takes too long for every build.
     if ("full".equals(System.getProperty("ordeal.scenarios"))) {
       assertThat(ordeal(1, run.replace("reference", "mutant:ack-before-fsync")))
           .contains("A promise was broken", "Left out: reference", "The gate is closed");
+      for (String system : List.of("reference", "rocketmq")) {
+        Files.delete(policy);
+        ordeal(0, recipe.get(0).replace("reference", system));
+        assertThat(ordeal(0, run.replace("reference", system))).contains("The gate is open");
+      }
     }
   }
 

@@ -235,7 +235,7 @@ public final class Gate {
         .formatted(system);
   }
 
-  /** Returns the named baseline, or else the newest build in its store. No run is in both. */
+  /** Returns the named baseline, or else the build in its store. No run is in both. */
   private Tested baseline(Tested release, Store earlier) {
     Set<RunInfo> own = release.runs().stream().map(JudgedRun::info).collect(Collectors.toSet());
     List<StoredRun> runs = earlier.runs().stream().filter(r -> !own.contains(r.info())).toList();
@@ -243,6 +243,11 @@ public final class Gate {
     Store others = new Store(runs, earlier.explorations(), earlier.conformance(), List.of());
     // Other runs of the release, in a store that is kept, must not take the earlier build's place.
     List<StoredRun> foreign = runs.stream().filter(run -> !release.build().made(run)).toList();
+    if (system == null && Build.all(foreign).size() > 1) { // one may be a rejected candidate
+      throw new UsageException(
+          "The baseline must be one build, and its directory has several: %s."
+              .formatted(Build.words(foreign)));
+    }
     return (system == null
             ? Build.newest("", foreign.isEmpty() ? runs : foreign)
             : Optional.of(present(system, runs)))

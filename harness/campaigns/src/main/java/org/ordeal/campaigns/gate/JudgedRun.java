@@ -28,11 +28,13 @@ record JudgedRun(StoredRun stored, Results results) {
     return results.faults().get(proof.number());
   }
 
-  /** Returns the number of acknowledged messages that were not read again. */
+  /** Returns the number of acknowledged messages that were not read again from a master. */
   long missingMessages() {
     MessageCounts messages = results.messages();
     long inRounds = results.proven().stream().mapToLong(JudgedRun::messagesTaken).sum();
-    return Math.max(inRounds, messages.lost() + messages.unreadable()) + messages.undecided();
+    return Math.max(inRounds, messages.lost() + messages.unreadable())
+        + messages.undecided()
+        + results.followerOnly();
   }
 
   /** Returns the number of anomalies that broke a promise and follow from no missing message. */

@@ -152,7 +152,9 @@ record PromiseDemand(
                         .formatted(counted(why.getValue(), "time"), why.getKey()))
             .collect(Collectors.joining());
     List<Finding> findings = new ArrayList<>();
-    findings.add(scope.atLeast("trials", trials, least.trials, "trials that held" + reasons));
+    findings.add(
+        scope.atLeast(
+            "trials", trials, least.trials, "trials that held" + properties(counting) + reasons));
     // One trial implies one of each.
     if (least.runs > 1) {
       findings.add(scope.atLeast("runs", counting.size(), least.runs, "runs with such a trial"));
@@ -171,6 +173,18 @@ record PromiseDemand(
     Tested other = release.differsFrom(baseline) ? baseline : Tested.NONE;
     findings.addAll(limits.review(scope, counting, other.runs(scope)));
     return findings;
+  }
+
+  /** Names the properties that runs were given: without them, the trials may not hold. */
+  private static String properties(List<JudgedRun> runs) {
+    List<String> given =
+        runs.stream()
+            .flatMap(run -> run.info().spec().cluster().properties().entrySet().stream())
+            .map(Object::toString)
+            .distinct()
+            .sorted()
+            .toList();
+    return given.isEmpty() ? "" : ", with " + String.join(", ", given);
   }
 
   /** Returns the number of trials in a run, and reports why the others are none. */

@@ -365,7 +365,8 @@ class GateTest {
         0,
         path,
         null,
-        null);
+        null,
+        List.of());
   }
 
   private static Verdict verdict(Path run) {

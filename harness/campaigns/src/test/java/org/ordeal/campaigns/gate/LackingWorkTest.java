@@ -21,6 +21,7 @@ import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.Pruning;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
@@ -216,5 +217,25 @@ class LackingWorkTest {
     ConformanceReport report = new ConformanceReport("s", build, "", 0, cases);
     Documents.save(below.resolve("conformance").resolve(ConformanceReport.FILE), report);
     return report;
+  }
+
+  @Test
+  void shouldNotGuessWhichOfSeveralBuildsIsTheBaseline(@TempDir Path kept) throws IOException {
+    new FakeRun().lost(5, 1).writeTo(store);
+    new FakeRun().system(OLD, "bb22", "2026-11-01T00:00:00Z").writeTo(kept);
+    new FakeRun().seed(2).system("dist:rejected", "cc33", LATER).lost(5, 1).writeTo(kept);
+    Path policy = Files.writeString(store.resolve("policy.yaml"), KILLS);
+    Gate gate = new Gate(RunDirectory::readResults, FakeRun.TODAY, Gate.Named.NONE);
+
+    assertThatThrownBy(() -> gate.decide(policy, List.of(store), List.of(kept), List.of()))
+        .hasMessageContaining("must be one build");
+  }
+
+  @Test
+  void shouldStoreTheVerdictByWhichAComparisonIsPruned() throws IOException {
+    answers(store, "aa11", "");
+    Files.move(store.resolve("conformance"), store.resolve("20261201T000000"));
+
+    assertThat(Pruning.plan(store, 0)).extracting(Pruning::verdict).containsExactly(Verdict.PASS);
   }
 }

@@ -115,6 +115,10 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
     ConformanceSuite suite = suite();
     ConformanceReport before = baseline(suite);
     String name = system == null ? nameServer == null ? "reference" : "" : system;
+    if (!before.build().isEmpty() && before.build().equals(build(name))) {
+      throw new UsageException(
+          "The baseline is the very build that is tested, so it would excuse every difference.");
+    }
     Path directory = directory(Instant.now());
     ConformanceReport report =
         compare(suite, name, directory, each -> print(each.since(before))).since(before);
@@ -150,10 +154,7 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       ConformanceSuite suite, String name, Path directory, Consumer<Case> progress)
       throws InterruptedException {
     Instant begun = Instant.now();
-    String build =
-        nameServer == null && properties.isEmpty()
-            ? Systems.resolve(name, err()::println).digest()
-            : "";
+    String build = build(name);
     List<Case> results = on(name, directory, target -> suite.run(target, progress));
     ConformanceReport report =
         new ConformanceReport(
@@ -164,6 +165,13 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
             results);
     Documents.save(directory.resolve(ConformanceReport.FILE), report);
     return report;
+  }
+
+  /** Returns the digest of a system that is started as it comes; otherwise nothing. */
+  private String build(String name) {
+    return nameServer == null && properties.isEmpty()
+        ? Systems.resolve(name, err()::println).digest()
+        : "";
   }
 
   Path directory(Instant begun) {
