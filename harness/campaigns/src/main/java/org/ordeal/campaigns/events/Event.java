@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
@@ -12,16 +13,19 @@ import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.verdict.findings.Finding;
+import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.promise.FaultImpact;
 
 /** An event that operators fear. Those that may leave a cluster damaged come last. */
 public enum Event {
-  KILL("master killed", "kill:leader"),
+  KILL("master killed", "kill:leader", FaultImpact.KILL_ONE),
   /** Some clients stay with the master, since only they can get a false acknowledgement. */
-  CUT_OFF("master cut off", "partition:leader-site"),
-  RESTART("rolling restart", "rolling-restart:all"),
-  POWER_ONE("master loses power", "power-loss:leader@setup=durable"),
-  POWER_ALL("all lose power", "power-loss:all@setup=durable"),
-  DISK("master loses its disk", "disk-loss:leader");
+  CUT_OFF("master cut off", "partition:leader-site", FaultImpact.FAIL_OVER),
+  RESTART("rolling restart", "rolling-restart:all", FaultImpact.KILL_ONE),
+  POWER_ONE("master loses power", "power-loss:leader@setup=durable", FaultImpact.POWER_ONE),
+  POWER_ALL("all lose power", "power-loss:all@setup=durable", FaultImpact.POWER_MANY),
+  DISK("master loses its disk", "disk-loss:leader", FaultImpact.DISK_LOST);
 
   /** A load in which the planner places exactly one fault, after the disks' first write-back. */
   public static final Duration LOAD = Duration.ofSeconds(21);
@@ -32,7 +36,10 @@ public enum Event {
   private final String title;
   private final String fault;
 
-  Event(String title, String fault) {
+  private final FaultImpact impact;
+
+  Event(String title, String fault, FaultImpact impact) {
+    this.impact = impact;
     this.title = title;
     this.fault = fault;
   }
@@ -40,6 +47,13 @@ public enum Event {
   /** Returns the event in an operator's words. */
   public String title() {
     return title;
+  }
+
+  /** Returns the known defects by which the cluster of a plan may lose messages in this event. */
+  List<KnownDefect> risks(RunPlan plan) {
+    return KnownFindings.losing(plan.traits(), plan.configuration(), impact).stream()
+        .map(Finding::known)
+        .toList();
   }
 
   /**

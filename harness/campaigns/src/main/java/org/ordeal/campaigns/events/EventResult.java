@@ -37,7 +37,7 @@ public record EventResult(
   /** The classes of results; the first four from best to worst. */
   public enum Outcome {
     KEPT("kept", "good", Verdict.PASS),
-    /** Nothing was lost this time, but the settings permit a loss. */
+    /** Nothing was lost this time, but the settings permit a loss, or a defect causes some. */
     AT_RISK("at risk", "unsure", Verdict.PASS),
     /** Harm that the settings permit. */
     LOST("lost", "loss", Verdict.PASS),
@@ -104,6 +104,10 @@ public record EventResult(
     }
     List<String> writes = new ArrayList<>();
     List<WritesAfterFault> outages = WritesAfterFault.of(round);
+    if (!elects && event != Event.RESTART && event != Event.CUT_OFF) {
+      outages = List.of(); // They measure only how soon Ordeal starts the master again.
+      writes.add("no fail-over: its group takes no writes until the master is back");
+    }
     outages.stream().map(WritesAfterFault::words).filter(w -> !w.isEmpty()).forEach(writes::add);
     boolean deposes = elects && event != Event.RESTART && event != Event.POWER_ALL;
     if (deposes && round.proven().stream().noneMatch(FaultProof::leaderChanged)) {
@@ -125,6 +129,25 @@ public record EventResult(
         outage,
         round.recognition(),
         remedy,
+        report);
+  }
+
+  /**
+   * Returns the result as at risk if it was kept, although defects are known that lose messages.
+   */
+  EventResult despite(List<Results.KnownDefect> risks) {
+    if (outcome != Outcome.KEPT || risks.isEmpty()) {
+      return this;
+    }
+    return new EventResult(
+        event,
+        Outcome.AT_RISK,
+        what + " this time, but this release can lose some",
+        writes,
+        missing,
+        outageNanos,
+        risks.stream().map(Results.KnownDefect::sentence).toList(),
+        risks.getFirst().properties(),
         report);
   }
 

@@ -46,6 +46,25 @@ public record EventTrials(
       events = List.copyOf(events);
     }
 
+    /** Returns the results for brokers whose stores go with their containers; ours stay. */
+    public Tested withoutVolumes() {
+      EventResult rollout =
+          EventResult.open(
+              Event.RESTART,
+              Outcome.UNPROVEN,
+              "your stores are on no persistent volume, so new containers begin with empty disks",
+              "");
+      return new Tested(
+          events.stream()
+              .map(
+                  one ->
+                      one.event() == Event.RESTART && one.outcome().verdict == Verdict.PASS
+                          ? rollout
+                          : one)
+              .toList(),
+          cost);
+    }
+
     /** Returns the worst verdict; an event that was not tried or proved nothing is no pass. */
     public Verdict verdict() {
       return events.stream()
@@ -100,8 +119,8 @@ public record EventTrials(
         String report = report(run.directory());
         results.put(
             event,
-            EventResult.of(
-                event, rounds.get(i), plan.promise().keeps(), plan.canFailOver(), report));
+            EventResult.of(event, rounds.get(i), plan.promise().keeps(), plan.canFailOver(), report)
+                .despite(event.risks(plan)));
       }
       if (!waiting.isEmpty()) { // The next cluster takes minutes.
         order.subList(0, rounds.size()).stream()

@@ -193,4 +193,32 @@ class EventsTest {
         List.of(),
         List.of());
   }
+
+  @Test
+  void shouldNotCallKeptWhatAKnownDefectCanLose() {
+    RunSpec hardened =
+        new Fix(Map.of("allAckInSyncStateSet", "true", "flushDiskType", "SYNC_FLUSH"))
+            .apply(apache(Topology.CONTROLLER));
+    EventResult lucky = result(Event.POWER_ALL, Verdict.PASS, 0, true);
+
+    assertThat(lucky.despite(Event.KILL.risks(Trials.plan(hardened)))).isEqualTo(lucky);
+    assertThat(
+            String.join(" ", lucky.despite(Event.POWER_ALL.risks(Trials.plan(hardened))).lines("")))
+        .contains("at risk", "(truncated-synced)");
+  }
+
+  @Test
+  void shouldProveNoRolloutOfStoresWithoutVolumes() {
+    Tested kill = new Tested(List.of(result(Event.KILL, Verdict.PASS, 0, true)), null);
+    Tested restart = new Tested(List.of(result(Event.RESTART, Verdict.PASS, 0, true)), null);
+
+    assertThat(kill.withoutVolumes().verdict()).isEqualTo(Verdict.PASS);
+    assertThat(restart.withoutVolumes().verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldNotPassOffItsOwnRestartAsAFailOver() {
+    assertThat(EventResult.of(Event.KILL, round(Verdict.PASS, 0), true, false, "").writes())
+        .startsWith("no fail-over");
+  }
 }

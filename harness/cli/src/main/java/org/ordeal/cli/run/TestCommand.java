@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.Trials;
@@ -29,6 +30,7 @@ import org.ordeal.cli.options.TrialOptions;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.history.Note;
 import org.ordeal.lint.Lint;
+import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.rules.Finding;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.ExitCode;
@@ -123,18 +125,24 @@ public final class TestCommand extends Subcommand {
             console.progress(),
             new Invocation(commandLine(), store.path()),
             series -> notes(series, trials));
+    boolean volumes =
+        like.files.isEmpty()
+            || !Deployment.read(like.files, plan.traits().release())
+                .features()
+                .contains(Deployment.Feature.PASSING_STORE);
+    Function<RunSpec, Tested> test =
+        one -> volumes ? runs.run(one, events) : runs.run(one, events).withoutVolumes();
     return console.interruptible(
         "The test was interrupted.",
         () -> {
-          Tested before = runs.run(cluster, events);
+          Tested before = test.apply(cluster);
           Fix fix = Fix.of(cluster, before.events());
           TestReport report = new TestReport(subject, before, fix, files.diff(fix), null);
           if (tryFix && !fix.settings().isEmpty() && !trials.interrupted()) {
             console.progress().end();
             console.summary("Testing this change; your files stay as they are:");
             report.diff().forEach(console::summary);
-            Tested after =
-                EventTrials.orNotTried(before, () -> runs.run(fix.apply(cluster), events));
+            Tested after = EventTrials.orNotTried(before, () -> test.apply(fix.apply(cluster)));
             report = new TestReport(subject, before, fix, report.diff(), after);
           }
           return print(report, console);
