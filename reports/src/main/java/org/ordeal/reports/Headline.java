@@ -64,6 +64,9 @@ public record Headline(String what, String who) {
     List<Headline> all = new ArrayList<>();
     causes(results)
         .forEach((kind, count) -> all.add(of(kind, count, results.messages().acknowledged())));
+    if (results.followerOnly() > 0) {
+      all.add(causes(results).containsKey(AnomalyKind.LOST) ? 1 : 0, onSlavesOnly(results));
+    }
     if (!results.unrecovered().isEmpty()) {
       all.add(
           new Headline(
@@ -92,10 +95,7 @@ public record Headline(String what, String who) {
       return of(AnomalyKind.UNREADABLE, messages.unreadable(), all).permitted();
     }
     if (results.followerOnly() > 0) {
-      return new Headline(
-          "The master lacks %s of %s acknowledged messages"
-              .formatted(Figures.count(results.followerOnly()), Figures.count(all)),
-          "Only a slave has them, so consumers of the master never get them.");
+      return onSlavesOnly(results);
     }
     return results.obligations().counts().stream()
         .filter(count -> count.state() == State.WAIVED)
@@ -112,6 +112,15 @@ public record Headline(String what, String who) {
                     ? "None of %s acknowledged messages was lost".formatted(Figures.count(all))
                     : "No promise was broken",
                 ""));
+  }
+
+  private static Headline onSlavesOnly(Results results) {
+    return new Headline(
+        "The master lacks %s of %s acknowledged messages"
+            .formatted(
+                Figures.count(results.followerOnly()),
+                Figures.count(results.messages().acknowledged())),
+        "Only a slave has them, so consumers of the master never get them.");
   }
 
   private Headline permitted() {

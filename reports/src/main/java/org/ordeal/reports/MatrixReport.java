@@ -154,6 +154,7 @@ public record MatrixReport(
    * @param note one sentence, or empty
    * @param reports paths of the runs' reports, relative to the matrix page
    * @param cost what the configuration costs under this fault; null where nothing was measured
+   * @param remarks a few words each, for the grid: further harm, and the ids of findings
    */
   public record Cell(
       Promise promise,
@@ -167,9 +168,11 @@ public record MatrixReport(
       double lossRateUpperBound,
       String note,
       List<String> reports,
-      @Nullable Cost cost) {
+      @Nullable Cost cost,
+      List<String> remarks) {
     public Cell {
       reports = List.copyOf(reports);
+      remarks = remarks == null ? List.of() : List.copyOf(remarks);
     }
 
     /**

@@ -236,7 +236,8 @@ final class ReportPageTest {
             1,
             "",
             List.of(),
-            new MatrixReport.Cost(0, latencyMillis, 100));
+            new MatrixReport.Cost(0, latencyMillis, 100),
+            List.of());
     MatrixReport matrix =
         new MatrixReport(
             "reference",

@@ -40,7 +40,19 @@ final class SampleMatrix {
     String report = topology + "/report.html";
     if (topology.equals("single") && fault.equals("disk-stall")) {
       return new Cell(
-          Promise.NONE, Outcome.SKIPPED, 0, 0, 0, 0, 0, 0, 1, "does not apply", List.of(), null);
+          Promise.NONE,
+          Outcome.SKIPPED,
+          0,
+          0,
+          0,
+          0,
+          0,
+          0,
+          1,
+          "does not apply",
+          List.of(),
+          null,
+          List.of());
     }
     if (may && topology.equals("dledger") && fault.equals("power-loss:one")) {
       return new Cell(
@@ -55,7 +67,8 @@ final class SampleMatrix {
           0.26,
           "",
           List.of(report),
-          COST);
+          COST,
+          List.of());
     }
     if (may) {
       return new Cell(
@@ -70,7 +83,8 @@ final class SampleMatrix {
           1,
           "",
           List.of(report),
-          COST);
+          COST,
+          List.of());
     }
     if (topology.equals("dledger") && fault.equals("power-loss:all")) {
       return new Cell(
@@ -85,7 +99,8 @@ final class SampleMatrix {
           0.93,
           "",
           List.of(report, report),
-          null);
+          null,
+          List.of());
     }
     if (topology.equals("sync-master") && fault.equals("disk-stall")) {
       return new Cell(
@@ -100,9 +115,22 @@ final class SampleMatrix {
           0.31,
           "",
           List.of(report),
-          COST);
+          COST,
+          List.of());
     }
     return new Cell(
-        Promise.KEEPS, Outcome.HELD, 10, 0, 352_400, 0, 0, 0, 0.26, "", List.of(report), COST);
+        Promise.KEEPS,
+        Outcome.HELD,
+        10,
+        0,
+        352_400,
+        0,
+        0,
+        0,
+        0.26,
+        "",
+        List.of(report),
+        COST,
+        List.of());
   }
 }

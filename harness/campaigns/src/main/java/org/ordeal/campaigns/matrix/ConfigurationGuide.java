@@ -33,7 +33,7 @@ public final class ConfigurationGuide {
 
       - A column of an overview has the worst of its faults. *Master killed* includes a kill together with the leading controller, and *master cut off* a cut from the controllers only.
       - *Kept*: no run lost a message, as promised. *May lose*: no run lost one, but nothing is promised. *In part*: some faults or runs of the column have no verdict. *N/a*: the configuration cannot have the fault. *No fail-over*: no other broker became leader.
-      - A message counts as *lost* when no broker serves it. One that is *on a slave only* was acknowledged, but the master does not have it, so consumers of the master never get it; older runs did not count these. *Did not recover* says that a broker stayed down or behind; it may then serve other messages than its master. An *anomaly* is any other broken promise. Where a loss is permitted, so is its consequence, such as a message that was delivered and is gone.
+      - A message counts as *lost* when no broker serves it. One that is *on a slave only* was acknowledged, but the master does not have it, so consumers of the master never get it. *Did not recover* says that a broker stayed down. An *anomaly* is any other broken promise, such as replicas that differ. The id of the finding follows. Where a loss is permitted, so is its consequence, such as a message that was delivered and is gone.
       - When one member of a `dledger` group loses power, it is drawn from the seed and need not be the master. The others are made to lag, so that test is harder than in other lines.
       - *Hardened* settings (`inSyncReplicas=2`; with controllers `allAckInSyncStateSet=true` and `minInSyncReplicas=2`) acknowledge a message when two brokers have it.
       - *Carries* is what the cluster took before the faults, on the machine that measured: the median of short warm-ups, which scatter widely, without fault disks if there are such runs. Heed only large differences between lines.
@@ -188,7 +188,9 @@ public final class ConfigurationGuide {
             : String.format(Locale.ROOT, "%,.0f ms", all.sendP99Millis()),
         killed == null
             ? NOT_MEASURED
-            : String.format(Locale.ROOT, "%.1f s", killed.outageMillis() / 1_000));
+            : !runs.getFirst().cell().topology().elects()
+                ? "until a restart"
+                : String.format(Locale.ROOT, "%.1f s", killed.outageMillis() / 1_000));
   }
 
   private static void head(StringBuilder page, List<String> titles) {

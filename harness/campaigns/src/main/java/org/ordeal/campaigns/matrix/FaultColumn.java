@@ -86,6 +86,10 @@ record FaultColumn(String title, Set<String> faults) {
         .anyMatch(run -> run.unrecovered() == 0 && (run.lost() == 0 || !run.keeps()))) {
       harm.add("**anomaly**");
     }
+    failed.stream()
+        .flatMap(run -> run.findings().stream())
+        .distinct()
+        .forEach(id -> harm.add("`" + id + "`"));
     if (!harm.isEmpty()) {
       return String.join(", ", harm);
     }

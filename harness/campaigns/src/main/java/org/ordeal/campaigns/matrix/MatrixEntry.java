@@ -1,6 +1,7 @@
 package org.ordeal.campaigns.matrix;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunCost;
@@ -24,6 +25,7 @@ import org.ordeal.model.store.RunCost;
  * @param run the run's directory, relative to the matrix's; null where there is none
  * @param cost what the configuration costs; null where it was not run
  * @param failedOver whether another broker became leader; null where none can, or it is not known
+ * @param findings the ids of the known findings among its failures, and {@code new} for any other
  */
 public record MatrixEntry(
     String system,
@@ -40,7 +42,12 @@ public record MatrixEntry(
     int unrecovered,
     @Nullable String run,
     @Nullable RunCost cost,
-    @Nullable Boolean failedOver) {
+    @Nullable Boolean failedOver,
+    List<String> findings) {
+
+  public MatrixEntry {
+    findings = findings == null ? List.of() : List.copyOf(findings);
+  }
 
   /** Returns the entry of a run that the system or the cluster cannot have. */
   static MatrixEntry leftOut(MatrixPlan plan, MatrixSettings settings, MatrixRun run, String why) {
@@ -59,7 +66,8 @@ public record MatrixEntry(
         0,
         null,
         null,
-        null);
+        null,
+        List.of());
   }
 
   /** Returns the run that it is the result of. */
@@ -91,6 +99,7 @@ public record MatrixEntry(
         unrecovered,
         path,
         cost,
-        failedOver);
+        failedOver,
+        findings);
   }
 }

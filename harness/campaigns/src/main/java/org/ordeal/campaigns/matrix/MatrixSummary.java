@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -158,7 +159,10 @@ public final class MatrixSummary {
       note = "A loss is permitted and none was seen: the harness was too weak here.";
     }
     long followerOnly = conclusive.stream().mapToLong(MatrixEntry::knownFollowerOnly).sum();
+    List<String> remarks =
+        new ArrayList<>(failed.stream().flatMap(e -> e.findings().stream()).distinct().toList());
     if (followerOnly > 0) {
+      remarks.addFirst(String.format(Locale.ROOT, "%,d on a slave only", followerOnly));
       note = "%d acknowledged messages are on a slave only. %s".formatted(followerOnly, note);
     }
     return new Cell(
@@ -179,7 +183,8 @@ public final class MatrixSummary {
             .map(e -> e.run() + "/report.html")
             .distinct()
             .toList(),
-        Costs.of(conclusive));
+        Costs.of(conclusive),
+        remarks);
   }
 
   /** Writes {@code matrix.json}, {@code junit.xml} and {@code matrix.html}. */

@@ -191,7 +191,10 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
             .map(ShellWords::quoted)
             .collect(
                 Collectors.joining(
-                    " ", results.reason() + " To repeat it alone: ", " --store store/alone"));
+                    " ",
+                    (String.join(" ", results.recognition()) + " " + results.reason()).strip()
+                        + " To repeat it alone: ",
+                    " --store store/alone"));
   }
 
   /**
@@ -244,7 +247,12 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
         results.unrecovered().size(),
         directory.toAbsolutePath().normalize().relativize(outcome.directory().path()).toString(),
         RunCost.of(outcome.directory(), results),
-        failedOver(plan, results));
+        failedOver(plan, results),
+        results.failures().stream()
+            .map(Results.Failure::known)
+            .map(known -> known == null ? "new" : known.id())
+            .distinct()
+            .toList());
   }
 
   private static @Nullable Boolean failedOver(RunPlan plan, Results results) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -171,6 +172,7 @@ class ConfigurationGuideTest {
                 null,
                 new RunCost(
                     fault.startsWith("power") ? 300L : 1_200L, 3_000.0, 15.0, 2_500 * seed, 1.0),
-                topology == Topology.CONTROLLER ? seed > 1 : null));
+                topology == Topology.CONTROLLER ? seed > 1 : null,
+                List.of()));
   }
 }

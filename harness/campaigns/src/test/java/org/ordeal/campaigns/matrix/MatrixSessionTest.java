@@ -132,7 +132,7 @@ class MatrixSessionTest {
   private static MatrixEntry entry(MatrixCell cell, long seed, Verdict verdict) {
     return new MatrixEntry(
         SYSTEM, "same", "default", cell, seed, true, verdict, "because", 100, 0, 0L, 0, null, null,
-        null);
+        null, List.of());
   }
 
   private static MatrixPlan plan(long... seeds) {

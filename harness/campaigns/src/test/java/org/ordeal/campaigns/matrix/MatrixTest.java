@@ -239,7 +239,8 @@ class MatrixTest {
             1,
             "runs/x",
             null,
-            null);
+            null,
+            List.of());
     new Matrix(new MatrixDirectory(directory), (cell, seed) -> gone, said::add).run(plan, 1);
     MatrixReport.Cell cell = summary().rows().getFirst().cells().getFirst();
     assertThat(cell.runsWithLoss()).isEqualTo(1);
@@ -355,6 +356,7 @@ class MatrixTest {
         unrecovered,
         "runs/x",
         null,
-        null);
+        null,
+        List.of());
   }
 }

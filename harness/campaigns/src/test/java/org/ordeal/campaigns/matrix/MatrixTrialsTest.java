@@ -274,7 +274,8 @@ class MatrixTrialsTest {
                 2,
                 "runs/x",
                 new RunCost(900L, null, null, 0, 1.5),
-                null));
+                null,
+                List.of()));
   }
 
   @ParameterizedTest
@@ -391,7 +392,8 @@ class MatrixTrialsTest {
         0,
         "runs/x",
         null,
-        null);
+        null,
+        List.of());
   }
 
   private static MatrixPlan plan(String configuration, long... seeds) {
