@@ -42,7 +42,11 @@ public final class RecordCommand extends ConformanceCommand {
               target -> {
                 try {
                   return suite.record(
-                      target, release.isEmpty() ? name : release, PASSES, directory, err::println);
+                      target,
+                      name.startsWith("rocketmq") ? release : name,
+                      PASSES,
+                      directory,
+                      err::println);
                 } catch (IOException e) {
                   throw new EnvironmentException(
                       "The answers could not be written to %s: %s.".formatted(directory, e), e);

@@ -1,5 +1,6 @@
 package org.ordeal.cluster.systems;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -11,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
@@ -32,7 +35,18 @@ public final class DistributionProvider implements SystemProvider {
 
   @Override
   public SystemTraits traits(String directory) {
-    return SystemTraits.apache("the build of Apache RocketMQ in " + directory, "");
+    return SystemTraits.apache("the build of Apache RocketMQ in " + directory, version(directory));
+  }
+
+  /** Returns the release that a build comes from, by the name of its broker's jar; else nothing. */
+  private static String version(String directory) {
+    return Stream.ofNullable(new File(directory, "lib").list())
+        .flatMap(Stream::of)
+        .map(Pattern.compile("rocketmq-broker-([45]\\.\\d+\\.\\d+).*\\.jar")::matcher)
+        .filter(Matcher::matches)
+        .map(jar -> jar.group(1))
+        .findFirst()
+        .orElse("");
   }
 
   @Override

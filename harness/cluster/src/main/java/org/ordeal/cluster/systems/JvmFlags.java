@@ -21,12 +21,13 @@ final class JvmFlags {
       List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
 
   /**
- * For a JVM with the optimizing compiler whose cache was trained without it. It would keep every trained method
- * unoptimized, and a flush of Apache's timer wheel would take 1 s, not 50 ms. Follows {@link #SHARED_CACHE}.
- */
-static final String OWN_PROFILES = "-XX:-AOTReplayTraining";
+   * For a JVM with the optimizing compiler whose cache was trained without it. It would keep every
+   * trained method unoptimized, and a flush of Apache's timer wheel would take 1 s, not 50 ms.
+   * Follows {@link #SHARED_CACHE}.
+   */
+  static final String OWN_PROFILES = "-XX:-AOTReplayTraining";
 
-private static final List<String> ALWAYS =
+  private static final List<String> ALWAYS =
       List.of(
           "-XX:+UseSerialGC",
           "-XX:+ExitOnOutOfMemoryError",

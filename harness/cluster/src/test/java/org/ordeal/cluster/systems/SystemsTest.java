@@ -309,4 +309,12 @@ class SystemsTest {
       return directory.resolve("store");
     }
   }
+
+  @Test
+  void shouldTellTheReleaseOfABuildByItsJar(@TempDir Path fork) throws Exception {
+    assertThat(Systems.traits("dist:" + fork).release()).isEmpty();
+    Files.createFile(
+        Files.createDirectory(fork.resolve("lib")).resolve("rocketmq-broker-5.1.0-acme.jar"));
+    assertThat(Systems.traits("dist:" + fork).release()).isEqualTo("5.1.0");
+  }
 }
