@@ -49,6 +49,8 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: "25", cache: maven }
+      - name: The release knows where to fetch Knossos
+        run: ': "${ORDEAL_CLOJARS_URL:?set the variable CLOJARS_URL of this repository}"'
       - run: mvn -B package -Parchive -DskipTests -pl harness/distribution -am
       - name: Images, for docker load
         working-directory: harness/distribution/target
@@ -56,6 +58,14 @@ jobs:
           ../src/save-images "ordeal-$VERSION.tar.gz" images
           for image in images/*.tar; do
             gzip -n <"$image" >"release/$(basename "$image" .tar)-${{ matrix.processor }}.tar.gz"
+          done
+      - name: The archive and the image install, and give a verdict
+        working-directory: harness/distribution/target/release
+        run: |
+          sha256sum -- *.gz >SHA256SUMS
+          for kind in archive image; do
+            ORDEAL_RELEASE_URL="file://$PWD" ORDEAL_INSTALL=$kind ORDEAL_PREFIX="$RUNNER_TEMP/$kind" sh install.sh
+            (cd "$RUNNER_TEMP/$kind" && bin/ordeal test --topology single --events kill)
           done
       - name: No library has a known vulnerability of high severity that an update mends
         uses: anchore/scan-action@v6

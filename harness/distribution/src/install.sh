@@ -51,9 +51,16 @@ install_image() {
   cat >"$scratch/ordeal" <<END
 #!/bin/sh
 # Runs Ordeal in a container that sees the current folder. While one command runs, the next joins it.
-[ -t 0 ] && [ -t 1 ] && terminal=-it || terminal=-i
-if [ -n "\$(docker ps -q -f 'name=^ordeal\$')" ]; then exec docker exec \$terminal ordeal ordeal "\$@"; fi
-exec docker run --rm \$terminal --name ordeal --init --pull never --user 0 \\
+[ -t 0 ] && [ -t 1 ] && options=-it || options=-i
+for name in ACCESS_KEY SECRET_KEY SECURITY_TOKEN CLOJARS_URL BROKER_JAVA_OPTIONS; do
+  if printenv "ORDEAL_\$name" >/dev/null; then options="\$options -e ORDEAL_\$name"; fi
+done
+case "\$(docker ps -f 'name=^ordeal\$' --format 'in {{.Label "folder"}}')" in
+  "") ;;
+  "in \$PWD") exec docker exec \$options ordeal ordeal "\$@" ;;
+  *) echo "ordeal: another command is running in another folder; go there, or end it first." >&2; exit 75 ;;
+esac
+exec docker run --rm \$options --name ordeal --label "folder=\$PWD" --init --pull never --user 0 \\
   --device /dev/fuse --cap-add SYS_ADMIN --security-opt apparmor=unconfined \\
   -p 127.0.0.1:8137-8160:8137-8160 -v ordeal:/data -v "\$PWD:/project" -w /project \\
   ordeal/harness:${version%-*} "\$@"

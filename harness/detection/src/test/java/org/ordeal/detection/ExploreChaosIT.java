@@ -37,4 +37,19 @@ class ExploreChaosIT {
     String image = ExplorationResults.read(failed).groups().getFirst().directory();
     explore(1, "--image", failed.resolve(image).toString());
   }
+
+  /** The fast way uses Apache's classes by reflection; if it breaks, a search only gets slow. */
+  @Test
+  void shouldRecoverApachesStoreInTheHelper() throws Exception {
+    assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
+
+    // The verdict depends on how far the search gets.
+    PrintWriter out = new PrintWriter(new StringWriter());
+    var _ =
+        Main.execute(
+            out, out, "explore", "--store=" + store, "--time=5s", "--seed=1", "--system=rocketmq");
+
+    ExplorationResults results = ExplorationResults.read(store.resolve("latest").toRealPath());
+    assertThat(results.effort().classes()).anyMatch(each -> each.images() > each.byProcess());
+  }
 }

@@ -21,6 +21,7 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.explore.check.Inspection;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.Load;
@@ -104,6 +105,12 @@ public final class Exploration {
     this.spec = spec;
     this.progress = progress;
     this.traits = Systems.traits(spec.system());
+    new ProcessRuntime()
+        .missing()
+        .ifPresent(
+            sentence -> {
+              throw new EnvironmentException(sentence);
+            });
     FuseSupport fuse = FuseSupport.probe();
     if (recording && !fuse.available()) {
       throw new EnvironmentException(

@@ -40,7 +40,7 @@ class InstallScriptIT {
         """
         mkdir -p ordeal-9.0.0/runtime/bin tools
         printf '#!/bin/sh\\necho "ran $*"\\n' | tee ordeal-9.0.0/ordeal >ordeal-9.0.0/runtime/bin/java
-        printf '#!/bin/sh\\n[ "$1" = ps ] || echo "docker $*"\\n' >tools/docker
+        printf '#!/bin/sh\\n[ "$1" = ps ] && echo "$RUNNING" || echo "docker $*"\\n' >tools/docker
         chmod -R +x ordeal-9.0.0 tools
         for processor in amd64 arm64; do
           tar -czf served/ordeal-9.0.0-linux-$processor.tar.gz ordeal-9.0.0
@@ -99,5 +99,10 @@ class InstallScriptIT {
     assertThat(shell(".local/bin/ordeal doctor"))
         .startsWith("docker run --rm")
         .endsWith("ordeal/harness:9.0.0 doctor\n");
+    assertThat(shell("RUNNING=\"in $PWD\" ORDEAL_SECRET_KEY=s .local/bin/ordeal audit"))
+        .isEqualTo("docker exec -i -e ORDEAL_SECRET_KEY ordeal ordeal audit\n");
+    assertThat(shell("RUNNING='in /staging' .local/bin/ordeal test conf; echo $?"))
+        .contains("another folder")
+        .endsWith("75\n");
   }
 }

@@ -111,6 +111,7 @@ public record Images(Path cache) {
             .toList();
     Layer layer = new Layer(cache).libraries(SharedLibraries.neededBy(programs));
     programs.forEach(program -> layer.file("/usr/bin/" + program.getFileName(), program));
+    Machine.program("sh").ifPresent(shell -> layer.file("/bin/sh", shell));
     return layer.script(
         "/usr/bin/ordeal", "#!/usr/bin/sh\nexec '" + String.join("' '", ordeal) + "' \"$@\"\n");
   }

@@ -65,8 +65,10 @@ public final class ProcessRuntime implements ClusterRuntime {
   public Optional<String> missing() {
     if (!System.getProperty("os.name").equals("Linux")) {
       return Optional.of(
-          "Clusters need Linux, and this is %s. Run Ordeal in its container: the install.sh of a release sets that up, and in JUnit OrdealContainer does. By hand: docker run --rm -it --init --pull never --user 0 --device /dev/fuse --cap-add SYS_ADMIN --security-opt apparmor=unconfined -p 127.0.0.1:8137-8160:8137-8160 -v ordeal:/data -v \"$PWD:/project\" -w /project ordeal/harness:VERSION COMMAND"
-              .formatted(System.getProperty("os.name")));
+          "Clusters need Linux, and this is %s. Run Ordeal in its container: the install.sh of a release sets that up, and in JUnit OrdealContainer does. By hand: docker run --rm -it --init --pull never --user 0 --device /dev/fuse --cap-add SYS_ADMIN --security-opt apparmor=unconfined -p 127.0.0.1:8137-8160:8137-8160 -v ordeal:/data -v \"$PWD:/project\" -w /project ordeal/harness:%s test"
+              .formatted(
+                  System.getProperty("os.name"),
+                  ProcessRuntime.class.getPackage().getImplementationVersion()));
     }
     return Optional.empty();
   }
