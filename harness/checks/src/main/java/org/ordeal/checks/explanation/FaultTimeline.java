@@ -60,6 +60,7 @@ public final class FaultTimeline {
   private final List<FaultWindow> windows = new ArrayList<>();
   private final Map<String, FaultWindow> open = new HashMap<>();
   private final List<FaultWindow> settling = new ArrayList<>();
+  private final List<FaultWindow> recovered = new ArrayList<>();
   private final Map<String, Replicas> groups = new TreeMap<>();
   private final Map<String, Replicas> byNode = new HashMap<>();
   private final Map<String, Long> started = new HashMap<>();
@@ -104,8 +105,13 @@ public final class FaultTimeline {
     } else if (event instanceof LogsUnread unread) {
       assumed = unread.window();
     } else if (event instanceof RecoveryEnded recovery && recovery.recovered()) {
-      settling.forEach(window -> window.settledAt = position);
-      settling.clear();
+      recovered.addAll(settling);
+    }
+    // A deposed leader acknowledges until it hears of its successor.
+    if (groups.values().stream().noneMatch(Replicas::hasTwoLeaders)) {
+      recovered.stream().filter(settling::contains).forEach(window -> window.settledAt = position);
+      settling.removeAll(recovered);
+      recovered.clear();
     }
   }
 

@@ -111,6 +111,10 @@ final class Replicas {
         && Collections.frequency(roles.values(), BrokerRole.LEADER) == 1;
   }
 
+  boolean hasTwoLeaders() {
+    return Collections.frequency(roles.values(), BrokerRole.LEADER) > 1;
+  }
+
   boolean leaderless() {
     return !roles.containsValue(BrokerRole.LEADER);
   }

@@ -379,4 +379,28 @@ class LogExplanationsTest {
         0,
         differences);
   }
+
+  @ParameterizedTest
+  @CsvSource({"leader, 2000, 1", "follower, 2000, 0", "leader, 11000, 0"})
+  void shouldNotTakeAGroupForRecoveredWhileADeposedLeaderGoesOn(
+      String role, long millis, long explained) {
+    LogHistory history =
+        role(new LogHistory().at(0), "n0", "leader")
+            .nemesis(OperationType.INVOKE, "partition", "inject");
+    role(history, "n1", "leader").nemesis(OperationType.INFO, "partition", "healed");
+
+    CheckResult result =
+        role(recovered(history), "n0", role)
+            .at(millis)
+            .sentTo("n0", "a", 0)
+            .drain("n1")
+            .durability();
+
+    assertExplained(result, AnomalyKind.LOST, explained, 1);
+  }
+
+  private static LogHistory role(LogHistory history, String node, String role) {
+    return history.nemesis(
+        OperationType.INFO, "role", Map.of("node", node, "group", "g0", "role", role));
+  }
 }
