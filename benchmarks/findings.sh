@@ -22,7 +22,7 @@ while read -r id _ command; do
       { echo "$id gave no verdict: see $place/part." >&2 && exit 75; }
     mv "$place/part" "$place/log"
   fi
-  report="$(grep -rlF --include=report.html "($id)" "$place" | head -n 1 || true)"
+  report="$(grep -rlE --include=report.html "(findings |\()$id" "$place" | head -n 1 || true)"
   if [ -n "$report" ] && grep -qF "($id)" "$place/log"; then
     echo "$id: shown$(! grep -q 'New: ' "$place/log" || echo ', beside a new failure'); $place/log"
     # The files of the run are not published, nor the paths of this machine.

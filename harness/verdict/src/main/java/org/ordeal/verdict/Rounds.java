@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -210,7 +211,8 @@ public record Rounds(
         .forEach(proof -> proven.add(proof.with(proven.size(), proof.verdict(), proof.sentence())));
     whole.proven().stream().skip(proven.size()).forEach(proven::add);
     Results worst = whole;
-    Set<Results.Failure> failures = new LinkedHashSet<>(whole.failures());
+    Map<String, Results.Failure> failures = new LinkedHashMap<>();
+    whole.failures().forEach(one -> failures.merge(one.sentence(), one, Rounds::either));
     Set<Doubt> doubts = new LinkedHashSet<>(whole.doubts());
     for (int i = 0; i < rounds.size(); i++) {
       Results round = rounds.get(i);
@@ -220,7 +222,9 @@ public record Rounds(
               && !whole.proven().isEmpty()
               && evidence.rounds().get(i).of(whole.proven()).stream()
                   .anyMatch(proof -> proof.verdict() == Verdict.FAIL);
-      failures.addAll(told ? List.of() : round.failures());
+      if (!told) {
+        round.failures().forEach(one -> failures.merge(one.sentence(), one, Rounds::either));
+      }
       round.doubts().stream()
           .filter(doubt -> !doubt.sentence().equals(whole.reason()))
           .forEach(doubts::add);
@@ -241,9 +245,21 @@ public record Rounds(
         whole.unavailability(),
         checks,
         whole.faults(),
-        List.copyOf(failures),
+        List.copyOf(failures.values()),
         Stream.concat(doubts.stream(), worst.doubts().stream()).distinct().toList(),
         whole.notes());
+  }
+
+  /** Joins two accounts of one failure, whose messages must not be counted twice. */
+  private static Results.Failure either(Results.Failure one, Results.Failure other) {
+    Map<AnomalyKind, Long> all = new HashMap<>(one.anomalies());
+    other.anomalies().forEach((kind, count) -> all.merge(kind, count, Math::max));
+    return new Results.Failure(
+        one.sentence(),
+        all,
+        one.unrecovered(),
+        one.acknowledged(),
+        other.known() == null ? null : one.known());
   }
 
   private static CheckResult failing(CheckResult ofWhole, CheckResult ofRound) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -46,6 +47,9 @@ public final class Causes {
 
   /** Anomalies that are reported but fail no run. */
   private static final Set<AnomalyKind> HARMLESS = EnumSet.of(AnomalyKind.DUPLICATE_BY_CLIENT);
+
+  /** The value that clients record for a message of another queue. */
+  private static final Pattern MISPLACED = Pattern.compile("misplaced:(\\S+/\\d+):([\\w#]+)");
 
   private final List<FaultRecord> faults;
   private final List<Lapse> lapses;
@@ -213,7 +217,7 @@ public final class Causes {
     return "%s%s%s"
         .formatted(
             circumstances(example),
-            sentence(example.summary()),
+            sentence(MISPLACED.matcher(example.summary()).replaceAll("$2 of another queue ($1)")),
             count > 1 ? " (%s: %d times.)".formatted(example.kind().id(), count) : "");
   }
 

@@ -303,6 +303,34 @@
       seen: 在探索中出现。
       remedy: 尚无已知对策。
 
+- id: revived-queue-entries
+  title: A restart revives truncated entries of a queue
+  releases: {since: 5.0.0, seen: [5.5.1]}
+  configuration: {topologies: [controller]}
+  signatures:
+    runs:
+      - anomalies: [divergence, inconsistent-offset, unexpected]
+        examples: misplaced:|serves nothing
+        fault: {effects: [ends-process], hits: BROKER}
+  remedy:
+    text: No remedy is known. Avoid restarting a former master soon after a fail-over.
+  analysis:
+    effect: A former master truncates its log and is later restarted, even cleanly. It then never serves some new messages.
+    cause: "`ConsumeQueue.truncateDirtyLogicFiles` does not erase entries, and `recover` reads them again. They take the place of new entries."
+    seen: One run had 30 such messages. Apache's store class alone revives them too.
+    command: ordeal test --system rocketmq:5.5.1 --topology controller --flush sync --hardened --events kill,cut-off,restart
+    diagram: |
+      Log->>Queue: entry for A
+      Note over Log,Queue: truncated, but the bytes stay
+      Note over Queue: restart, the entry is back
+      Log-xQueue: entry for B, refused
+    chinese:
+      title: 重启使已截断的队列条目复活
+      effect: 原 Master 截断日志后再被重启（即使是正常重启），此后永远不提供某些新消息。
+      cause: "`ConsumeQueue.truncateDirtyLogicFiles` 不擦除条目，`recover` 又把它们读回来，占据了新条目的位置。"
+      seen: 一次运行中有 30 条这样的消息。单独使用 Apache 的存储类也会使条目复活。
+      remedy: 尚无已知对策。避免在故障切换后不久重启原 Master。
+
 - id: epoch-file
   title: A new broker does not start after a power loss
   releases: {since: 5.0.0, seen: [5.5.0, 5.5.1]}
