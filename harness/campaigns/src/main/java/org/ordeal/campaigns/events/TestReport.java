@@ -124,7 +124,10 @@ public record TestReport(
     if (old == null || now == null) {
       return cost + ".";
     }
-    if (old.quietP99Millis() != null && now.quietP99Millis() != null) {
+    // Without a warm-up, the latency is that of cold JVMs.
+    if (old.carriedPerSecond() != null
+        && old.quietP99Millis() != null
+        && now.quietP99Millis() != null) {
       cost +=
           "; 99th percentile of sends %s -> %s"
               .formatted(
@@ -132,7 +135,7 @@ public record TestReport(
                   Figures.duration(now.quietP99Millis() * 1e6));
     }
     return old.carriedPerSecond() == null
-        ? cost + ". --full-load also measures throughput."
+        ? cost + ". --full-load also measures latency and throughput."
         : cost
             + "; sends a second %d -> %d."
                 .formatted(old.carriedPerSecond(), now.carriedPerSecond());
