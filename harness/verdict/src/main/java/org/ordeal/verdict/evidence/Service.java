@@ -169,7 +169,12 @@ public final class Service {
     operations.computeIfAbsent(f, _ -> new Attempts()).count(operation);
     queues.computeIfAbsent(key, _ -> new QueueConsumption()).take(operation);
     boolean ok = operation.type() == OperationType.OK;
-    if (f.equals(LogOperations.DRAIN_END) && operation.node() != null) {
+    // A review after the drain follows the closing restart.
+    boolean shortAtLast =
+        f.equals(LogOperations.REVIEW_END)
+            && endsShort(operation)
+            && drains.getOrDefault(String.valueOf(operation.node()), Map.of()).containsKey(key);
+    if ((f.equals(LogOperations.DRAIN_END) || shortAtLast) && operation.node() != null) {
       drains.computeIfAbsent(operation.node(), _ -> new TreeMap<>()).put(key, operation);
     } else if (f.equals(LogOperations.COMMIT) && calm != null) {
       commits.count(operation);

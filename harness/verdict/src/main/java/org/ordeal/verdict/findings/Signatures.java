@@ -46,6 +46,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    *
    * @param anomalies the failure has no others, but for those that follow from a loss; empty for
    *     brokers that do not come back
+   * @param beside the run has failed by this anomaly too
    * @param check the only check that reports these anomalies
    * @param examples is found in the summary of every example of these anomalies
    * @param log is found in the last log lines of each node that did not come back, which the run's
@@ -56,6 +57,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    */
   public record OfRun(
       Set<AnomalyKind> anomalies,
+      @Nullable AnomalyKind beside,
       @Nullable String check,
       @Nullable Pattern examples,
       @Nullable Pattern log,
@@ -73,6 +75,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           && run.checks().values().stream()
               .filter(result -> result.verdict() == Verdict.FAIL)
               .allMatch(result -> fits(result, kinds))
+          && (beside == null || run.broken().contains(beside.id()))
           && (most == null || failure.anomalies().values().stream().allMatch(n -> n <= most))
           && !(keepsSynced && flush == Flush.SYNC && run.followerOnly() > 0)
           && (log == null || logged(run).containsAll(failure.unrecovered()))

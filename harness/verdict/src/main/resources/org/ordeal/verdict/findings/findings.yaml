@@ -247,6 +247,37 @@
       seen: 54 次运行中出现 49 次。
       remedy: 尚无已知对策。切勿用空磁盘启动 Master。
 
+- id: short-queues
+  title: A killed DLedger broker hides its newest messages
+  releases: {since: 5.2.0, seen: [5.5.1]}
+  configuration: {topologies: [dledger]}
+  signatures:
+    runs:
+      - anomalies: [gone-after-restart, divergence]
+        beside: gone-after-restart
+        examples: serves none there|is up, and serves other messages
+  remedy:
+    text: Set recheckReputOffsetFromCq=true.
+    properties: {recheckReputOffsetFromCq: "true"}
+    prevents: true
+    trial: With it, one run passed.
+  analysis:
+    effect: After a kill, the queues lack the newest messages of the log, even on the leader.
+    cause: "`dledgerRecoverAbnormally` leaves out each entry's header of 48 bytes when it computes the log's end, and cuts the queues there."
+    seen: In one run, two of three brokers each hid 79 messages.
+    command: ordeal run durability --system rocketmq:5.5.1 --topology dledger --faults none --property flushConsumeQueueThoroughInterval=1000 --time 10s --recovery 20s --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Note over Log: killed, counts its length too short
+      Log->>Queue: cut the newest entries
+      Queue-xConsumer: messages missing
+    chinese:
+      title: 被杀的 DLedger Broker 隐藏最新的消息
+      effect: 进程被杀后，队列缺少日志中最新的消息，Leader 也不例外。
+      cause: "`dledgerRecoverAbnormally` 计算日志末尾时漏掉了每个条目 48 字节的头部，并在该处截断队列。"
+      seen: 一次运行中，三个 Broker 里有两个各隐藏了 79 条消息。
+      remedy: 设置 recheckReputOffsetFromCq=true。
+      trial: 设置后，一次运行通过。
+
 - id: other-queues
   title: A restarted leader serves messages of other queues
   releases: {since: 5.2.0, seen: [5.5.0, 5.5.1]}

@@ -142,6 +142,9 @@ class RecognitionTest {
           slave-ahead      | "topology":"sync-master"    | "topology":"controller"
           slave-ahead      | ,"loses-disk"               | ''
           slave-ahead      | "role":"leader"             | "role":"follower"
+          short-queues     | "topology":"dledger"        | "topology":"single"
+          revived-queue-entries | serves nothing         | serves 7#1
+          revived-queue-entries | ends-process           | silences
           epoch-file       | CheckpointFile              | MappedFile
           epoch-file       | (n2 did not.*?)Number       | $1Other
           epoch-file       | "node":"n1"                 | "node":"n7"
