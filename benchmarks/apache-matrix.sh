@@ -15,18 +15,24 @@ fi
 rows=("${@:2}")
 [ ${#rows[@]} -gt 0 ] || rows=(sync-master:sync:hardened controller:sync:hardened async-master:async
   controller:async dledger:sync single:sync single:async)
-faults=partition:leader-site,kill:leader,power-loss:leader@setup=durable,power-loss:all@setup=durable,disk-loss:leader
+disks=power-loss:leader@setup=durable,power-loss:all@setup=durable,disk-loss:leader
 published="$root/benchmarks/apache-matrix"
 store="${STORE:-store/apache-matrix}"
 trap 'exit 130' INT
 
+measure() { # name, faults, further options
+  "$root/ordeal" matrix --system rocketmq --topology "$topology" --flush "$flush" ${hardened:+--hardened} \
+    --seeds "$seeds" --time 15s --store "$store/${row//:/-}-$1" --faults "${@:2}" </dev/null ||
+    [ $? -le 2 ] # 1 and 2 are results
+}
+
 for row in "${rows[@]}"; do
   IFS=: read -r topology flush hardened <<<"$row"
+  # Speed is measured on plain disks only.
+  measure plain kill:leader,partition:leader-site --full-load
   # Without an election, brokers are back in seconds, and a slave that differs stays so.
   case "$topology" in controller | dledger) recovery=60s ;; *) recovery=20s ;; esac
-  "$root/ordeal" matrix --system rocketmq --topology "$topology" --flush "$flush" ${hardened:+--hardened} \
-    --faults "$faults" --seeds "$seeds" --time 15s --recovery "$recovery" --full-load \
-    --store "$store/${row//:/-}" </dev/null || [ $? -le 2 ] # 1 and 2 are results
+  measure disks "$disks" --recovery "$recovery"
 done
 
 rm -rf "$published/entries"

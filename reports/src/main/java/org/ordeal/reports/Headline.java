@@ -1,6 +1,7 @@
 package org.ordeal.reports;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +53,26 @@ public record Headline(String what, String who) {
   /** Returns the worst anomaly of each failure with its count; the others follow from that one. */
   static Map<AnomalyKind, Long> causes(Results results) {
     Map<AnomalyKind, Long> counts = new LinkedHashMap<>();
-    for (Failure failure : results.failures()) {
+    for (Failure failure : byHarm(results)) {
       failure.anomalies().entrySet().stream()
           .min(Map.Entry.comparingByKey())
           .ifPresent(worst -> counts.merge(worst.getKey(), worst.getValue(), Long::sum));
     }
     return counts;
+  }
+
+  /** Returns the failures: those of missing messages first, then the most frequent. */
+  static List<Failure> byHarm(Results results) {
+    return results.failures().stream()
+        .sorted(Comparator.comparingLong(Headline::harm).reversed())
+        .toList();
+  }
+
+  private static long harm(Failure failure) {
+    Map<AnomalyKind, Long> all = failure.anomalies();
+    return all.containsKey(AnomalyKind.LOST) || all.containsKey(AnomalyKind.UNREADABLE)
+        ? Long.MAX_VALUE
+        : all.values().stream().reduce(0L, Math::max);
   }
 
   private static List<Headline> ofFailures(Results results) {

@@ -183,4 +183,9 @@ record RunPage(RunFiles run, HistorySummary history) {
               }
             });
   }
+
+  /** Returns the sentence of the worst failure, of a run that has one. */
+  public String worstFailure() {
+    return Headline.byHarm(run.results()).getFirst().sentence();
+  }
 }

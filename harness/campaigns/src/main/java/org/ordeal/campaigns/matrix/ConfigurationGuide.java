@@ -43,7 +43,7 @@ public final class ConfigurationGuide {
 
       ## Measured
 
-      By `ordeal matrix --full-load`, and written by `ordeal matrix --page`.
+      By `ordeal matrix`, and written by `ordeal matrix --page`.
 
       """;
 

@@ -215,6 +215,7 @@ public final class CheckCommand extends Subcommand {
       if (!json) {
         out.println(
             "%s: %s: %s".formatted(run.path(), judgement.verdict().label(), judgement.reason()));
+        judgement.recognition().forEach(out::println);
       }
       out.flush();
       worst = worst.and(judgement.verdict());
