@@ -18,6 +18,7 @@ import org.ordeal.reports.html.Figures;
  * @param what what became of the messages, or why that is not known
  * @param writes what producers saw; empty where that was not measured
  * @param missing acknowledged messages that the master's consumers do not get
+ * @param promised whether every message was read as promised, and no known defect takes any
  * @param outageNanos time in which the cluster took no writes
  * @param advice for each failure: which known finding it is and what to do, or that it is new
  * @param remedy the properties that the known findings among the failures ask for
@@ -29,6 +30,7 @@ public record EventResult(
     String what,
     String writes,
     long missing,
+    boolean promised,
     long outageNanos,
     List<String> advice,
     Map<String, String> remedy,
@@ -66,7 +68,7 @@ public record EventResult(
 
   /** Returns the result of an event of which nothing is known. */
   static EventResult open(Event event, Outcome outcome, String why, String report) {
-    return new EventResult(event, outcome, why, "", 0, 0, List.of(), Map.of(), report);
+    return new EventResult(event, outcome, why, "", 0, false, 0, List.of(), Map.of(), report);
   }
 
   /**
@@ -81,6 +83,7 @@ public record EventResult(
       return open(event, Outcome.UNPROVEN, round.reason(), report);
     }
     long missing = round.messages().lost() + round.messages().unreadable() + round.followerOnly();
+    boolean allRead = round.messages().undecided() == 0;
     String all = Figures.count(round.messages().acknowledged());
     Outcome outcome = promised ? Outcome.KEPT : Outcome.AT_RISK;
     String what =
@@ -92,6 +95,8 @@ public record EventResult(
       what += kinds.size() == 1 ? "" : " (and %d more in the report)".formatted(kinds.size() - 1);
       if (round.messages().lost() > 0 && !round.broken().contains("lost")) {
         what += "; also lost %s of %s".formatted(Figures.count(round.messages().lost()), all);
+      } else if (missing == 0 && allRead) {
+        what += "; lost none of " + all;
       }
     } else if (round.messages().lost() > 0) {
       outcome = Outcome.LOST;
@@ -126,6 +131,7 @@ public record EventResult(
         what,
         String.join("; ", writes),
         missing,
+        promised && allRead,
         outage,
         round.recognition(),
         remedy,
@@ -136,8 +142,12 @@ public record EventResult(
    * Returns the result as at risk if it was kept, although defects are known that lose messages.
    */
   EventResult despite(List<Results.KnownDefect> risks) {
-    if (outcome != Outcome.KEPT || risks.isEmpty()) {
+    if (risks.isEmpty()) {
       return this;
+    }
+    if (outcome != Outcome.KEPT) {
+      return new EventResult(
+          event, outcome, what, writes, missing, false, outageNanos, advice, remedy, report);
     }
     return new EventResult(
         event,
@@ -145,6 +155,7 @@ public record EventResult(
         what + " this time, but this release can lose some",
         writes,
         missing,
+        false,
         outageNanos,
         risks.stream().map(Results.KnownDefect::sentence).toList(),
         risks.getFirst().properties(),
@@ -162,8 +173,12 @@ public record EventResult(
    */
   boolean betterThan(EventResult before) {
     boolean harmed = outcome == Outcome.LOST || outcome == Outcome.FAILED;
-    return before.unsafe()
-        && (outcome == Outcome.KEPT || (harmed && missing > 0 && missing < before.missing / 2));
+    // A lost disk takes as many messages as its cluster happens to have.
+    boolean fewer =
+        missing == 0
+            ? promised && before.missing > 0
+            : event != Event.DISK && missing < before.missing / 2;
+    return before.unsafe() && (outcome == Outcome.KEPT || (harmed && fewer));
   }
 
   /** Returns the result in a line, and below it a line for each piece of advice. */

@@ -221,4 +221,13 @@ class EventsTest {
     assertThat(EventResult.of(Event.KILL, round(Verdict.PASS, 0), true, false, "").writes())
         .startsWith("no fail-over");
   }
+
+  @Test
+  void shouldCountAnEndOfLossesAsBetterButNotAYoungerDisk() {
+    EventResult before = result(Event.DISK, Verdict.FAIL, 600, false);
+
+    assertThat(result(Event.DISK, Verdict.FAIL, 200, true).betterThan(before)).isFalse();
+    assertThat(result(Event.DISK, Verdict.FAIL, 0, true).betterThan(before)).isTrue();
+    assertThat(result(Event.DISK, Verdict.FAIL, 0, false).betterThan(before)).isFalse();
+  }
 }
