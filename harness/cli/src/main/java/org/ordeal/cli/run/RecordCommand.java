@@ -42,11 +42,7 @@ public final class RecordCommand extends ConformanceCommand {
               target -> {
                 try {
                   return suite.record(
-                      target,
-                      name.startsWith("rocketmq") ? release : name,
-                      PASSES,
-                      directory,
-                      err::println);
+                      target, release.isEmpty() ? name : release, PASSES, directory, err::println);
                 } catch (IOException e) {
                   throw new EnvironmentException(
                       "The answers could not be written to %s: %s.".formatted(directory, e), e);

@@ -264,7 +264,7 @@
   analysis:
     effect: After a kill, the queues lack the newest messages of the log, even on the leader.
     cause: "`dledgerRecoverAbnormally` leaves out each entry's header of 48 bytes when it computes the log's end, and cuts the queues there."
-    seen: In one run, two of three brokers each hid 79 messages.
+    seen: Seen in 2 runs; in the first, two brokers each hid 79 messages.
     command: ordeal run durability --system rocketmq:5.5.1 --topology dledger --faults none --property flushConsumeQueueThoroughInterval=1000 --time 10s --recovery 20s --nameservers 1 --clients 1 --seed 1
     diagram: |
       Note over Log: killed, counts its length too short
@@ -274,7 +274,7 @@
       title: 被杀的 DLedger Broker 隐藏最新的消息
       effect: 进程被杀后，队列缺少日志中最新的消息，Leader 也不例外。
       cause: "`dledgerRecoverAbnormally` 计算日志末尾时漏掉了每个条目 48 字节的头部，并在该处截断队列。"
-      seen: 一次运行中，三个 Broker 里有两个各隐藏了 79 条消息。
+      seen: 出现于 2 次运行；第一次有两个 Broker 各隐藏了 79 条消息。
       remedy: 设置 recheckReputOffsetFromCq=true。
       trial: 设置后，一次运行通过。
 
@@ -431,7 +431,7 @@
   signatures:
     runs:
       - anomalies: [vanished]
-        fault: {effects: [deposes-leader, cuts-network, silences], hits: FAIL_OVER}
+        fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER}
   remedy:
     text: No remedy is known. Check every broker's topics.json before using a new topic.
   analysis:
@@ -593,7 +593,7 @@
   signatures:
     runs:
       - anomalies: [group-offset-regression]
-        fault: {effects: [deposes-leader, cuts-network, silences], hits: FAIL_OVER}
+        fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER}
   remedy:
     text: Upgrade to 5.5.1.
     trial: One run passed.
