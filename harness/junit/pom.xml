@@ -25,6 +25,11 @@
       <artifactId>ordeal-history</artifactId>
     </dependency>
     <dependency>
+      <!-- Named here, or Maven gives users Testcontainers' older version, on which Jackson does not start. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>compile</scope>

@@ -87,6 +87,9 @@ public final class ClusterBuilder {
     try {
       return OrdealContainer.startCluster(this);
     } catch (NoClassDefFoundError e) {
+      if (!String.valueOf(e.getMessage()).matches(".*(testcontainers|dockerjava).*")) {
+        throw e;
+      }
       throw new IllegalStateException(
           "Here a cluster runs in a container: add org.testcontainers:testcontainers to the dependencies of your tests.",
           e);
