@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.events.EventResult.Outcome;
 import org.ordeal.campaigns.events.EventTrials.Tested;
+import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.reports.html.Figures;
@@ -69,8 +70,11 @@ public record TestReport(
     long count = before.events().stream().filter(one -> one.outcome() == outcome).count();
     int all = before.events().size();
     if (count > 0) {
-      String of = parts.isEmpty() ? " of %d event%s".formatted(all, all == 1 ? "" : "s") : "";
-      parts.add(count + of + " " + words);
+      String events =
+          parts.isEmpty()
+              ? count + " of " + Gate.counted(all, "event")
+              : Gate.counted(count, "event");
+      parts.add(events + " " + words);
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ordeal.explore.results.Timeline.Sign;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Templates;
 
 /** The page of an exploration. */
@@ -35,6 +36,16 @@ public final class ExplorationPage {
     Map<String, Object> model =
         new HashMap<>(Map.of("results", results, "obligations", obligations));
     model.put("commands", results.groups().stream().map(command).toList());
+    model.put(
+        "headline",
+        results.groups().stream()
+            .filter(FailureGroup::fails)
+            .findFirst()
+            .map(worst -> "After a crash, " + worst.finding().symptom().clause())
+            .orElse(
+                results.verdict() == Verdict.PASS
+                    ? "No crash broke a promise"
+                    : "This exploration proves nothing"));
     model.put("signs", Sign.values());
     Templates.write(file, "explore/results/exploration.html", model);
   }

@@ -453,7 +453,7 @@
 
 - id: delivered-unsynced
   title: A message is delivered before any disk has it
-  releases: {since: 5.0.0, seen: [5.5.0]}
+  releases: {since: 5.0.0, seen: [5.5.0, 5.5.1]}
   configuration: {topologies: [controller], flush: sync}
   signatures:
     runs:
