@@ -33,6 +33,16 @@ final class Roles {
       if (former != null && !former.equals(change.node())) {
         takeOvers.add(new TakeOver(nanos, change.group(), former, change.node()));
       }
+    } else if (change.role() == BrokerRole.FOLLOWER
+        && change.node().equals(leaders.get(change.group()))) {
+      // A leader that was frozen claims to lead until it hears of its successor.
+      roles.forEach(
+          (node, own) -> {
+            if (change.group().equals(groups.get(node))
+                && own.lastEntry().getValue() == BrokerRole.LEADER) {
+              leaders.put(change.group(), node);
+            }
+          });
     }
   }
 
