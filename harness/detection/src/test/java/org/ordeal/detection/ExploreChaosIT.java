@@ -44,12 +44,15 @@ class ExploreChaosIT {
     assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
 
     // The verdict depends on how far the search gets.
-    PrintWriter out = new PrintWriter(new StringWriter());
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
     var _ =
         Main.execute(
             out, out, "explore", "--store=" + store, "--time=5s", "--seed=1", "--system=rocketmq");
 
     ExplorationResults results = ExplorationResults.read(store.resolve("latest").toRealPath());
-    assertThat(results.effort().classes()).anyMatch(each -> each.images() > each.byProcess());
+    assertThat(results.effort().classes())
+        .as(said.toString())
+        .anyMatch(each -> each.images() > each.byProcess());
   }
 }

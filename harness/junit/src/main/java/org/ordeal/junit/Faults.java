@@ -5,11 +5,13 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Workload of one run and the faults that are injected meanwhile. */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
+@ExtendWith(OrdealExtension.class)
 public @interface Faults {
 
   /** Faults as {@code --faults} takes them, {@code name} or {@code name:target}; empty for none. */

@@ -325,7 +325,6 @@ class OrdealExtensionIT {
     }
   }
 
-  @Cluster
   static class HasFaultsAndNoRun {
     @Test
     @Faults("kill:leader")

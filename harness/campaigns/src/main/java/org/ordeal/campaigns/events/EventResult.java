@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
@@ -83,7 +84,9 @@ public record EventResult(
       return open(event, Outcome.UNPROVEN, round.reason(), report);
     }
     long missing = round.messages().lost() + round.messages().unreadable() + round.followerOnly();
-    boolean allRead = round.messages().undecided() == 0;
+    boolean allRead =
+        round.messages().undecided() == 0
+            && !round.broken().contains(AnomalyKind.GONE_AFTER_RESTART.id());
     String all = Figures.count(round.messages().acknowledged());
     Outcome outcome = promised ? Outcome.KEPT : Outcome.AT_RISK;
     String what =

@@ -121,8 +121,11 @@ public record TestReport(
 
   private static String cost(Tested before, Tested after) {
     String cost =
-        "Cost, in one run on this machine: longest outage %s -> %s"
-            .formatted(Figures.duration(outage(before)), Figures.duration(outage(after)));
+        "Cost, in one run on this machine: "
+            + (outage(before) + outage(after) == 0
+                ? "no outage was measured"
+                : "longest outage %s -> %s"
+                    .formatted(Figures.duration(outage(before)), Figures.duration(outage(after))));
     RunCost old = before.cost();
     RunCost now = after.cost();
     if (old == null || now == null) {

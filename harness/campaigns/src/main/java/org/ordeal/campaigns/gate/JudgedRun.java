@@ -34,7 +34,10 @@ record JudgedRun(StoredRun stored, Results results) {
     long inRounds = results.proven().stream().mapToLong(JudgedRun::messagesTaken).sum();
     return Math.max(inRounds, messages.lost() + messages.unreadable())
         + messages.undecided()
-        + results.followerOnly();
+        + results.followerOnly()
+        + results.failures().stream()
+            .mapToLong(one -> one.anomalies().getOrDefault(AnomalyKind.GONE_AFTER_RESTART, 0L))
+            .sum();
   }
 
   /** Returns the number of anomalies that broke a promise and follow from no missing message. */

@@ -150,7 +150,7 @@ class EventsTest {
             "Better with a=b: master killed.",
             "lost none of",
             "./r/x.html",
-            "longest outage");
+            "no outage was measured");
     assertThat(first.write(store.resolve("test.html"))).content().doesNotContain("with the fix");
     assertThat(Documents.text(both)).contains("\"verdict\"", "\"headline\"");
   }

@@ -29,6 +29,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.run.RunInfo;
 
 /** The runtime {@code process}: every node is a JVM on this machine. */
 public final class ProcessRuntime implements ClusterRuntime {
@@ -68,7 +69,7 @@ public final class ProcessRuntime implements ClusterRuntime {
           "Clusters need Linux, and this is %s. Run Ordeal in its container: the install.sh of a release sets that up, and in JUnit OrdealContainer does. By hand: docker run --rm -it --init --pull never --user 0 --device /dev/fuse --cap-add SYS_ADMIN --security-opt apparmor=unconfined -p 127.0.0.1:8137-8160:8137-8160 -v ordeal:/data -v \"$PWD:/project\" -w /project ordeal/harness:%s test"
               .formatted(
                   System.getProperty("os.name"),
-                  ProcessRuntime.class.getPackage().getImplementationVersion()));
+                  RunInfo.class.getPackage().getImplementationVersion()));
     }
     return Optional.empty();
   }

@@ -170,11 +170,11 @@ public final class Service {
     queues.computeIfAbsent(key, _ -> new QueueConsumption()).take(operation);
     boolean ok = operation.type() == OperationType.OK;
     // A review after the drain follows the closing restart.
-    boolean shortAtLast =
+    boolean failsAtLast =
         f.equals(LogOperations.REVIEW_END)
-            && endsShort(operation)
+            && operation.type() == OperationType.FAIL
             && drains.getOrDefault(String.valueOf(operation.node()), Map.of()).containsKey(key);
-    if ((f.equals(LogOperations.DRAIN_END) || shortAtLast) && operation.node() != null) {
+    if ((f.equals(LogOperations.DRAIN_END) || failsAtLast) && operation.node() != null) {
       drains.computeIfAbsent(operation.node(), _ -> new TreeMap<>()).put(key, operation);
     } else if (f.equals(LogOperations.COMMIT) && calm != null) {
       commits.count(operation);

@@ -9,7 +9,7 @@
   signatures:
     runs:
       - anomalies: [lost]
-        fault: {effects: [cuts-network], hits: FAIL_OVER, lostSinceSeconds: -10}
+        fault: {effects: [cuts-network], hits: FAIL_OVER, lostSinceSeconds: -3}
   remedy:
     text: No setting is known to prevent it. minInSyncReplicas=2 limits the loss to the sends in flight.
     properties: {minInSyncReplicas: "2"}
@@ -255,6 +255,7 @@
     runs:
       - anomalies: [gone-after-restart, divergence]
         beside: gone-after-restart
+        most: 2000
         examples: serves none there|is up, and serves other messages
   remedy:
     text: Set recheckReputOffsetFromCq=true.
@@ -342,7 +343,8 @@
     runs:
       - anomalies: [divergence, inconsistent-offset, unexpected]
         examples: misplaced:|serves nothing
-        fault: {effects: [ends-process], hits: BROKER}
+        most: 500
+        fault: {effects: [ends-process], hits: FAIL_OVER}
   remedy:
     text: No remedy is known. Avoid restarting a former master soon after a fail-over.
   analysis:
