@@ -86,6 +86,8 @@ public record EventResult(
     long missing = round.messages().lost() + round.messages().unreadable() + round.followerOnly();
     boolean allRead =
         round.messages().undecided() == 0
+            && round.unrecovered().isEmpty()
+            && !round.broken().contains(AnomalyKind.UNREADABLE.id())
             && !round.broken().contains(AnomalyKind.GONE_AFTER_RESTART.id());
     String all = Figures.count(round.messages().acknowledged());
     Outcome outcome = promised ? Outcome.KEPT : Outcome.AT_RISK;
