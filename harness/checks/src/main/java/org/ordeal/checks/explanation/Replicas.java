@@ -71,7 +71,12 @@ final class Replicas {
 
   /** Takes an operation that a member has answered with success. */
   void answered(String node, Operation answer, long position) {
-    if (LogOperations.writes(answer.f())) {
+    // A message whose send got no answer is known only by the leader that served it.
+    RoleChanged claim = answers.get(node);
+    if (LogOperations.writes(answer.f())
+        || (answer.f().equals(LogOperations.POLL)
+            && claim != null
+            && claim.role() == BrokerRole.LEADER)) {
       acknowledgements.computeIfAbsent(node, any -> new BitSet()).set(Math.toIntExact(position));
     }
     if (LogOperations.appends(answer.f())) {

@@ -399,6 +399,24 @@ class LogExplanationsTest {
     assertExplained(result, AnomalyKind.LOST, explained, 1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"n0, 1", "n1, 0"})
+  void shouldKnowTheLeaderOfAnUnansweredSendByItsReader(String servedBy, long explained) {
+    LogHistory history =
+        role(new LogHistory().at(0), "n0", "leader")
+            .nemesis(OperationType.INVOKE, "partition", "inject");
+
+    CheckResult result =
+        role(history, "n1", "leader")
+            .sendUnknown("a")
+            .pollOf(servedBy, 0, "a")
+            .nemesis(OperationType.INFO, "partition", "healed")
+            .drain("n1")
+            .durability();
+
+    assertExplained(result, AnomalyKind.CONSUMED_THEN_LOST, explained, 1);
+  }
+
   private static LogHistory role(LogHistory history, String node, String role) {
     return history.nemesis(
         OperationType.INFO, "role", Map.of("node", node, "group", "g0", "role", role));
