@@ -76,12 +76,13 @@ public final class ProxiedSystem implements SystemUnderTest {
     if (spec.proxies() == 0 || system.refusal(spec).isPresent()) {
       return system;
     }
-    return new ProxiedSystem(
-        system,
-        ProxyPatch.before(
+    List<Path> jars =
+        ProxyPatch.HOST_NAMES.before(
             system instanceof ApacheSystem build && build.hasJar("rocketmq-proxy-")
                 ? build.jars()
-                : new RocketmqProvider().proxyFor(system.name(), progress)));
+                : new RocketmqProvider().proxyFor(system.name(), progress));
+    return new ProxiedSystem(
+        system, system instanceof ApacheSystem ? jars : ProxyPatch.KEPT_GROUPS.before(jars));
   }
 
   @Override

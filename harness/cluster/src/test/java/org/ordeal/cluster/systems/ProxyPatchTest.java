@@ -1,6 +1,7 @@
 package org.ordeal.cluster.systems;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
@@ -15,9 +16,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProxyPatchTest {
 
-  /** Has the call that the proxy has. */
+  static final Object EMPTY_SUBSCRIPTION_GROUP_CONFIG = new Object();
+
+  /** Has the code that the proxy has. */
   static final class Processor {
     private Processor() {}
+
+    static Object group() {
+      return EMPTY_SUBSCRIPTION_GROUP_CONFIG;
+    }
 
     static String sender(SocketAddress address) {
       return NetworkUtil.socketAddress2String(address);
@@ -36,6 +43,10 @@ class ProxyPatchTest {
       MethodType type = MethodType.methodType(String.class, SocketAddress.class);
       assertThat((String) changed.findStatic(changed.lookupClass(), "sender", type).invoke(address))
           .isEqualTo(expected);
+      var group =
+          changed.findStatic(changed.lookupClass(), "group", MethodType.methodType(Object.class));
+      assertThat(Processor.group()).isNotNull();
+      assertThatThrownBy(group::invokeWithArguments).isInstanceOf(NullPointerException.class);
     }
   }
 }
