@@ -130,7 +130,7 @@ jobs:
       matrix:
         include:
           - { name: reference, options: "" }
-          - { name: apache, options: "--system rocketmq --topology controller --hardened" }
+          - { name: rocketmq, options: "--topology controller --hardened" }
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -141,7 +141,7 @@ jobs:
           path: store/reach/best
           key: reach-${{ matrix.name }}-${{ github.run_id }}
           restore-keys: reach-${{ matrix.name }}-
-      - run: benchmarks/reach.sh ${{ matrix.options }}
+      - run: SYSTEM=${{ matrix.name }} benchmarks/reach.sh ${{ matrix.options }}
       - if: always()
         run: cat store/reach/reach.md >> "$GITHUB_STEP_SUMMARY"
 

@@ -3,16 +3,12 @@ import org.jacoco.core.analysis.CoverageBuilder;
 import org.jacoco.core.analysis.IClassCoverage;
 import org.jacoco.core.analysis.ICounter;
 import org.jacoco.core.analysis.IMethodCoverage;
+import org.jacoco.core.data.ExecutionDataReader;
 import org.jacoco.core.data.ExecutionDataStore;
-import org.jacoco.core.runtime.RemoteControlReader;
-import org.jacoco.core.runtime.RemoteControlWriter;
 
-// Reach AGENT INCLUDES JARS PAGE COMMAND...: runs a command whose brokers carry JaCoCo's agent, writes the page of
+// Reach AGENTS JARS PAGE COMMAND...: runs a command whose servers have the JVM options AGENTS, writes the page of
 // what they never executed, and prints the share of lines that they did, in percent. JARS is a regular expression
-// for the names of the jars that count; they are taken from the class paths of the brokers.
-
-/** Brokers are killed, so their counters are fetched all the time. */
-static final Duration INTERVAL = Duration.ofMillis(250);
+// for the names of the jars that count; they are taken from the class paths of the servers.
 
 /** Shorter methods are left off the page. */
 static final int LEAST_LINES = 5;
@@ -22,27 +18,37 @@ final Set<Path> jars = new ConcurrentSkipListSet<>();
 
 void main(String[] arguments) throws Exception {
   var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-  Thread.startVirtualThread(() -> accept(server, arguments[2]));
-  var command = new ProcessBuilder(List.of(arguments).subList(4, arguments.length));
-  command.environment().put(
-      "ORDEAL_BROKER_JAVA_OPTIONS",
-      "-javaagent:%s=output=tcpclient,address=127.0.0.1,port=%d,includes=%s"
-          .formatted(arguments[0], server.getLocalPort(), arguments[1]));
+  Thread.startVirtualThread(() -> accept(server, arguments[1]));
+  var command = new ProcessBuilder(List.of(arguments).subList(3, arguments.length));
+  for (var kind : List.of("BROKER", "NAMESERVER")) {
+    command.environment().put("ORDEAL_" + kind + "_JAVA_OPTIONS", arguments[0] + "=" + server.getLocalPort());
+  }
   var process = command.redirectErrorStream(true).start();
-  process.getInputStream().transferTo(System.err);
+  var steps = new StringBuilder();
+  for (String line; (line = process.inputReader().readLine()) != null; ) {
+    System.err.println(line);
+    if (line.startsWith("- after ")) {
+      steps.append("%s: %.0f %%\n".formatted(line, 100 * classes().getBundle("").getLineCounter().getCoveredRatio()));
+    }
+  }
   if (process.waitFor() != 0 || jars.isEmpty()) {
     System.err.println("The runs failed, or no broker reported what it executed.");
     System.exit(2);
   }
+  var classes = classes();
+  var lines = classes.getBundle("").getLineCounter();
+  Files.writeString(Path.of(arguments[2]), "Share of the lines so far:\n\n" + steps + "\n" + page(classes, lines));
+  IO.println(Math.round(100 * lines.getCoveredRatio()));
+}
+
+CoverageBuilder classes() throws IOException {
   var classes = new CoverageBuilder();
   synchronized (executed) {
     for (var jar : jars) {
       new Analyzer(executed, classes).analyzeAll(jar.toFile());
     }
   }
-  var lines = classes.getBundle("").getLineCounter();
-  Files.writeString(Path.of(arguments[3]), page(classes, lines));
-  IO.println(Math.round(100 * lines.getCoveredRatio()));
+  return classes;
 }
 
 void accept(ServerSocket server, String wanted) {
@@ -72,8 +78,7 @@ void findJars(ProcessHandle process, String wanted) {
 
 void follow(Socket broker) {
   try (broker) {
-    var writer = new RemoteControlWriter(broker.getOutputStream());
-    var reader = new RemoteControlReader(new BufferedInputStream(broker.getInputStream()));
+    var reader = new ExecutionDataReader(new BufferedInputStream(broker.getInputStream()));
     reader.setSessionInfoVisitor(_ -> {});
     reader.setExecutionDataVisitor(
         data -> {
@@ -81,18 +86,15 @@ void follow(Socket broker) {
             executed.put(data);
           }
         });
-    do {
-      Thread.sleep(INTERVAL);
-      writer.visitDumpCommand(true, false);
-    } while (reader.read());
-  } catch (IOException | InterruptedException killed) {
+    reader.read();
+  } catch (IOException killed) {
     // What it executed in its last moment is not counted.
   }
 }
 
 String page(CoverageBuilder classes, ICounter lines) {
   var page = new StringBuilder();
-  page.append("Default runs executed **%d of %d lines (%.0f %%)**. Methods of %d lines or more that never ran:\n\n"
+  page.append("Default commands executed **%d of %d lines (%.0f %%)**. Methods of %d lines or more that never ran:\n\n"
       .formatted(lines.getCoveredCount(), lines.getTotalCount(), 100 * lines.getCoveredRatio(), LEAST_LINES));
   page.append("| class | lines executed | never called |\n|---|---|---|\n");
   classes.getClasses().stream()

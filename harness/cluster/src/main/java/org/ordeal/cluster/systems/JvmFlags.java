@@ -60,8 +60,10 @@ final class JvmFlags {
   private static final List<String> PROXY =
       List.of("-Xmx320m", "-XX:MaxDirectMemorySize=512m", QUICK_COMPILER);
 
-  /** Variable with further options of the brokers' JVMs, such as an agent or a profiler. */
-  private static final String BROKER_OPTIONS = "ORDEAL_BROKER_JAVA_OPTIONS";
+  /**
+   * Variable with further options of the JVMs of a kind of node, such as an agent or a profiler.
+   */
+  private static final String OPTIONS = "ORDEAL_%s_JAVA_OPTIONS";
 
   private JvmFlags() {}
 
@@ -75,7 +77,7 @@ final class JvmFlags {
           case NAMESERVER, CONTROLLER, CLIENT -> NAME_SERVER;
         });
     flags.addAll(own);
-    String more = kind == NodeKind.BROKER ? System.getenv(BROKER_OPTIONS) : null;
+    String more = System.getenv(OPTIONS.formatted(kind.name()));
     if (more != null && !more.isBlank()) {
       flags.addAll(List.of(more.strip().split("\\s+")));
     }
