@@ -27,7 +27,9 @@ import org.ordeal.history.NodeKind;
  */
 public final class ClockFault extends ProcessFault {
 
-  private static final String OFFSET = "offset_ms";
+  /** Name of the attribute that says how far the clock is ahead. */
+  public static final String OFFSET = "offset_ms";
+
   private static final String DRIFT = "drift_ppm";
   private static final long DAY = 86_400_000;
   private static final String SHIFTED = "given a wrong clock";

@@ -8,33 +8,36 @@ import org.ordeal.model.run.FaultRequest;
 /**
  * Short sequences of faults that are known to break replicated logs. Most bugs of replication need
  * two faults at once, which faults that are drawn one by one hardly ever give. Under each of them,
- * a group that syncs on a majority must keep every message.
+ * a group that syncs on a majority must keep every message. The first seeds draw the first
+ * patterns, so those differ most.
  */
 enum FaultPattern {
   /** The leader is cut off until the others have elected. */
   ISOLATED_LEADER(2),
-  /** The leader dies. */
-  KILLED_LEADER(1),
-  /** All brokers lose power, and everything that was not synced. */
-  POWER_LOSS(1),
-  /** The followers lose unsynced data and hold an election while the leader is stopped. */
-  FORGETFUL_FOLLOWERS(2),
+  /** The leadership is handed on until a process leads for a second time. */
+  RETURNING_LEADER(3),
+  /** All brokers lose power, and parts of unsynced pages survive. */
+  TORN_WRITES(1),
   /** All brokers restart while the old leader has entries that were never committed. */
   UNCOMMITTED_TAIL(2),
   /** A follower that lags comes back as the leader dies, and is the first to ask for votes. */
   LAGGING_CANDIDATE(3),
   /** A sync fails, and the machine is rebooted. */
   FAILED_SYNC(1),
-  /** All brokers lose power, and parts of unsynced pages survive. */
-  TORN_WRITES(1),
-  /** The leader is cut off while many of its entries are on their way. */
-  CUT_IN_FLIGHT(2),
-  /** Leaders stall one after the other, so that a process leads for a second time. */
-  FLAPPING_LEADER(3),
+  /** The followers lose unsynced data and hold an election while the leader is stopped. */
+  FORGETFUL_FOLLOWERS(2),
   /** Of the two members that have the newest entries, one dies and the other loses its disk. */
   EMPTIED_VOTER(3),
   /** All brokers lose power as one of them creates a file. */
-  CRASH_AT_CREATION(1);
+  CRASH_AT_CREATION(1),
+  /** The leader is cut off while many of its entries are on their way. */
+  CUT_IN_FLIGHT(2),
+  /** All brokers lose power, and everything that was not synced. */
+  POWER_LOSS(1),
+  /** Leaders stall one after the other, so that a process leads for a second time. */
+  FLAPPING_LEADER(3),
+  /** The leader dies. */
+  KILLED_LEADER(1);
 
   /**
    * One fault of a pattern.
@@ -92,6 +95,10 @@ enum FaultPattern {
               new Step("partition:leader", 1_500 + soon, away / 2));
       case FLAPPING_LEADER ->
           Collections.nCopies(3, List.of(new Step("pause:leader", 0, away / 2)));
+      case RETURNING_LEADER -> {
+        Step again = new Step("transfer:follower", 900, 0, true);
+        yield round(new Step("transfer:follower", 0, 0), again, again);
+      }
       case EMPTIED_VOTER ->
           round(
               new Step("kill:follower", 0, 4_500),

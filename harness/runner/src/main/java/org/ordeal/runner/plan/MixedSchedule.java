@@ -31,7 +31,7 @@ import org.ordeal.verdict.promise.Promises;
 final class MixedSchedule {
 
   /** Planned time of a round and its recovery; the load lasts longer where they take longer. */
-  private static final long ROUND_MILLIS = 12_000;
+  private static final long ROUND_MILLIS = 10_000;
 
   /** Operations that must succeed after a round before the next one. */
   private static final long OPERATIONS_BETWEEN_FAULTS = 20;
