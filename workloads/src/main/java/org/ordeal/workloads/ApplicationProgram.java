@@ -24,6 +24,7 @@ import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.client.Operations;
+import org.ordeal.workloads.client.QueueFollower;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.features.CommittingConsumer;
@@ -109,14 +110,16 @@ final class ApplicationProgram implements ClientProgram {
   /** The last leader, too, is asked for offsets and for what exists. */
   @Override
   public void settle(Request.Drain drain) throws InterruptedException {
+    long deadline = System.nanoTime() + Request.Drain.SETTLING.toNanos();
     if (features.contains(Feature.OFFSETS)) {
       committing.settle(
           drain.layout().queues().stream()
               .filter(queue -> MessageType.of(queue.topic()) == MessageType.NORMAL)
-              .toList());
+              .toList(),
+          deadline);
     }
     RecordedProcess process = environment.recorder().newProcess();
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+
     for (String group :
         features.contains(Feature.CHURN) ? drain.layout().groups() : List.<String>of()) {
       while (!names.list(process, group) && System.nanoTime() < deadline) {
@@ -220,6 +223,10 @@ final class ApplicationProgram implements ClientProgram {
         Map<String, Background> ofOffsets = oneReaderPerQueue("consume", committing::of);
         ofOffsets.keySet().removeIf(name -> MessageType.of(name) != MessageType.NORMAL);
         readers.putAll(ofOffsets);
+      }
+      if (features.contains(Feature.PUSH) && options.whole(CLIENT_INDEX, 0) == 0) {
+        readers.put(
+            "followers", QueueFollower.ofFollowers(environment, operations, queues.getFirst()));
       }
       if (features.contains(Feature.FIFO) && !environment.config().speaksGrpc()) {
         readers.put(

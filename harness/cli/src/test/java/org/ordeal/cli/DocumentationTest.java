@@ -103,7 +103,12 @@ class DocumentationTest {
   }
 
   private static int words(Path page) throws IOException {
-    return Files.readString(HOME.resolve(page)).strip().split("\\s+").length;
+    // The bars of tables and the marks of lists and headings are no words.
+    return (int)
+        Pattern.compile("\\S*\\w\\S*")
+            .matcher(Files.readString(HOME.resolve(page)))
+            .results()
+            .count();
   }
 
   private static void parse(String line) {

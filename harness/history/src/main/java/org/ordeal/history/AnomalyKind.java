@@ -108,6 +108,9 @@ public enum AnomalyKind {
   GONE_AFTER_RESTART(
       "gone-after-restart",
       "A message that a replica served in the drain, and not after the closing restart."),
+  FORGOTTEN(
+      "forgotten",
+      "A setting, an offset or the end of a queue that nobody changed is gone from a replica."),
   /** Found by the verdict itself, in every workload. */
   NOT_SERVING(
       "not-serving", "With no fault in force, sends were refused for long, or a server ended."),
@@ -173,7 +176,7 @@ public enum AnomalyKind {
       case TORN_BATCH -> check.equals("batches");
       case UNSERVED_READS -> check.equals("read-availability");
       case SKIPPED_BY_TAG -> check.equals("tags");
-      case NOT_FOUND, NOT_FOUND_BY_KEY, GONE_AFTER_RESTART -> check.equals("inspection");
+      case NOT_FOUND, NOT_FOUND_BY_KEY, GONE_AFTER_RESTART, FORGOTTEN -> check.equals("inspection");
       case NOT_SERVING, OTHER -> false;
     };
   }
@@ -204,6 +207,7 @@ public enum AnomalyKind {
           List.of("the record that ends a half message, after a crash or a fail-over");
       case EARLY_DELIVERY, LATE_DELIVERY -> List.of("clocks", "the timer after a fail-over");
       case VANISHED, RESURRECTED -> List.of("how slaves receive topics and groups");
+      case FORGOTTEN -> List.of("what checkpoints and snapshots leave out");
       case UNSERVED_READS -> List.of("slaveReadEnable");
       case NOT_SERVING -> List.of("the server's log");
       case DUPLICATE_BY_CLIENT, OTHER -> List.of();

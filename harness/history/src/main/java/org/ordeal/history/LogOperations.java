@@ -62,6 +62,21 @@ public final class LogOperations {
    */
   public static final String LOOKUP = "lookup";
 
+  /**
+   * Ask one node for state that no client changes; ok value: texts by what they describe. The error
+   * of a {@code fail} begins with {@link #UNANSWERED}.
+   */
+  public static final String IDLE_STATE = "idle-state";
+
+  /** Start of the description of a queue's end in {@link #IDLE_STATE}. */
+  public static final String END_OF = "the end of ";
+
+  /** Topic of the old messages with which a log begins, and the group that had read some. */
+  public static final String PAST = "ordeal-past";
+
+  /** Pull from a follower beyond its end; ok value {@code [asked, offset to go on at]}. */
+  public static final String PULL_AHEAD = "pull-ahead";
+
   /** The error of an inspection that learned nothing begins with this. */
   public static final String UNANSWERED = "unanswered: ";
 
@@ -115,7 +130,11 @@ public final class LogOperations {
 
   /** Returns whether an operation of this name belongs to a review or to an inspection. */
   public static boolean inspects(String f) {
-    return reviews(f) || f.equals(ROUTES) || f.equals(LOOKUP);
+    return reviews(f)
+        || f.equals(ROUTES)
+        || f.equals(LOOKUP)
+        || f.equals(IDLE_STATE)
+        || f.equals(PULL_AHEAD);
   }
 
   /** Returns whether an operation of this name appends. */

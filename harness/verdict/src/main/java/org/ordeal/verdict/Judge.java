@@ -172,7 +172,7 @@ public final class Judge {
         Excuses.of(info, evidence.faults()).in(service.groups(), proofs.sparedLeaders());
     Accounts accounts = new Accounts(service, excuses);
     accounts.add(history, found.values(), proofs);
-    Inspection inspection = Inspection.of(history);
+    Inspection inspection = Inspection.of(history, excuses.promise().keeps());
     inspection.result().ifPresent(result -> found.put(result.check(), result));
     found.replaceAll((_, result) -> withLateReads(result, excuses, budget));
     if (info.traits().lineage() == SystemTraits.Lineage.UNDECLARED) {
@@ -271,7 +271,7 @@ public final class Judge {
             judgement.failures(),
             judgement.doubts(),
             evidence.notes());
-    return KnownFindings.recognise(info, results);
+    return KnownFindings.recognise(info, results, evidence.nodes().traces());
   }
 
   /** Returns a doubt if a feature was on, and no check saw it at work. */

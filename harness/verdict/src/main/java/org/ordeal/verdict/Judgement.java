@@ -97,7 +97,9 @@ public record Judgement(
               Set<AnomalyKind> found = Causes.anomalies(result);
               if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
                 Ruling ruling = evidence.excuses().rule(result, found);
-                if (!read && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(found)) {
+                if (!read
+                    && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(
+                        Causes.anomalies(unexcused(result, evidence)))) {
                   judged = unread(result);
                 } else if (ruling.state() == Ruling.State.UNDECIDED) {
                   judged =
@@ -196,9 +198,10 @@ public record Judgement(
     Set<AnomalyKind> wrong = Causes.anomalies(result);
     wrong.removeIf(
         kind -> evidence.excuses().rule(result, Set.of(kind)).state() == Ruling.State.WAIVED);
-    return wrong.isEmpty() || wrong.stream().anyMatch(CAUSED_BY_INCOMPLETE_DRAIN::contains)
-        ? result
-        : result.only(wrong);
+    boolean ofOneLoss =
+        result.count(AnomalyKind.LOST) + result.count(AnomalyKind.UNREADABLE) > 0
+            && wrong.stream().anyMatch(CAUSED_BY_INCOMPLETE_DRAIN::contains);
+    return wrong.isEmpty() || ofOneLoss ? result : result.only(wrong);
   }
 
   private static String sentences(List<Failure> failures) {

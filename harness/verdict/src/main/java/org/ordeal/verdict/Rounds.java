@@ -87,7 +87,9 @@ public record Rounds(
     boolean last = round.reviewedNanos() == null;
     return new RunEvidence(
         round.of(evidence.faults()),
-        last ? evidence.nodes() : new RunEvidence.Nodes(List.of(), List.of(), List.of()),
+        last
+            ? evidence.nodes()
+            : new RunEvidence.Nodes(List.of(), List.of(), List.of(), evidence.nodes().traces()),
         0,
         evidence.proofs(),
         evidence.doubts().stream().filter(doubt -> last || SHARED.contains(doubt.kind())).toList(),

@@ -156,6 +156,16 @@ class JudgementTest {
     }
   }
 
+  @Test
+  void shouldLeaveOutPermittedRepeatsBesideMessagesThatNeverCame() {
+    Map<String, Long> repeats = Map.of("redelivered", 9L);
+    Map<String, Long> counts = Map.of("redelivered", 9L, "never-delivered", 2L);
+    List<Doubt> unread = List.of(new Doubt(Doubt.Kind.NOT_DRAINED, "Not read."));
+
+    assertThat(judgement(MAY, counts, repeats).failures()).hasSize(1);
+    assertThat(judgement(MAY, counts, repeats, unread).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
   private static Verdict verdict(
       Promise promise, Map<String, Long> counts, Map<String, Long> explained) {
     return judgement(promise, counts, explained).verdict();

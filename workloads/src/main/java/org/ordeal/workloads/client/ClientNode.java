@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -165,10 +166,14 @@ public final class ClientNode implements AutoCloseable {
   private Reply inspect(Request.Inspect request) throws InterruptedException {
     try (BrokerWire fresh = new BrokerWire()) {
       Inspector inspector = new Inspector(fresh, recorder.newProcess(), request.cluster());
-      if (request.messages()) {
+      if (request.parts().contains(Request.Inspect.Part.MESSAGES)) {
         inspector.messages();
       }
-      return inspector.routes(config.nameServers());
+      if (request.parts().contains(Request.Inspect.Part.IDLE_STATE)) {
+        new IdleState(fresh, recorder.newProcess(), request.cluster()).record();
+      }
+      boolean routes = request.parts().contains(Request.Inspect.Part.ROUTES);
+      return inspector.routes(routes ? config.nameServers() : List.of());
     }
   }
 

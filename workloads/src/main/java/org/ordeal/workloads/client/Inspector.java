@@ -172,10 +172,25 @@ final class Inspector {
         for (Layout.Queue queue : queues) {
           sample(node, queue, Math.max(1, SAMPLE / queues.size() - 1), indexed);
         }
+        if (!Boolean.parseBoolean(settings.getProperty("offsetCheckInSlave"))
+            && !Leadership.claimedIn(settings)) {
+          pullAhead(node, queues.getFirst());
+        }
       } catch (RemotingException | MQBrokerException unanswered) {
         process.invoke(LogOperations.LOOKUP, null, node.node(), null);
         process.fail(node.node(), null, LogOperations.UNANSWERED + Outcomes.text(unanswered));
       }
+    }
+  }
+
+  /** Acts as a consumer that comes from the master to a follower which lags. */
+  private void pullAhead(ServingNode node, Layout.Queue queue)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    long ahead = wire.maxOffset(node.address(), queue, REQUEST_MILLIS) + SAMPLE;
+    BrokerWire.Pulled answer = wire.pull(node.address(), queue, ahead, 1, REQUEST_MILLIS);
+    if (!Leadership.claimedIn(wire.brokerConfig(node.address(), REQUEST_MILLIS))) {
+      process.invoke(LogOperations.PULL_AHEAD, queue.key(), node.node(), ahead);
+      process.ok(node.node(), List.of(ahead, answer.next()));
     }
   }
 

@@ -254,7 +254,7 @@ public final class Operations {
   }
 
   /** Returns the offset to go on at, or -1 where the node did not answer. */
-  private long poll(
+  long poll(
       RecordedProcess process, Layout.Queue queue, long offset, String address, long atMostMillis)
       throws InterruptedException {
     String node = ClientEnvironment.nodeAt(address);

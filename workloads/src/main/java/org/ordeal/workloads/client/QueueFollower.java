@@ -1,5 +1,7 @@
 package org.ordeal.workloads.client;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -8,6 +10,9 @@ import org.ordeal.workloads.recorder.RecordedProcess;
 public final class QueueFollower {
 
   private static final long IDLE_MILLIS = 100;
+
+  /** As long as any request: a client closes the connection on which one times out. */
+  private static final long FOLLOWER_MILLIS = 3_000;
 
   private QueueFollower() {}
 
@@ -30,6 +35,25 @@ public final class QueueFollower {
           }
           return next;
         });
+  }
+
+  /**
+   * Returns a reader that follows a queue on each replica but the master, also a deposed master.
+   */
+  public static ClientProgram.Background ofFollowers(
+      ClientEnvironment environment, Operations operations, Layout.Queue queue) {
+    Map<String, Long> offsets = new ConcurrentHashMap<>();
+    return process -> {
+      for (String replica : environment.leaders().replicas(queue.group())) {
+        if (!replica.equals(environment.leaders().of(queue.group()))) {
+          long from = offsets.getOrDefault(replica, 0L);
+          offsets.put(
+              replica,
+              Math.max(from, operations.poll(process, queue, from, replica, FOLLOWER_MILLIS)));
+        }
+      }
+      Thread.sleep(3 * IDLE_MILLIS);
+    };
   }
 
   private interface Poll {

@@ -1,8 +1,10 @@
 package org.ordeal.workloads.control;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Request of the harness to a client node. Times named nanos count from the start of the run. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "do")
@@ -102,6 +104,9 @@ public sealed interface Request {
   record Drain(String workload, Layout layout, List<ServingNode> nodes, long timeoutMillis)
       implements Request {
 
+    /** Longest time for which a workload finishes its own work before the queues are read. */
+    public static final Duration SETTLING = Duration.ofSeconds(60);
+
     public Drain {
       nodes = List.copyOf(nodes);
     }
@@ -128,12 +133,21 @@ public sealed interface Request {
   record Follow(Layout layout) implements Request {}
 
   /**
-   * Ask each NameServer for every route, over new connections and into the history. Answered by
-   * {@link Reply.Drained}, with an entry for each NameServer.
-   *
-   * @param messages whether to ask each broker for some messages by key, id and time, too
+   * Ask what a new client would ask, over new connections and into the history. Answered by {@link
+   * Reply.Drained}, with an entry for each NameServer that was asked.
    */
-  record Inspect(Drain cluster, boolean messages) implements Request {}
+  record Inspect(Drain cluster, Set<Part> parts) implements Request {
+
+    /** The things that can be inspected. */
+    public enum Part {
+      /** Every route, on each NameServer. */
+      ROUTES,
+      /** Some messages by key, id and time, on each broker. */
+      MESSAGES,
+      /** State that no client changes, on each broker. */
+      IDLE_STATE
+    }
+  }
 
   /** Stop the load for good, with its consumers. Answered by {@link Reply.Done}. */
   record End() implements Request {}

@@ -2,7 +2,6 @@ package org.ordeal.workloads.features;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,6 @@ public record CommittingConsumer(ClientEnvironment environment, Operations opera
   private static final String GROUP = Feature.OFFSETS.group();
   private static final int POLLS = 12;
   private static final long IDLE_MILLIS = 250;
-  private static final long SETTLE_MILLIS = 60_000;
 
   private static final long PAUSE_MILLIS = 500;
   private static final long REQUEST_MILLIS = 2_000;
@@ -59,18 +57,17 @@ public record CommittingConsumer(ClientEnvironment environment, Operations opera
 
   /**
    * Consumes to the end of some queues, and records {@code settle}: ok once the committed offset is
-   * the end of each, fail if that takes more than a minute.
+   * the end of each, fail if the deadline comes first.
    */
-  public void settle(List<Layout.Queue> queues) throws InterruptedException {
+  public void settle(List<Layout.Queue> queues, long deadlineNanos) throws InterruptedException {
     try (Readers _ = Readers.ofQueues(environment.recorder(), queues, this::of)) {
-      awaitEnds(queues);
+      awaitEnds(queues, deadlineNanos);
     }
   }
 
-  private void awaitEnds(List<Layout.Queue> queues) throws InterruptedException {
+  private void awaitEnds(List<Layout.Queue> queues, long deadline) throws InterruptedException {
     RecordedProcess process = environment.recorder().newProcess();
     process.invoke(DeliveryOperations.SETTLE, null, null, GROUP);
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SETTLE_MILLIS);
 
     for (int steady = 0; steady < STEADY; ) {
       String behind = behind(queues);

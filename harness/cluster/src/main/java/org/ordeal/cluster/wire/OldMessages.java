@@ -6,13 +6,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import org.ordeal.history.LogOperations;
 
-/** Fills the beginning of a log with messages that no client reads and no check counts. */
+/** Fills the beginning of a log with messages that no client reads. */
 public final class OldMessages {
 
   private static final int UPDATE_AND_CREATE_TOPIC = 17;
+  private static final int UPDATE_CONSUMER_OFFSET = 15;
+  private static final int UPDATE_AND_CREATE_GROUP = 200;
   private static final int SEND_BATCH_MESSAGE = 320;
-  private static final String TOPIC = "ordeal-past";
+  private static final String TOPIC = LogOperations.PAST;
   private static final int MESSAGES = 32;
   private static final int BODY_BYTES = 3 << 10;
 
@@ -26,7 +29,8 @@ public final class OldMessages {
   /**
    * Sends one batch to a leader, and returns whether it was acknowledged.
    *
-   * @param number of the batch; the first, 0, creates the topic
+   * @param number of the batch; the first, 0, creates the topic and is alone in its queue, which
+   *     will expire as a whole
    */
   public static boolean send(InetSocketAddress leader, int number) {
     Map<String, String> topic =
@@ -36,9 +40,9 @@ public final class OldMessages {
             "defaultTopic",
             "TBW102",
             "readQueueNums",
-            "1",
+            "3",
             "writeQueueNums",
-            "1",
+            "2",
             "perm",
             "6",
             "topicFilterType",
@@ -57,7 +61,7 @@ public final class OldMessages {
             "d",
             "1",
             "e",
-            "0",
+            number == 0 ? "1" : "0",
             "f",
             "0",
             "g",
@@ -71,12 +75,26 @@ public final class OldMessages {
     try {
       if (number == 0) {
         WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, new byte[0], BOUND);
+      } else if (number == 1) {
+        leaveGroup(leader);
       }
       return WireConnection.call(leader, SEND_BATCH_MESSAGE, header, batch(number), BOUND)
           .succeeded();
     } catch (IOException silent) {
       return false;
     }
+  }
+
+  /** Leaves a group with settings of its own that has read a few messages. */
+  private static void leaveGroup(InetSocketAddress leader) throws IOException {
+    String group =
+        "{\"groupName\":\"%s\",\"retryMaxTimes\":5,\"consumeBroadcastEnable\":false}"
+            .formatted(TOPIC);
+    WireConnection.call(
+        leader, UPDATE_AND_CREATE_GROUP, Map.of(), group.getBytes(StandardCharsets.UTF_8), BOUND);
+    Map<String, String> offset =
+        Map.of("consumerGroup", TOPIC, "topic", TOPIC, "queueId", "1", "commitOffset", "7");
+    WireConnection.call(leader, UPDATE_CONSUMER_OFFSET, offset, new byte[0], BOUND);
   }
 
   /** Each message is: length, magic, checksum, flag, body with length, properties with length. */

@@ -1,6 +1,7 @@
 package org.ordeal.model.run;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;
@@ -74,9 +75,22 @@ public record RunEvidence(
    * @param unrecovered nodes and groups that never came back after all faults were healed
    * @param reasons what was seen of them, a sentence each
    * @param withoutMessages brokers that need no drain, since the load did not send to them
+   * @param traces by node: the words in its logs that signatures of known defects look for
    */
   public record Nodes(
-      List<String> unrecovered, List<String> reasons, List<String> withoutMessages) {}
+      List<String> unrecovered,
+      List<String> reasons,
+      List<String> withoutMessages,
+      Map<String, List<String>> traces) {
+    public Nodes {
+      traces = traces == null ? Map.of() : Map.copyOf(traces);
+    }
+
+    /** Makes the state of nodes whose logs were not read. */
+    public Nodes(List<String> unrecovered, List<String> reasons, List<String> withoutMessages) {
+      this(unrecovered, reasons, withoutMessages, Map.of());
+    }
+  }
 
   /**
    * A round of a series. It begins where the one before has ended.

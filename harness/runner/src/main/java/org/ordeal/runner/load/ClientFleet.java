@@ -236,7 +236,7 @@ public final class ClientFleet implements Fleet {
         .ask(
             new Request.Drain(workload, layout, nodes, bound.toMillis()),
             Reply.Drained.class,
-            bound.multipliedBy(nodes.size() + 1L).plus(ANSWER));
+            bound.multipliedBy(nodes.size() + 1L).plus(Request.Drain.SETTLING).plus(ANSWER));
   }
 
   @Override

@@ -2,6 +2,8 @@ package org.ordeal.runner.run;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +32,7 @@ import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.Inspect.Part;
 import org.ordeal.workloads.control.ServingNode;
 
 /**
@@ -83,9 +86,15 @@ record DrainStage(
 
   /** Returns whether every NameServer has every route within the time of a recovery. */
   boolean routes() throws IOException, InterruptedException {
-    Reply.Drained routes = fleet.inspect(new Request.Inspect(everything(patience()), false));
+    Reply.Drained routes =
+        fleet.inspect(new Request.Inspect(everything(patience()), Set.of(Part.ROUTES)));
     findings.reviewed(routes);
     return routes.complete();
+  }
+
+  /** Records the state of each broker that no client changes, and that every fault must leave. */
+  void idleState() throws IOException, InterruptedException {
+    fleet.inspect(new Request.Inspect(everything(patience()), Set.of(Part.IDLE_STATE)));
   }
 
   private Request.Drain everything(Duration bound) {
@@ -99,7 +108,14 @@ record DrainStage(
 
   /** Returns the results of the round that was reviewed last, if the workload has any yet. */
   Optional<Results> judgeLastRound() throws IOException {
-    return new Rounds(run.info(), findings.evidence(), written(), context.checks()).last();
+    Path file = run.file("rounds.jsonl");
+    try {
+      findings.history(startMillis).writeWithoutGroups(file); // no check of a round reads them
+      return new Rounds(run.info(), findings.evidence(), HistorySource.of(file), context.checks())
+          .last();
+    } finally {
+      Files.deleteIfExists(file);
+    }
   }
 
   private HistorySource written() throws IOException {
@@ -141,7 +157,7 @@ record DrainStage(
   private void inspect() throws IOException, InterruptedException {
     cluster.openSlaves(true);
     try {
-      fleet.inspect(new Request.Inspect(everything(patience()), true));
+      fleet.inspect(new Request.Inspect(everything(patience()), Set.of(Part.values())));
     } finally {
       cluster.openSlaves(false);
     }
@@ -160,6 +176,9 @@ record DrainStage(
     findings.recovered(recovery.await(bound));
     if (findings.unrecovered().isEmpty()) {
       findings.drained(read(layout, true));
+    }
+    if (findings.unrecovered().isEmpty()) {
+      idleState();
     }
     findings.unrecoveredSince("This showed when all brokers were restarted after the drain.");
   }

@@ -17,6 +17,7 @@ import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.ClusterEvent.LinksProbed;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.runner.nemesis.NemesisJournal;
+import org.ordeal.verdict.findings.Traces;
 
 /**
  * Rules out the harness before an unrecovered node counts against the system. The harness is in
@@ -84,6 +85,7 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
         .filter(
             _ ->
                 node.state() == NodeState.GONE
+                    && !Traces.explainEnd(node.directory())
                     && node.lastLogLines(LOG_LINES).stream()
                         .anyMatch(line -> line.contains(OUT_OF_HEAP)));
   }

@@ -1,6 +1,7 @@
 package org.ordeal.runner.run;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistoryWriter;
+import org.ordeal.history.messaging.Subscription;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.recorder.HistoryMerge;
@@ -85,5 +87,19 @@ public record HistoryFile(
       }
     }
     return new Saturation(before.getValueAtPercentile(50));
+  }
+
+  /** Writes the history without the operations of consumer groups, which are most of it. */
+  void writeWithoutGroups(Path file) throws IOException {
+    try (HistoryWriter writer = HistoryWriter.create(file)) {
+      for (HistoryMerge merge = HistoryMerge.open(clients, events.iterator()); merge.hasNext(); ) {
+        Operation operation = merge.next();
+        if (Subscription.groupOf(operation.key()).isEmpty()) {
+          writer.write(operation);
+        }
+      }
+    } catch (UncheckedIOException unreadable) {
+      throw unreadable.getCause();
+    }
   }
 }

@@ -197,6 +197,7 @@ public final class Run {
         findings.doubt(ENDED);
       } finally {
         eraseSecrets(run);
+        plan.spec().members().forEach(one -> findings.readLogs(one.name(), run.node(one.name())));
       }
     } catch (OrdealException refused) {
       findings.doubt(String.valueOf(refused.getMessage()));

@@ -4,9 +4,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
@@ -20,6 +22,7 @@ import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.verdict.evidence.Phases;
+import org.ordeal.verdict.findings.Traces;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 
@@ -38,6 +41,7 @@ final class RunFindings {
   private long endNanos = Long.MAX_VALUE;
   private final List<CheckResult> proofs = new ArrayList<>();
   private final List<RunEvidence.Round> rounds = new ArrayList<>();
+  private final Map<String, List<String>> traces = new TreeMap<>();
   private long lastRoundNanos;
   private int faultsOfThisCluster = Integer.MAX_VALUE;
   private boolean waitedInVain;
@@ -191,6 +195,11 @@ final class RunFindings {
     }
   }
 
+  /** Looks for the traces of known defects in the directory of a node that has ended. */
+  void readLogs(String node, Path directory) {
+    traces.put(node, Traces.in(directory));
+  }
+
   void nodesEnded(long nanos) {
     endNanos = nanos;
     if (loadEndNanos == Long.MAX_VALUE) {
@@ -296,7 +305,7 @@ final class RunFindings {
     }
     return new RunEvidence(
         faults(),
-        new RunEvidence.Nodes(unrecovered(), List.copyOf(recoveryReasons), List.of()),
+        new RunEvidence.Nodes(unrecovered(), List.copyOf(recoveryReasons), List.of(), traces),
         acknowledgedBefore + acknowledged,
         proofs,
         doubts,

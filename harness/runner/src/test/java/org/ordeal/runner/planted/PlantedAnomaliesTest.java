@@ -56,7 +56,8 @@ class PlantedAnomaliesTest {
           AnomalyKind.SKIPPED_BY_TAG,
           AnomalyKind.NOT_FOUND,
           AnomalyKind.NOT_FOUND_BY_KEY,
-          AnomalyKind.GONE_AFTER_RESTART);
+          AnomalyKind.GONE_AFTER_RESTART,
+          AnomalyKind.FORGOTTEN);
 
   /** Reported, and no failure. */
   private static final Set<AnomalyKind> HARMLESS = EnumSet.of(AnomalyKind.DUPLICATE_BY_CLIENT);

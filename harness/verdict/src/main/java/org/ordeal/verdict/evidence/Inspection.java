@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,7 +26,8 @@ import org.ordeal.history.format.HistorySource;
 /**
  * The check of the closing inspection, which belongs to every workload: NameServers have every
  * route, a message that a broker serves is found by every other path too, and it is still served
- * after all brokers were killed and started again. For one thread.
+ * after all brokers were killed and started again. A broker has the idle state that it had before
+ * the first fault, and a follower moves no consumer back. For one thread.
  *
  * <p>That kill excuses nothing. It comes when all replicas agree and nothing is sent, and it takes
  * nothing from the page cache.
@@ -79,20 +81,28 @@ public final class Inspection {
   /** Hashes of the messages that were sent later, and so must stay. */
   private final Set<Integer> young = new HashSet<>();
 
-  private Inspection(long expiredUntilNanos) {
+  /** By node: its idle state before the first fault, less what has been reported. */
+  private final Map<String, Map<?, ?>> idle = new HashMap<>();
+
+  private final boolean keeps;
+  private boolean disturbed;
+
+  private Inspection(long expiredUntilNanos, boolean keeps) {
+    this.keeps = keeps;
     this.expiredUntilNanos = expiredUntilNanos;
   }
 
   /**
    * Reads a history once; twice if messages have expired, since that is told after their sends.
    *
+   * @param keeps whether the cluster promises to lose nothing to the faults of the run
    * @throws IOException if the history cannot be read
    */
-  public static Inspection of(HistorySource history) throws IOException {
-    Inspection first = new Inspection(NO_EXPIRY).read(history);
+  public static Inspection of(HistorySource history, boolean keeps) throws IOException {
+    Inspection first = new Inspection(NO_EXPIRY, keeps).read(history);
     return first.expiredUntilNanos == NO_EXPIRY
         ? first
-        : new Inspection(first.expiredUntilNanos).read(history);
+        : new Inspection(first.expiredUntilNanos, keeps).read(history);
   }
 
   private Inspection read(HistorySource history) throws IOException {
@@ -113,9 +123,9 @@ public final class Inspection {
       if (event instanceof ClusterEvent.MessagesExpired old) {
         expiredUntilNanos = Math.max(expiredUntilNanos, old.beforeNanos() + SECOND);
       }
-      wrongClocks |=
-          event instanceof ClusterEvent.FaultChanged change
-              && change.fault().traits().has(Trait.SHIFTS_CLOCK, Trait.UNKNOWN);
+      if (event instanceof ClusterEvent.FaultChanged change) {
+        hit(change.fault());
+      }
       return;
     }
     if (operation.type() == OperationType.INVOKE) {
@@ -128,6 +138,8 @@ public final class Inspection {
     }
     switch (operation.f()) {
       case LogOperations.ROUTES, LogOperations.LOOKUP -> answered(operation);
+      case LogOperations.IDLE_STATE -> idleState(operation);
+      case LogOperations.PULL_AHEAD -> pulledAhead(operation);
       case LogOperations.DRAIN, LogOperations.DRAIN_END -> {
         if (restarted) {
           drained.clear(); // a second drain, which the checks of the workload judge
@@ -141,6 +153,62 @@ public final class Inspection {
         }
       }
       default -> {}
+    }
+  }
+
+  private void hit(ClusterEvent.Fault fault) {
+    disturbed = true;
+    wrongClocks |= fault.traits().has(Trait.SHIFTS_CLOCK, Trait.UNKNOWN);
+    if (fault
+        .traits()
+        .has(Trait.LOSES_DISK, Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES, Trait.UNKNOWN)) {
+      // A replica that is made anew from the log cannot know a queue whose messages have expired.
+      fault.nodes().stream()
+          .map(idle::get)
+          .filter(Objects::nonNull)
+          .forEach(
+              state ->
+                  state
+                      .keySet()
+                      .removeIf(what -> what.toString().startsWith(LogOperations.END_OF)));
+    }
+  }
+
+  private void idleState(Operation answer) {
+    String node = String.valueOf(answer.node());
+    Map<?, ?> before = idle.get(node);
+    if (before == null) {
+      if (keeps && !disturbed && answer.value() instanceof Map<?, ?> first) {
+        idle.put(node, new TreeMap<>(first));
+      }
+      return;
+    }
+    answered(answer);
+    if (answer.value() instanceof Map<?, ?> now) {
+      for (Object what : List.copyOf(before.keySet())) {
+        Object found = now.get(what);
+        if (!Objects.equals(before.get(what), found)) {
+          anomalies.add(
+              AnomalyKind.FORGOTTEN,
+              null,
+              "On %s, %s was %s and is %s, though nobody changed it."
+                  .formatted(node, what, before.remove(what), found == null ? "gone" : found),
+              Map.of(),
+              answer);
+        }
+      }
+    }
+  }
+
+  private void pulledAhead(Operation pull) {
+    if (pull.value() instanceof List<?> offsets && !offsets.getFirst().equals(offsets.getLast())) {
+      anomalies.add(
+          AnomalyKind.GROUP_OFFSET_REGRESSION,
+          pull.key(),
+          "The follower %s moves a consumer that is ahead of it from offset %s to %s."
+              .formatted(pull.node(), offsets.getFirst(), offsets.getLast()),
+          Map.of(),
+          pull);
     }
   }
 

@@ -182,6 +182,10 @@ public final class Proofs {
     /** Returns why the fault proves nothing, though it took. */
     Optional<String> lack() {
       long met = exposed(reach()).count(State.MET);
+      if (fault.traits().has(Trait.LOSES_DISK) && sizes.equals(List.of(1))) {
+        // Nothing can outlast the only disk: the permitted loss is all that there is to see.
+        met += exposed(reach()).count(State.WAIVED);
+      }
       if (!atStake) {
         return Optional.of(
             fault.traits().has(Trait.DROPS_UNSYNCED)

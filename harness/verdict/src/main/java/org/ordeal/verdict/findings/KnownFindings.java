@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
@@ -59,23 +60,31 @@ public final class KnownFindings {
   /**
    * Returns the same results, in which each failure names the first finding whose signature fits
    * it. Every failure of a run with an upgrade is new: it is not known which release caused it.
+   *
+   * @param traces by node; see {@link Traces}
    */
-  public static Results recognise(RunInfo run, Results results) {
+  public static Results recognise(RunInfo run, Results results, Map<String, List<String>> traces) {
     List<Finding> possible =
         run.setup().upgrade() == null ? of(run.traits(), run.configuration()) : List.of();
     return results.withFailures(
         results.failures().stream()
-            .map(failure -> named(failure, results, run.flush(), possible))
+            .map(failure -> named(failure, results, run.flush(), traces, possible))
             .toList());
   }
 
   private static Failure named(
-      Failure failure, Results results, Flush flush, List<Finding> possible) {
+      Failure failure,
+      Results results,
+      Flush flush,
+      Map<String, List<String>> traces,
+      List<Finding> possible) {
     return failure.as(
         possible.stream()
             .filter(
                 one ->
-                    one.signatures().runs().stream().anyMatch(s -> s.fits(failure, results, flush)))
+                    one.signatures().runs().stream()
+                        .anyMatch(
+                            s -> s.fits(failure, results, flush) && s.isTraced(failure, traces)))
             .findFirst()
             .map(Finding::known)
             .orElse(null));

@@ -5,8 +5,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +19,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
@@ -36,6 +39,8 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
   /** The key of a queue: topic, group of brokers, number. */
   private static final Pattern QUEUE = Pattern.compile(".+-(g\\d+)-\\d+");
 
+  private static final Pattern GROUP = Pattern.compile("g\\d+");
+
   public Signatures {
     runs = runs == null ? List.of() : List.copyOf(runs);
     images = images == null ? List.of() : List.copyOf(images);
@@ -51,6 +56,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    * @param examples is found in the summary of every example of these anomalies
    * @param log is found in the last log lines of each node that did not come back, which the run's
    *     reason quotes
+   * @param trace is found in the log files of a node, and of each that did not come back
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
    * @param keepsSynced whether a master with SYNC_FLUSH must still have all that it acknowledged
@@ -61,6 +67,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
       @Nullable String check,
       @Nullable Pattern examples,
       @Nullable Pattern log,
+      @Nullable Pattern trace,
       @Nullable Trigger fault,
       @Nullable Integer most,
       boolean keepsSynced) {
@@ -71,7 +78,8 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
         kinds.removeIf(kind -> kind != AnomalyKind.LOST && !kind.causes().isEmpty());
       }
       return anomalies.containsAll(kinds)
-          && (!kinds.isEmpty() || (anomalies.isEmpty() && !failure.unrecovered().isEmpty()))
+          && (!kinds.isEmpty()
+              || ((anomalies.isEmpty() || disablesBroker()) && !failure.unrecovered().isEmpty()))
           && run.checks().values().stream()
               .filter(result -> result.verdict() == Verdict.FAIL)
               .allMatch(result -> fits(result, kinds))
@@ -80,6 +88,29 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           && !(keepsSynced && flush == Flush.SYNC && run.followerOnly() > 0)
           && (log == null || logged(run).containsAll(failure.unrecovered()))
           && (fault == null || fault.explains(failure, kinds, run));
+    }
+
+    boolean isTraced(Failure failure, Map<String, List<String>> traces) {
+      Predicate<String> logged =
+          node ->
+              traces.getOrDefault(node, List.of()).stream().anyMatch(line -> finds(trace, line));
+      return trace == null
+          || (traces.keySet().stream().anyMatch(logged)
+              && failure.unrecovered().stream()
+                  .allMatch(
+                      name ->
+                          GROUP.matcher(name).matches()
+                              || (disablesBroker() && logged.test(name))));
+    }
+
+    /** A broker that does not answer for a queue has not recovered either. */
+    private boolean disablesBroker() {
+      return endsBroker() || anomalies.contains(AnomalyKind.UNREADABLE);
+    }
+
+    /** Returns whether the defect makes a broker end by itself. */
+    boolean endsBroker() {
+      return anomalies.contains(AnomalyKind.NOT_SERVING);
     }
 
     /** Returns the brokers that a fault hit and whose own log fits, and their groups. */
@@ -115,7 +146,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     LEADER,
     /** A leader, and another broker took over. */
     FAIL_OVER,
-    /** More than half of a group. */
+    /** More than half of a group, together with those that were cut off from it before. */
     MAJORITY,
     /** Every broker of a group. */
     GROUP
@@ -158,6 +189,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           example.operations().stream().mapToLong(Operation::time).max().orElse(Long.MAX_VALUE);
       // A message that was read before a fault can be gone after it.
       return (Causes.shownByDrain(example.kind())
+              || example.kind() == AnomalyKind.UNREADABLE
               || shown >= run.faults().get(proof.number()).startNanos())
           && (!queue.matches()
               || proof.nodes().stream().anyMatch(hit -> hit.group().equals(queue.group(1))));
@@ -176,9 +208,23 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
             case BROKER -> brokers > 0;
             case LEADER -> proof.hitLeader();
             case FAIL_OVER -> proof.failedOver();
-            case MAJORITY -> proof.groupSize() > 1 && 2 * brokers > proof.groupSize();
+            case MAJORITY ->
+                proof.groupSize() > 1
+                    && brokers > 0
+                    && 2 * (brokers + cutOff(fault, run)) > proof.groupSize();
             case GROUP -> brokers > 0 && brokers >= proof.groupSize();
           };
+    }
+
+    private static long cutOff(FaultRecord fault, Results run) {
+      return run.faults().stream()
+          .filter(other -> other.took() && other.traits().has(Trait.CUTS_NETWORK))
+          .filter(other -> other.startNanos() < fault.startNanos())
+          .filter(other -> other.endNanos() == null || other.endNanos() > fault.startNanos())
+          .flatMap(other -> other.nodes().stream())
+          .filter(node -> NodeKind.BROKER.names(node) && !fault.nodes().contains(node))
+          .distinct()
+          .count();
     }
 
     private boolean covers(FaultRecord fault, Failure.@Nullable Span lost) {

@@ -66,7 +66,7 @@
 
 - id: last-copy
   title: The last complete copy is deleted
-  releases: {since: 4.5.0, seen: [5.1.0, 5.5.0]}
+  releases: {since: 4.5.0, seen: [5.1.0, 5.5.0, 5.5.1]}
   configuration: {topologies: [dledger], flush: sync}
   signatures:
     runs:
@@ -180,6 +180,60 @@
       remedy: 设置 timerEnableRetryUntilSuccess=true。
       trial: 一次运行投递了全部 1,097 条。
 
+- id: timer-loop
+  title: After a power loss, timers stop and the broker runs out of memory
+  releases: {since: 5.0.0, seen: [5.5.1]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [never-delivered, late-delivery, not-serving]
+        trace: dequeue_read_timerlog\S+ \S+ num:\d{7}
+        fault: {effects: [drops-unsynced], hits: BROKER}
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: No timer and no retry of a pop comes any more. The broker fills its heap, again after every restart.
+    cause: "`TimerMessageStore.recover` keeps slots of the wheel that point beyond the timer log's end. New entries close a loop, which `dequeue` follows for ever."
+    seen: Seen in a default run, and with a slow timer log.
+    command: ordeal run timers --system rocketmq:5.5.1 --topology single --faults power-loss@setup=durable,slow-fsync@latency_ms=1500@path=timerlog/** --rounds 4 --rate 50 --recovery 20s --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Wheel->>Disk: slot points to entry 9
+      Note over Log: power loss, ends at 7
+      Note over Log: new 8 points to 9, new 9 to 8
+    chinese:
+      title: 断电后定时消息停止，Broker 内存耗尽
+      effect: 定时消息和 Pop 重试都不再投递。Broker 的堆被占满，每次重启后都是如此。
+      cause: "`TimerMessageStore.recover` 保留了指向 TimerLog 末尾之外的时间轮槽位。新条目形成环，`dequeue` 沿着它永远循环。"
+      seen: 在一次默认运行中出现，放慢 TimerLog 时也会出现。
+      remedy: 尚无已知对策。
+
+- id: unsynced-queues
+  title: A kill and a later power loss cut entries out of queues
+  releases: {since: 4.1.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [single, async-master, sync-master, controller]}
+  signatures:
+    runs:
+      - anomalies: [unreadable, never-delivered, skipped-by-tag, offset-gap, inconsistent-offset, nonmonotonic-offset, truncated]
+        trace: main - \[BUG]logic queue order maybe wrong
+        fault: {effects: [drops-unsynced], hits: BROKER}
+  remedy:
+    text: No remedy is known. By the source, running sync before the start avoids it.
+  analysis:
+    effect: Synced messages become unreadable if the power fails within 30 s after a kill, and the log has just begun a new file.
+    cause: "`ConsumeQueue.recover` takes entries in the page cache for synced, so the checkpoint passes them."
+    seen: With small files and idle queues, it hid 65 of 193 messages.
+    command: ordeal run durability --system rocketmq:5.5.1 --topology single --faults kill,power-loss@setup=durable --time 20s --rate 20 --queues 16 --message-size 20000 --property mappedFileSizeCommitLog=262144 --recovery 20s --nameservers 1 --clients 1 --seed 1
+    diagram: |
+      Note over Queue: killed, entries not synced
+      Queue->>Checkpoint: nothing to sync
+      Note over Queue: power loss, entries never rebuilt
+    chinese:
+      title: 进程被杀后再断电，队列丢失条目
+      effect: 如果进程被杀后 30 秒内断电，且日志刚开始一个新文件，已刷盘的消息将无法读取。
+      cause: "`ConsumeQueue.recover` 把页缓存中的条目当作已刷盘，检查点因此越过它们。"
+      seen: 使用小文件和空闲队列时，193 条消息中有 65 条无法读取。
+      remedy: 尚无已知对策。从源码看，启动前执行 sync 可以避免。
+
 - id: torn-queue-entry
   title: A tag's consumer skips an acknowledged message
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
@@ -228,10 +282,14 @@
       - anomalies: [divergence, inconsistent-offset, nonmonotonic-offset]
         fault: {effects: [drops-unsynced], hits: LEADER}
         keepsSynced: true
+      - anomalies: []
+        beside: divergence
+        trace: transfer message to slave timeout
+        fault: {effects: [drops-unsynced, loses-disk], hits: LEADER}
   remedy:
     text: No remedy is known. Never start a master with an empty disk.
   analysis:
-    effect: The master loses power or its disk. The slave's log is longer, and it serves other messages from then on.
+    effect: The master loses power or its disk. The slave's log is longer, and it serves other messages from then on. A master that needs its answer acknowledges nothing.
     cause: "`DefaultHAConnection` resumes wherever a slave says; nothing truncates the slave."
     seen: Seen in 49 of 54 runs.
     command: ordeal run durability --system rocketmq:5.5.1 --topology sync-master --flush sync --faults disk-loss:leader --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
@@ -242,7 +300,7 @@
       Note over Slave: serves A for good
     chinese:
       title: 曾领先的 Slave 永远无法追平
-      effect: Master 断电或丢失磁盘。Slave 的日志更长，此后它提供的消息与 Master 不同。
+      effect: Master 断电或丢失磁盘。Slave 的日志更长，此后它提供的消息与 Master 不同。需要其应答的 Master 不再确认任何消息。
       cause: "`DefaultHAConnection` 从 Slave 上报的任意位置继续复制；没有任何机制截断 Slave。"
       seen: 54 次运行中出现 49 次。
       remedy: 尚无已知对策。切勿用空磁盘启动 Master。
@@ -344,11 +402,12 @@
       - anomalies: [divergence, inconsistent-offset, unexpected]
         examples: misplaced:|serves nothing
         most: 500
+        trace: Build consume queue repeatedly
         fault: {effects: [ends-process], hits: FAIL_OVER}
   remedy:
     text: No remedy is known. Avoid restarting a former master soon after a fail-over.
   analysis:
-    effect: A former master truncates its log and is later restarted, even cleanly. It then never serves some new messages.
+    effect: A broker truncates its log and is later restarted, even cleanly. It then never serves some new messages.
     cause: "`ConsumeQueue.truncateDirtyLogicFiles` does not erase entries, and `recover` reads them again. They take the place of new entries."
     seen: One run had 30 such messages. Apache's store class alone revives them too.
     command: ordeal test --system rocketmq:5.5.1 --topology controller --flush sync --hardened --events kill,cut-off,restart
@@ -359,7 +418,7 @@
       Log-xQueue: entry for B, refused
     chinese:
       title: 重启使已截断的队列条目复活
-      effect: 原 Master 截断日志后再被重启（即使是正常重启），此后永远不提供某些新消息。
+      effect: Broker 截断日志后再被重启（即使是正常重启），此后永远不提供某些新消息。
       cause: "`ConsumeQueue.truncateDirtyLogicFiles` 不擦除条目，`recover` 又把它们读回来，占据了新条目的位置。"
       seen: 一次运行中有 30 条这样的消息。单独使用 Apache 的存储类也会使条目复活。
       remedy: 尚无已知对策。避免在故障切换后不久重启原 Master。
@@ -587,6 +646,32 @@
       cause: "`ProxyClientRemotingProcessor` 按套接字地址查找 Broker。"
       seen: 在一次运行中出现；Ordeal 对该调用打了补丁。
       remedy: 尚无已知对策。从源码看，在 brokerIP1 中使用 IP 地址可以避免。
+
+- id: proxy-forgets-order
+  title: After an outage, the proxy serves a FIFO group out of order
+  releases: {since: 5.0.0, seen: [5.5.1]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [order-violation, double-ownership, never-delivered]
+        check: ordered-delivery
+        trace: "group not found: ordeal-fifo"
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: Several consumers get messages of one queue at once.
+    cause: While no broker is registered, `ClusterMetadataService` caches that the group does not exist. The proxy then pops without order.
+    seen: Seen with a refresh every second; the default is 20 s. Ordeal patches this in front of other brokers.
+    diagram: |
+      Proxy-xBroker: settings of the group
+      Note over Proxy: no group, so no order
+      Proxy->>Broker: plain pop
+    chinese:
+      title: 中断之后，Proxy 乱序投递 FIFO 消费组的消息
+      effect: 多个消费者同时收到同一队列的消息。
+      cause: 没有 Broker 注册时，`ClusterMetadataService` 会缓存“消费组不存在”。Proxy 随后进行无序的 Pop。
+      seen: 在每秒刷新一次时出现；默认为 20 秒。用于其他 Broker 之前时，Ordeal 对此打了补丁。
+      remedy: 尚无已知对策。
 
 - id: group-offsets
   title: A fail-over loses the offsets of consumer groups

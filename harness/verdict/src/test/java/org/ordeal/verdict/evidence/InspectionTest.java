@@ -25,6 +25,44 @@ import org.ordeal.history.format.HistorySource;
 class InspectionTest {
 
   private final List<Operation> history = new ArrayList<>();
+  private boolean keeps = true;
+
+  @ParameterizedTest
+  @CsvSource({
+    "the end of q, 32, ENDS_PROCESS, true, 0",
+    "the end of q, 0, ENDS_PROCESS, true, 1",
+    "the end of q, 0, LOSES_DISK, true, 0",
+    "the offset, 0, LOSES_DISK, true, 1",
+    "the offset, , DROPS_UNSYNCED, true, 1",
+    "the offset, , DROPS_UNSYNCED, false, 0"
+  })
+  void shouldWantIdleStateToOutlastFaults(
+      String what, @Nullable Long after, FaultTraits.Trait trait, boolean promised, long forgotten)
+      throws IOException {
+    keeps = promised;
+    add(LogOperations.IDLE_STATE, Map.of(what, 32L), null);
+    add(
+        new ClusterEvent.FaultChanged(
+            new ClusterEvent.Fault(
+                "f", 0, FaultTraits.of(trait), FaultTarget.ONE, List.of("n0"), Map.of(), null),
+            ClusterEvent.Stage.IN_FORCE,
+            null));
+    add(LogOperations.ROUTES, null, null);
+    for (int look = 0; look < 2; look++) {
+      add(LogOperations.IDLE_STATE, after == null ? Map.of() : Map.of(what, after), null);
+    }
+
+    assertThat(result().count(AnomalyKind.FORGOTTEN)).isEqualTo(forgotten);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, PASS", "6, FAIL"})
+  void shouldWantAFollowerToLeaveAConsumerWhereItIs(long next, Verdict verdict) throws IOException {
+    add(LogOperations.ROUTES, null, null);
+    add(LogOperations.PULL_AHEAD, List.of(30L, next), null);
+
+    assertThat(result().verdict()).isEqualTo(verdict);
+  }
 
   @ParameterizedTest
   @CsvSource({"KEY, NOT_FOUND_BY_KEY", "UNIQUE_KEY, NOT_FOUND_BY_KEY", "ID, NOT_FOUND"})
@@ -153,7 +191,7 @@ class InspectionTest {
   }
 
   private Inspection inspection() throws IOException {
-    return Inspection.of(HistorySource.of("test", history));
+    return Inspection.of(HistorySource.of("test", history), keeps);
   }
 
   private CheckResult result() throws IOException {

@@ -41,16 +41,18 @@ class RecognitionTest {
     }
   }
 
-  private static RunInfo info(String run) {
-    return Documents.read(RUNS.resolve(run).resolve("run.json"), RunInfo.class);
-  }
-
   private static Results results(String run) {
     return Documents.read(RUNS.resolve(run).resolve("results.json"), Results.class);
   }
 
-  private static List<String> ids(RunInfo info, Results results) {
-    return KnownFindings.recognise(info, results).failures().stream()
+  /** Recognises results by the description and the log of n0 that a folder has. */
+  private static Results recognise(Path run, Results results) {
+    RunInfo info = Documents.read(run.resolve("run.json"), RunInfo.class);
+    return KnownFindings.recognise(info, results, Map.of("n0", Traces.in(run)));
+  }
+
+  private static List<String> ids(Path run, Results results) {
+    return recognise(run, results).failures().stream()
         .map(failure -> failure.known() == null ? "new" : failure.known().id())
         .distinct()
         .toList();
@@ -59,8 +61,10 @@ class RecognitionTest {
   /** Recognises a run in whose documents a regular expression has been replaced. */
   private List<String> ids(String run, String pattern, String replacement) throws IOException {
     boolean changed = false;
-    for (String name : List.of("run.json", "results.json")) {
-      String text = Files.readString(RUNS.resolve(run).resolve(name));
+    Files.createDirectories(directory.resolve("logs"));
+    for (String name : List.of("run.json", "results.json", "logs/store.log")) {
+      Path file = RUNS.resolve(run).resolve(name);
+      String text = Files.exists(file) ? Files.readString(file) : "";
       String other = text.replaceAll(pattern, replacement);
       changed |= !other.equals(text);
       Files.writeString(directory.resolve(name), other);
@@ -70,18 +74,16 @@ class RecognitionTest {
   }
 
   private List<String> changedIds() {
-    return ids(
-        Documents.read(directory.resolve("run.json"), RunInfo.class),
-        Documents.read(directory.resolve("results.json"), Results.class));
+    return ids(directory, Documents.read(directory.resolve("results.json"), Results.class));
   }
 
   @ParameterizedTest
   @MethodSource("runs")
   void shouldNameARealRunAndLeaveItFailed(String run) throws IOException {
-    Results known = KnownFindings.recognise(info(run), results(run));
+    Results known = recognise(RUNS.resolve(run), results(run));
     Documents.write(directory.resolve("results.json"), known);
 
-    assertThat(ids(info(run), results(run))).containsExactly(run);
+    assertThat(ids(RUNS.resolve(run), results(run))).containsExactly(run);
     assertThat(known.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(known.exitCode()).isOne();
     assertThat(Documents.read(directory.resolve("results.json"), Results.class).recognition())
@@ -112,8 +114,8 @@ class RecognitionTest {
       both.add(other);
       Results results = results(run).withFailures(both);
 
-      assertThat(ids(info(run), results)).containsExactly(run, "new");
-      assertThat(KnownFindings.recognise(info(run), results).recognition().getFirst())
+      assertThat(ids(RUNS.resolve(run), results)).containsExactly(run, "new");
+      assertThat(recognise(RUNS.resolve(run), results).recognition().getFirst())
           .startsWith("New: ");
     }
   }
@@ -145,6 +147,9 @@ class RecognitionTest {
           short-queues     | "topology":"dledger"        | "topology":"single"
           revived-queue-entries | serves nothing         | serves 7#1
           revived-queue-entries | ends-process           | silences
+          revived-queue-entries | queue repeatedly       | queue
+          unsynced-queues  | ,"drops-unsynced"           | ''
+          last-copy        | cuts-network                | slows-network
           epoch-file       | CheckpointFile              | MappedFile
           epoch-file       | (n2 did not.*?)Number       | $1Other
           epoch-file       | "node":"n1"                 | "node":"n7"

@@ -1,0 +1,66 @@
+package org.ordeal.verdict.findings;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The words that known defects leave in the log files of a node. Thread-safe. */
+public final class Traces {
+
+  private Traces() {}
+
+  /**
+   * Returns the first match of each signature's trace; a log that cannot be read has none.
+   *
+   * @param node its directory
+   */
+  public static List<String> in(Path node) {
+    return in(node, _ -> true);
+  }
+
+  /** Returns whether the logs of a broker show a defect by which it ends. */
+  public static boolean explainEnd(Path node) {
+    return !in(node, Signatures.OfRun::endsBroker).isEmpty();
+  }
+
+  private static List<String> in(Path node, Predicate<Signatures.OfRun> wanted) {
+    List<Pattern> sought =
+        new ArrayList<>(
+            KnownFindings.all().stream()
+                .flatMap(finding -> finding.signatures().runs().stream())
+                .filter(wanted)
+                .map(Signatures.OfRun::trace)
+                .filter(Objects::nonNull)
+                .toList());
+    Set<String> found = new TreeSet<>();
+    try (Stream<Path> files = Files.walk(node.resolve("logs"))) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".log")).toList()) {
+        try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+          lines.forEach(line -> sought.removeIf(trace -> take(trace.matcher(line), found)));
+        }
+      }
+    } catch (IOException | UncheckedIOException unreadable) {
+      // Its failures then count as new.
+    }
+    return List.copyOf(found);
+  }
+
+  private static boolean take(Matcher trace, Set<String> found) {
+    boolean matches = trace.find();
+    if (matches) {
+      found.add(trace.group());
+    }
+    return matches;
+  }
+}

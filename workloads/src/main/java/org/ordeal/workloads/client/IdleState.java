@@ -1,0 +1,77 @@
+package org.ordeal.workloads.client;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
+import org.ordeal.history.LogOperations;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.ServingNode;
+import org.ordeal.workloads.recorder.RecordedProcess;
+
+/**
+ * Records {@link LogOperations#IDLE_STATE} of each broker. The load writes its own state again and
+ * again, and so repairs what a checkpoint or a snapshot leaves out; nothing repairs this.
+ */
+record IdleState(BrokerWire wire, RecordedProcess process, Request.Drain cluster) {
+
+  private static final long REQUEST_MILLIS = 3_000;
+
+  /** No parser reads every release's table of offsets: its keys may lack their quotes. */
+  private static final Pattern OFFSET =
+      Pattern.compile("\"%1$s@%1$s\"\\s*:\\s*\\{[^:}]*:\\s*(\\d+)".formatted(LogOperations.PAST));
+
+  void record() throws InterruptedException {
+    for (ServingNode node : cluster.nodes()) {
+      process.invoke(LogOperations.IDLE_STATE, null, node.node(), null);
+      try {
+        process.ok(node.node(), of(node));
+      } catch (RemotingException | MQBrokerException unanswered) {
+        process.fail(node.node(), null, LogOperations.UNANSWERED + Outcomes.text(unanswered));
+      }
+    }
+  }
+
+  private Map<String, Object> of(ServingNode node)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    Map<String, Object> state = new TreeMap<>();
+    Map<String, TopicConfig> topics = wire.topicSettings(node.address(), REQUEST_MILLIS);
+    topics.forEach(
+        (name, topic) -> {
+          if (name.equals(LogOperations.PAST) || cluster.layout().topics().contains(name)) {
+            state.put("the topic " + name, topic.toString());
+          }
+        });
+    if (!topics.containsKey(LogOperations.PAST)) {
+      return state;
+    }
+    for (int id = 0; id < topics.get(LogOperations.PAST).getWriteQueueNums(); id++) {
+      Layout.Queue queue = new Layout.Queue(LogOperations.PAST, node.group(), id);
+      state.put(
+          LogOperations.END_OF + queue.key(),
+          wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
+    }
+    SubscriptionGroupConfig group =
+        wire.groupSettings(node.address(), REQUEST_MILLIS).get(LogOperations.PAST);
+    if (group != null) {
+      state.put("the group " + LogOperations.PAST, group.toString());
+    }
+    RemotingCommand all =
+        RemotingCommand.createRequestCommand(RequestCode.GET_ALL_CONSUMER_OFFSET, null);
+    byte[] offsets = wire.invoke(node.address(), all, REQUEST_MILLIS).getBody();
+    Matcher offset =
+        OFFSET.matcher(offsets == null ? "" : new String(offsets, StandardCharsets.UTF_8));
+    if (offset.find()) {
+      state.put("the offset of the group " + LogOperations.PAST, offset.group(1));
+    }
+    return state;
+  }
+}
