@@ -64,6 +64,8 @@ final class Recording {
     for (Area area : areas) {
       RecordedAnswers before = RecordedAnswers.read(directory, area.name());
       Map<String, Map<String, Answers>> cases = new TreeMap<>();
+      // Cases that were not run keep their answers; cases that no longer exist lose them.
+      CaseFiles.area(area.name()).cases().forEach(each -> cases.put(each.name(), before.of(each)));
       for (ConformanceCase each : area.cases()) {
         Map<String, Answers> versions = new TreeMap<>(before.of(each));
         versions.remove(version);

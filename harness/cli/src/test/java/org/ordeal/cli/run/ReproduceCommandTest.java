@@ -79,9 +79,9 @@ class ReproduceCommandTest {
     CommandRun stored = CommandRun.of("reproduce", "store/run", "--dry-run");
     assertThat(stored.code()).isEqualTo(64);
     assertThat(stored.output()).contains("--dry-run needs --once");
-    CommandRun recorded = CommandRun.of("dev", "record", "answers", "--case", "sending/first");
+    CommandRun recorded = CommandRun.of("dev", "record", "answers", "--json");
     assertThat(recorded.code()).isEqualTo(64);
-    assertThat(recorded.output()).contains("--case cannot be recorded");
+    assertThat(recorded.output()).contains("--json cannot be recorded");
   }
 
   @Test
