@@ -29,7 +29,8 @@ import org.ordeal.conformance.RequestTemplates.Template;
  *   <li>{@code answer}: the answer to an earlier step with {@code begin}
  *   <li>{@code request}: a request that the broker sends to this client: the next one, or the next
  *       with a {@code code}
- *   <li>{@code disconnect}: closes the client's connection to the broker
+ *   <li>{@code disconnect}: closes the client's connection to the broker, or {@code to} the
+ *       NameServer
  *   <li>{@code frame}: any bytes in place of a request
  *   <li>{@code mqadmin}: a command line of Apache's tool
  * </ul>
@@ -56,6 +57,9 @@ final class CaseRun implements AutoCloseable {
   private static final String ABSENT = "absent";
 
   private static final long REPEAT_MILLIS = 50;
+
+  /** Pause between the requests of a step with {@code repeatFor}. */
+  private static final long RENEW_MILLIS = 250;
 
   /** Time allowed for a server to suspend a request; the protocol does not signal that moment. */
   private static final long HOLD_MILLIS = 250;
@@ -131,8 +135,12 @@ final class CaseRun implements AutoCloseable {
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
     Transcript.Entry entry = take(step, number);
-    long ended = System.nanoTime();
     Step.Window window = step.options().window();
+    while (System.nanoTime() - begun < window.repeatMillis() * 1_000_000L) {
+      Thread.sleep(RENEW_MILLIS);
+      entry = take(step, number);
+    }
+    long ended = System.nanoTime();
     if (ended - firstStepNanos < window.notBeforeMillis() * 1_000_000L) {
       return entry.came(Transcript.Timing.TOO_EARLY);
     }
@@ -169,9 +177,10 @@ final class CaseRun implements AutoCloseable {
         Thread.sleep(REPEAT_MILLIS);
         continue;
       }
+      // A request that is repeated may refer to its own last answer.
+      names.remember(step.options().label(), values);
       if (held || !repeatable || System.nanoTime() > deadline) {
         awaitVisible(step, values, deadline);
-        names.remember(step.options().label(), values);
         return held ? entry : entry.came(Transcript.Timing.NEVER);
       }
       Thread.sleep(REPEAT_MILLIS);
@@ -229,8 +238,8 @@ final class CaseRun implements AutoCloseable {
       }
       case "request" -> pushed(step);
       case "disconnect" -> {
-        connection(step, Receiver.BROKER).close();
-        connections.remove(step.options().client() + "/" + Receiver.BROKER);
+        connection(step, receiver(step)).close();
+        connections.remove(step.options().client() + "/" + receiver(step));
         yield new Seen(
             new Observation(Observation.Outcome.ANSWERED, WireAnswer.success(new byte[0])),
             BodyKind.NONE);
@@ -321,11 +330,13 @@ final class CaseRun implements AutoCloseable {
     int length = (Integer) arguments.getOrDefault("length", 4 + header.length + body.length);
     int format = (Integer) arguments.getOrDefault("format", 0);
     int headerLength = (Integer) arguments.getOrDefault("headerLength", header.length);
-    WireConnection connection =
-        connection(
-            step, "nameserver".equals(arguments.get("to")) ? Receiver.NAMESERVER : Receiver.BROKER);
+    WireConnection connection = connection(step, receiver(step));
     connection.send(WireFormat.frame(length, format << 24 | headerLength, header, body));
     return new Seen(fenced(connection, number), BodyKind.NONE);
+  }
+
+  private static Receiver receiver(Step step) {
+    return "nameserver".equals(step.arguments().get("to")) ? Receiver.NAMESERVER : Receiver.BROKER;
   }
 
   private WireConnection connection(Step step, Receiver to) throws IOException {

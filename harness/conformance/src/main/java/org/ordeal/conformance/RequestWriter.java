@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,10 +130,13 @@ record RequestWriter(PassNames names) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (Object each : messages) {
       Map<String, Object> source = Tree.map(each);
-      out.writeBytes(
+      byte[] message =
           StoredMessages.forBatch(
+              (Integer) source.getOrDefault("flag", 0),
               bytes(source.getOrDefault("body", "")),
-              field(source.getOrDefault("properties", Map.of()))));
+              field(source.getOrDefault("properties", Map.of())));
+      Collections.nCopies((Integer) source.getOrDefault("times", 1), message)
+          .forEach(out::writeBytes);
     }
     return out.toByteArray();
   }

@@ -1,8 +1,10 @@
 package org.ordeal.conformance;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * One step of a case: a request and what is compared of its answer.
@@ -15,7 +17,17 @@ record Step(String call, Map<String, Object> arguments, Options options) {
 
   private static final List<String> OPTIONS =
       List.of(
-          "as", "client", "until", "begin", "about", "ignore", "notBefore", "within", "raceCode");
+          "as",
+          "client",
+          "until",
+          "begin",
+          "about",
+          "ignore",
+          "only",
+          "repeatFor",
+          "notBefore",
+          "within",
+          "raceCode");
 
   Step {
     arguments = Map.copyOf(new LinkedHashMap<>(arguments));
@@ -54,8 +66,9 @@ record Step(String call, Map<String, Object> arguments, Options options) {
    *
    * @param notBeforeMillis least time from the first step of the case
    * @param withinMillis most time from the start of the step itself
+   * @param repeatMillis time for which the request is repeated; the last answer counts
    */
-  record Window(int notBeforeMillis, int withinMillis) {}
+  record Window(int notBeforeMillis, int withinMillis, int repeatMillis) {}
 
   /** Reads a step: a name, or a map of a name to arguments beside options. */
   static Step read(Object source) {
@@ -83,12 +96,28 @@ record Step(String call, Map<String, Object> arguments, Options options) {
         until,
         Boolean.TRUE.equals(given.get("begin")),
         String.valueOf(given.getOrDefault("about", "")),
-        given.get("ignore") instanceof List<?> names
-            ? names.stream().map(String::valueOf).toList()
-            : List.of(),
+        ignored(given),
         new Window(
             (Integer) given.getOrDefault("notBefore", 0),
-            (Integer) given.getOrDefault("within", Integer.MAX_VALUE)),
+            (Integer) given.getOrDefault("within", Integer.MAX_VALUE),
+            (Integer) given.getOrDefault("repeatFor", 0)),
         String.valueOf(given.getOrDefault("raceCode", "")));
+  }
+
+  /**
+   * Returns the patterns of {@code ignore}, and a pattern for all that {@code only} leaves out.
+   * {@code only} lists the last parts of names; code, timing and the number of messages always
+   * count.
+   */
+  private static List<String> ignored(Map<String, Object> given) {
+    List<String> patterns = new ArrayList<>();
+    if (given.get("ignore") instanceof List<?> names) {
+      names.forEach(name -> patterns.add(String.valueOf(name)));
+    }
+    if (given.get("only") instanceof List<?> names) {
+      String kept = names.stream().map(String::valueOf).collect(Collectors.joining("|"));
+      patterns.add("(?!(code|outcome|awaited|messages|.*\\.(%s))$).*".formatted(kept));
+    }
+    return patterns;
   }
 }
