@@ -291,6 +291,21 @@ registerBroker:
   to: nameserver
   answer: none # the order of topics, if somebody has ever configured one
   fields: {brokerName: $group, brokerAddr: "10.0.0.1:10911", clusterName: $topic, haServerAddr: "10.0.0.1:10912", brokerId: 0, compressed: false, bodyCrc32: 0}
+registerTopics:
+  code: 103
+  to: nameserver
+  answer: none
+  fields: {brokerName: $group, brokerAddr: "10.0.0.1:10911", clusterName: $topic, haServerAddr: "10.0.0.1:10912", brokerId: 0, compressed: false, bodyCrc32: 0}
+  body: {topicConfigSerializeWrapper: {topicConfigTable: {"$topic": {topicName: $topic, readQueueNums: 3, writeQueueNums: 2, perm: 6}, "$topic-2": {topicName: $topic-2, readQueueNums: 1, writeQueueNums: 1, perm: 4}}, dataVersion: {timestamp: 1, counter: 1, stateVersion: 0}}, filterServerList: []}
+brokerHeartbeat:
+  code: 904
+  to: nameserver
+  fields: {brokerName: $group, brokerAddr: "10.0.0.1:10911", clusterName: $topic}
+dataVersion:
+  code: 322
+  to: nameserver
+  fields: {brokerName: $group, brokerAddr: "10.0.0.1:10911", clusterName: $topic, brokerId: 0}
+  body: {timestamp: 1, counter: 1, stateVersion: 0}
 unregisterBroker:
   code: 104
   to: nameserver

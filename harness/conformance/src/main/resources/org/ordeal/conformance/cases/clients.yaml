@@ -271,3 +271,69 @@ cases:
       client: other
     - members: {}
       until: {"body.consumerIdList[1]": absent}
+  reconnected:
+    shows: A client that has a new connection stays a member when its old connection ends.
+    given: [topic, group, heartbeat]
+    steps:
+    - heartbeat: {}
+      client: new
+      only: []
+    - disconnect: {}
+    - members: {}
+      repeatFor: 1000
+      until: {"body.consumerIdList[1]": absent}
+    - pull: {sysFlag: 0, subVersion: 1}
+      client: new
+      only: []
+  disconnected-all-groups:
+    shows: The end of a connection removes its client from all groups, and the other members are told.
+    given:
+    - topic
+    - heartbeat
+    - heartbeat: {body: {clientID: $client-2, producerDataSet: [], consumerDataSet: [{groupName: $group, consumeType: CONSUME_PASSIVELY, messageModel: CLUSTERING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: []}]}}
+      client: other
+    - heartbeat: {body: {clientID: $client-2, producerDataSet: [], consumerDataSet: [{groupName: $group-2, consumeType: CONSUME_PASSIVELY, messageModel: CLUSTERING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: []}]}}
+      client: other
+    - heartbeat: {body: {clientID: $client-2, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+      client: other
+    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+    steps:
+    - request: {code: 40}
+    - request: {code: 40}
+    - disconnect: {}
+      client: other
+    - request: {code: 40}
+    - members
+    - consumers: {consumerGroup: $group-2}
+      until: {code: "206"}
+    - producers: {}
+      until: {"body.connectionSet[1].clientId": absent}
+      only: [clientId]
+  producer-left-one:
+    shows: A producer that leaves removes neither other producers nor its own consumer.
+    given:
+    - topic
+    - heartbeat
+    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+    - heartbeat: {body: {clientID: $client-2, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+      client: other
+    steps:
+    - unregister: {consumerGroup: null, producerGroup: $group}
+    - producers: {}
+      only: [clientId]
+    - members
+  subscription-older:
+    shows: Pulls follow the newest subscription of their own group, also after an older heartbeat.
+    given:
+    - topic
+    - sendBatch
+    - heartbeat
+    - pull: {sysFlag: 0, subVersion: 1}
+    - heartbeat: {body: {clientID: $client, producerDataSet: [], consumerDataSet: [{groupName: $group, consumeType: CONSUME_PASSIVELY, messageModel: CLUSTERING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: [{topic: $topic, subString: a, subVersion: 1700000000000, expressionType: TAG, classFilterMode: false, tagsSet: [a], codeSet: [97]}]}]}}
+    - heartbeat: {body: {clientID: $client, producerDataSet: [], consumerDataSet: [{groupName: $group-2, consumeType: CONSUME_PASSIVELY, messageModel: CLUSTERING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: [{topic: $topic, subString: b, subVersion: 1700000000001, expressionType: TAG, classFilterMode: false, tagsSet: [b], codeSet: [98]}]}]}}
+    - heartbeat
+    steps:
+    - pull: {sysFlag: 0, subVersion: 1}
+      only: [body]
+    - pull: {sysFlag: 0, subVersion: 1, consumerGroup: $group-2}
+      only: [body]

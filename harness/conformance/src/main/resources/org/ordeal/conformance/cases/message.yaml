@@ -195,3 +195,43 @@ cases:
     - queryMessage: {key: k}
       until: {code: "0"}
     - queryMessage: {key: k, endTimestamp: 1000}
+  batch-flags-and-keys:
+    shows: Each message of a batch has its own flag, and is found by its own key and position.
+    given: [topic, send]
+    steps:
+    - sendBatch: {body: {batch: [{body: one, flag: 1, properties: {KEYS: k1, p: 世界}}, {body: two, flag: 2, properties: {KEYS: k2 世界}}]}}
+      as: sent
+    - queryMessage: {key: 世界}
+      until: {code: "0"}
+      only: [body, flag, queueOffset, p]
+    - queryMessage: {key: k1}
+      only: [body, flag, queueOffset, p]
+    - viewMessage: {offset: "$sent.position[1]"}
+      only: [body, flag, queueOffset]
+  by-shared-key:
+    shows: A search finds all messages with the whole key, in any queue, up to `maxNum`.
+    given: [{topic: {read: 2, write: 2}}, {send: {properties: {KEYS: k}}}, {send: {queue: 1, properties: {KEYS: a k b}}}, {sendBatch: {body: {batch: [{body: message, times: 3, properties: {KEYS: k}}]}}}, {send: {body: other, properties: {KEYS: K kk}}}]
+    steps:
+    - queryMessage: {key: kk}
+      until: {code: "0"}
+      only: [body]
+    - queryMessage: {}
+      only: [body]
+    - queryMessage: {maxNum: 2}
+      only: [body]
+    - queryMessage: {beginTimestamp: $now+1800000}
+      only: []
+  by-key-of-equal-hash:
+    shows: A key is still found after another key with the same hash code.
+    given: [topic, {send: {properties: {KEYS: Aa}}}, {send: {properties: {KEYS: BB last}}}]
+    steps:
+    - queryMessage: {key: last}
+      until: {code: "0"}
+      only: [KEYS]
+    # Apache RocketMQ returns both messages, and the client compares the keys.
+    - queryMessage: {key: Aa}
+      only: []
+      ignore: [messages]
+    - queryMessage: {key: BB}
+      only: []
+      ignore: [messages]

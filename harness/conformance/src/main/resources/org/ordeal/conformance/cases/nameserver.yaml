@@ -176,3 +176,110 @@ cases:
     - registerBroker: {body: {topicConfigSerializeWrapper: {topicConfigTable: {"$topic-2": {topicName: $topic-2, readQueueNums: 9, writeQueueNums: 9, perm: 6, topicSysFlag: 0}, "$topic-3": {topicName: $topic-3, readQueueNums: 1, writeQueueNums: 1, perm: 6, topicSysFlag: 0}}, dataVersion: {timestamp: 1, counter: 1, stateVersion: 0}}, filterServerList: []}}
     - route: {topic: $topic-2}
     - unregisterBroker
+  silent:
+    shows: A master that is silent for its `heartbeatTimeoutMillis` leaves the route, and its slave stays. The master can register again.
+    steps:
+    - registerTopics: {brokerId: 1, brokerAddr: "10.0.0.2:10911"}
+    - registerTopics: {heartbeatTimeoutMillis: 3000}
+      client: master
+    - route: {}
+      until: {'body.brokerDatas[0].brokerAddrs."0"': absent}
+      notBefore: 2900
+      within: 25000
+    - registerTopics: {}
+      client: restarted
+    - route
+  renewed:
+    shows: A broker outlives its time-out while it sends @value.
+    each: [brokerHeartbeat, dataVersion]
+    given: [{registerTopics: {heartbeatTimeoutMillis: 5000}}]
+    steps:
+    # NameServers look for silent brokers every 5 s.
+    - "@value": {}
+      repeatFor: 10500
+    - route
+  former-master-silent:
+    shows: The time-out of a former master leaves its successor in the route.
+    steps:
+    - registerTopics: {heartbeatTimeoutMillis: 2000}
+      client: former
+    - registerTopics: {brokerAddr: "10.0.0.2:10911", body: &successor {topicConfigSerializeWrapper: {topicConfigTable: {"$topic": {topicName: $topic, readQueueNums: 4, writeQueueNums: 2, perm: 6}, "$topic-2": {topicName: $topic-2, readQueueNums: 1, writeQueueNums: 1, perm: 4}}, dataVersion: {timestamp: 1, counter: 1, stateVersion: 1}}, filterServerList: []}}
+    - route: {}
+      repeatFor: 7500
+  former-master:
+    shows: A former master that @name leaves its successor in the route.
+    each:
+    - {name: unregisters, call: unregisterBroker, arguments: {}}
+    - {name: disconnects, call: disconnect, arguments: {to: nameserver}}
+    - {name: registers, call: registerTopics, arguments: {}}
+    steps:
+    - registerTopics: {}
+      client: former
+    - registerTopics: {brokerId: 1, brokerAddr: "10.0.0.2:10911"}
+    - registerTopics: {brokerAddr: "10.0.0.2:10911", body: *successor}
+    - "@call": "@arguments"
+      client: former
+      only: []
+    - route: {}
+      repeatFor: 1000
+  reconnected:
+    shows: A broker leaves the route with its latest connection, not with an earlier connection.
+    steps:
+    - registerTopics: {}
+      client: earlier
+    - registerTopics: {}
+      client: latest
+    - disconnect: {to: nameserver}
+      client: earlier
+    - route: {}
+      repeatFor: 1000
+    - disconnect: {to: nameserver}
+      client: latest
+    - route: {}
+      until: {code: "17"}
+  slave-left:
+    shows: A slave changes no queues, neither when it registers nor when it leaves.
+    given: [registerTopics]
+    steps:
+    - registerTopics: {brokerId: 1, brokerAddr: "10.0.0.2:10911", haServerAddr: "10.0.0.2:10912", body: &newer {topicConfigSerializeWrapper: {topicConfigTable: {"$topic": {topicName: $topic, readQueueNums: 9, writeQueueNums: 2, perm: 6}, "$topic-2": {topicName: $topic-2, readQueueNums: 1, writeQueueNums: 1, perm: 4}}, dataVersion: {timestamp: 1, counter: 2, stateVersion: 0}}, filterServerList: []}}
+      client: slave
+    - route
+    - unregisterBroker: {brokerId: 1, brokerAddr: "10.0.0.2:10911"}
+      client: slave
+    - route: {}
+      until: {'body.brokerDatas[0].brokerAddrs."1"': absent}
+  register-newer:
+    shows: A newer version of the topics changes the routes, and a broker can ask whether its version is known.
+    steps:
+    - dataVersion
+    - registerTopics
+    - dataVersion
+    - registerTopics: {body: *newer}
+    - dataVersion
+    - route
+  wipe-one-of-two:
+    shows: A closed broker stays closed when it registers unchanged. Other brokers stay open.
+    given: [registerTopics]
+    steps:
+    - registerTopics: {brokerName: $group-2, brokerAddr: "10.0.0.2:10911"}
+      client: other
+    - wipeWrites: {brokerName: $group}
+    - registerTopics
+    - route
+    - route: {topic: $topic-2}
+  forget-topic-in-a-cluster:
+    shows: A topic that is deleted in one cluster stays in the others.
+    given: [registerTopics]
+    steps:
+    - registerTopics: {clusterName: $topic-2, brokerName: $group-2, brokerAddr: "10.0.0.2:10911"}
+      client: other
+    - forgetTopic: {clusterName: $topic}
+    - route
+    - clusterTopics: {cluster: $topic}
+  values-are-apart:
+    shows: The deletion of a value leaves other keys and namespaces alone.
+    given: [putValue, {putValue: {key: k2, value: schön 世界}}, {putValue: {namespace: $topic-2, value: w}}]
+    steps:
+    - deleteValue
+    - listValues
+    - getValue: {namespace: $topic-2}

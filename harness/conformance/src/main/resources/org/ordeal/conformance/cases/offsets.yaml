@@ -246,3 +246,41 @@ cases:
     given: [topic, group, send]
     steps:
     - commit: {"@value": null}
+  search-equal-times:
+    shows: Of messages with the same time, a search finds the first, or the last with the boundary "upper".
+    given: [topic, group, {sendBatch: {body: {batch: [{body: x, times: 7}]}}}]
+    steps:
+    - pull: {most: 1}
+      as: first
+      repeatFor: 100
+      only: [storeTimestamp]
+    - send
+    - searchOffset: {timestamp: "$first.message[0].storeTimestamp"}
+    - searchOffset: {timestamp: "$first.message[0].storeTimestamp", boundaryType: upper}
+    - searchOffset: {timestamp: "$first.message[0].storeTimestamp+1"}
+  others-after:
+    shows: After @name, the offsets of other queues, topics and groups are unchanged.
+    each:
+    - {name: reset, call: reset, arguments: {}}
+    - {name: queue-reset, call: reset, arguments: {queueId: 1, offset: 1}}
+    - {name: group-deletion, call: deleteGroup, arguments: {}}
+    - {name: topic-deletion, call: deleteTopic, arguments: {}}
+    given: [{topic: {read: 2, write: 2}}, {topic: {name: $topic-2}}, group, {group: {body: {groupName: $group-2}}}, sendBatch, {sendBatch: {queue: 1}}, {sendBatch: {topic: $topic-2}}, {commit: {offset: 3}}, {commit: {queue: 1, offset: 2}}, {commit: {topic: $topic-2}}, {commit: {consumerGroup: $group-2, offset: 2}}]
+    steps:
+    - "@call": "@arguments"
+      only: []
+    - offset: {setZeroIfNotFound: false}
+    - offset: {setZeroIfNotFound: false, queue: 1}
+    - offset: {setZeroIfNotFound: false, topic: $topic-2}
+    - offset: {setZeroIfNotFound: false, consumerGroup: $group-2}
+    - pull: {topic: $topic-2, consumerGroup: $group-2}
+      only: [body]
+  clone-one-topic:
+    shows: A copy has all queues of one topic, and does not follow later commits.
+    given: [{topic: {read: 2, write: 2}}, {topic: {name: $topic-2}}, group, {group: {body: {groupName: $group-2}}}, sendBatch, {sendBatch: {queue: 1}}, {sendBatch: {topic: $topic-2}}, {commit: {offset: 3}}, {commit: {queue: 1, offset: 2}}, {commit: {topic: $topic-2}}, {commit: {consumerGroup: $group-2, offset: 2}}]
+    steps:
+    - cloneOffsets
+    - commit: {offset: 1}
+    - offset: {consumerGroup: $group-2}
+    - offset: {consumerGroup: $group-2, queue: 1}
+    - offset: {consumerGroup: $group-2, topic: $topic-2, setZeroIfNotFound: false}

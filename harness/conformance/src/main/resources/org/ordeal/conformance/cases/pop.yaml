@@ -331,3 +331,108 @@ cases:
     given: [topic, group, send]
     steps:
     - changeInvisible
+  waits-several:
+    shows: Each of two groups that wait gets its own tag from any queue.
+    given: [{topic: {read: 2, write: 2}}, group, {group: {body: {groupName: $group-2}}}]
+    steps:
+    - pop: {pollTime: 20000, most: 1, exp: a}
+      as: first
+      begin: true
+    - pop: {pollTime: 20000, most: 1, exp: a || b, consumerGroup: $group-2}
+      as: second
+      begin: true
+    # On a busy machine, Apache RocketMQ does not always wake a pop for the first message.
+    - send: {queue: 1, properties: {TAGS: a}}
+      repeatFor: 4000
+      only: []
+    - answer: {of: first}
+      within: 15000
+      only: [body, queueId]
+    - answer: {of: second}
+      within: 15000
+      only: [body, queueId]
+  most-of-all-queues:
+    shows: The limit of a pop counts for all queues together, and the next pop gets the rest.
+    given: [{topic: {read: 2, write: 2}}, group, sendBatch, {sendBatch: {queue: 1}}]
+    steps:
+    - pop: {most: 4}
+      only: []
+    - pop: {most: 4}
+      only: []
+    - pop: {}
+      only: []
+  comes-again-twice:
+    shows: A message comes again a second time, with its tag, keys and flags.
+    given: [topic, group, {send: {sysFlag: 1, body: {hex: "789ccbcf4b050002910143"}, properties: {TAGS: a, KEYS: k}}}]
+    steps:
+    - pop: {exp: a, invisibleTime: 1000}
+      only: [reconsumeTimes]
+    - pop: {exp: a, invisibleTime: 1000}
+      until: {messages: "1"}
+      only: [reconsumeTimes]
+    - pop: {exp: a}
+      until: {messages: "1"}
+      notBefore: 1900
+      only: [body, sysFlag, reconsumeTimes, TAGS, KEYS, UNIQ_KEY]
+  ack-one-queue:
+    shows: An acknowledgement counts for its own queue and group only.
+    given: [{topic: {read: 2, write: 2}}, group, {group: {body: {groupName: $group-2}}}, {send: {body: zero}}, {send: {queue: 1, body: one}}, {pop: {queue: 1, consumerGroup: $group-2, invisibleTime: 5000}}]
+    steps:
+    - pop: {invisibleTime: 5000}
+      as: popped
+      only: [popTime, reviveQid]
+    - ack: {queue: 1, extraInfo: "0 $popped.fields.popTime 5000 $popped.fields.reviveQid 0 $broker 1 0"}
+    - pop: {}
+      until: {code: "0"}
+      only: [body]
+    - maxOffset: {topic: $retry-2_$topic}
+      until: {fields.offset: "1"}
+  ack-several-with-gap:
+    shows: The bits of an acknowledgement count from the first offset of the pop.
+    given: [topic, group, send, sendBatch, commit]
+    steps:
+    - pop: {queue: 0, invisibleTime: 5000}
+      as: popped
+      only: [popTime, reviveQid, startOffsetInfo, msgOffsetInfo]
+    - ackSeveral: {body: {brokerName: $broker, acks: [{c: $group, t: $topic, r: "0", so: 1, q: 0, rq: $popped.fields.reviveQid, pt: $popped.fields.popTime, it: 5000, b: BQ==}]}}
+    - pop: {most: 1}
+      until: {code: "0"}
+      only: [body]
+    - maxOffset: {topic: $retry_$topic}
+      repeatFor: 1500
+  invisible-then-ack:
+    shows: A message whose time was changed is acknowledged with its new receipt.
+    given: [topic, group, {send: {body: done}}, {send: {body: again}}]
+    steps:
+    - pop: {queue: 0, invisibleTime: 7000}
+      as: popped
+      only: [popTime, invisibleTime, reviveQid]
+    - changeInvisible: {extraInfo: $popped.receipt, invisibleTime: 5000}
+      as: changed
+    - ack: {extraInfo: $changed.receipt}
+    - pop: {}
+      until: {code: "0"}
+      only: [body]
+  order-invisible-longer:
+    shows: An ordered message whose time is extended hides its queue beyond the first time, from its own group only.
+    given: [topic, group, {group: {body: {groupName: $group-2}}}, sendBatch]
+    steps:
+    - pop: {queue: 0, most: 1, order: true, invisibleTime: 3000}
+      as: popped
+      only: [popTime, invisibleTime, reviveQid]
+    - changeInvisible: {extraInfo: $popped.receipt, invisibleTime: 300000}
+      only: []
+    - offset: {}
+      repeatFor: 3500
+    - pop: {queue: 0, order: true}
+      only: []
+    - pop: {queue: 0, order: true, consumerGroup: $group-2}
+      only: [body]
+  pop-after-reset:
+    shows: After a reset in the broker, a pop begins at the new offset.
+    given: [topic, group, sendBatch, {commit: {offset: 3}}]
+    steps:
+    - reset: {queueId: 0, offset: 1}
+      only: []
+    - pop: {queue: 0}
+      only: [body]

@@ -208,3 +208,136 @@ cases:
     - heartbeat: {body: {clientID: $client, producerDataSet: [], consumerDataSet: [{groupName: $group, consumeType: CONSUME_PASSIVELY, messageModel: BROADCASTING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: [{topic: $topic, subString: "*", subVersion: 1, expressionType: TAG, classFilterMode: false, tagsSet: [], codeSet: []}]}]}}
     steps:
     - pull: {sysFlag: 0, subVersion: 1}
+  waits-several:
+    shows: A message answers all pulls that wait for it.
+    given: [topic, group, {group: {body: {groupName: $group-2}}}, send]
+    steps:
+    - pull: {offset: 1, sysFlag: 6, suspendTimeoutMillis: 30000}
+      as: first
+      begin: true
+    - pull: {offset: 1, sysFlag: 6, suspendTimeoutMillis: 30000, consumerGroup: $group-2}
+      as: second
+      begin: true
+    - pull: {offset: 1, sysFlag: 6, suspendTimeoutMillis: 30000}
+      client: other
+      as: third
+      begin: true
+    - send: {body: awaited}
+    - answer: {of: first}
+      within: 15000
+      only: [body, nextBeginOffset]
+    - answer: {of: second}
+      within: 15000
+      only: [body, nextBeginOffset]
+    - answer: {of: third}
+      within: 15000
+      only: [body, nextBeginOffset]
+  waits-longer-than-others:
+    shows: A pull goes on waiting when another pull times out or loses its connection.
+    given: [topic, group]
+    steps:
+    - pull: {sysFlag: 6, suspendTimeoutMillis: 30000}
+      client: gone
+      as: lost
+      begin: true
+    - pull: {sysFlag: 6, suspendTimeoutMillis: 30000}
+      as: waiting
+      begin: true
+    - disconnect: {}
+      client: gone
+    - pull: {sysFlag: 6, suspendTimeoutMillis: 500}
+    - send
+    - answer: {of: waiting}
+      within: 15000
+      only: [body, nextBeginOffset]
+  waits-for-delayed:
+    shows: A pull that waits for a tag is answered when a message with @value is due.
+    each: [DELAY, TIMER_DELAY_SEC]
+    given: [{topic: {read: 2, write: 2}}, group, {send: {queue: 1, flag: 7, sysFlag: 1, body: {hex: "789ccbcf4b050002910143"}, properties: {"@value": 2, TAGS: a}}}]
+    steps:
+    - pull: {queue: 1, sysFlag: 6, suspendTimeoutMillis: 30000, subscription: a}
+      within: 25000
+      only: [body, flag, sysFlag, queueId, nextBeginOffset]
+  waits-commits-once:
+    shows: A pull that has waited does not commit its offset again.
+    given: [topic, group, sendBatch]
+    steps:
+    - pull: {offset: 3, sysFlag: 7, commitOffset: 1, suspendTimeoutMillis: 30000}
+      as: waiting
+      begin: true
+    - offset: {}
+      until: {fields.offset: "1"}
+    - commit: {offset: 3}
+    - send
+    - answer: {of: waiting}
+      only: [queueOffset]
+    - offset: {}
+      repeatFor: 500
+  commits-not:
+    shows: A pull without bit 0 of the flag commits nothing.
+    given: [topic, group, sendBatch, commit]
+    steps:
+    - pull: {offset: 2, commitOffset: 2}
+      only: [body]
+    - offset: {}
+      repeatFor: 500
+  sparse:
+    shows: Pulls by @name skip no match between long runs of other messages.
+    each:
+    - {name: tag, type: TAG, text: a}
+    - {name: selector, type: SQL92, text: "TAGS = 'a'"}
+    given:
+    - topic
+    - group
+    - sendBatch: {body: {batch: [{body: x, times: 32}, {body: one, properties: {TAGS: a}}, {body: two, properties: {TAGS: a}}, {body: x, times: 600}, {body: three, properties: {TAGS: a}}]}}
+    steps:
+    - pull: {expressionType: "@type", subscription: "@text", most: 1, offset: 1}
+      only: [body, nextBeginOffset]
+    - pull: {expressionType: "@type", subscription: "@text", offset: 34}
+      only: [body, queueOffset, nextBeginOffset]
+    - pull: {expressionType: "@type", subscription: "@text", offset: 602}
+      only: [body, queueOffset, nextBeginOffset]
+  large-between-small:
+    shows: A message that does not fit into an answer is the first of the next answer.
+    given: [topic, group, {send: {body: {size: 100000}, properties: {TAGS: a}}}, {send: {body: {size: 200000}, properties: {TAGS: a}}}, {send: {properties: {TAGS: a}}}]
+    steps:
+    - pull: {subscription: a}
+      only: [body, nextBeginOffset]
+    - pull: {subscription: a, offset: 1}
+      only: [body, nextBeginOffset]
+  tags-unusual:
+    shows: Tags are compared whole, also with blanks, capitals, other alphabets or a negative hash code.
+    given:
+    - topic
+    - group
+    - sendBatch: {body: {batch: [{body: x, properties: {TAGS: 世界}}, {body: x, properties: {TAGS: a b}}, {body: x, properties: {TAGS: A}}, {body: x, properties: {TAGS: a}}, {body: x, properties: {TAGS: a|b}}, {body: x, properties: {TAGS: shipping}}]}}
+    - send: {properties: {XTAGS: a, TAGSX: a, p: TAGS}}
+    steps:
+    - pull: {subscription: 世界 || a b || shipping}
+      only: [TAGS]
+    - pull: {subscription: a}
+      only: [TAGS]
+    - pull: {subscription: a|b}
+      only: [TAGS]
+  group-changed:
+    shows: A change of a group's settings takes effect at once and keeps its offsets.
+    given: [topic, group, sendBatch, commit, pull]
+    steps:
+    - group: {body: {groupName: $group, consumeEnable: false}}
+    - pull: {}
+      only: []
+    - group
+    - pull: {}
+      only: []
+    - offset
+  beyond-one-scan:
+    shows: Pulls by @name that follow `nextBeginOffset` find a match behind 16,000 other messages.
+    each:
+    - {name: tag, type: TAG, text: a}
+    - {name: selector, type: SQL92, text: "TAGS = 'a'"}
+    given: [topic, group, send, {pull: {}, as: last}, &run {sendBatch: {body: {batch: [{body: x, times: 1000}]}}}, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, {send: {properties: {TAGS: a}}}]
+    steps:
+    - pull: {expressionType: "@type", subscription: "@text", offset: $last.fields.nextBeginOffset}
+      as: last
+      until: {fields.nextBeginOffset: "16002"}
+      only: [queueOffset, nextBeginOffset]

@@ -181,3 +181,65 @@ cases:
     shows: A lock needs a body.
     steps:
     - lock: {body: ""}
+  back-held:
+    shows: A message with @name is retried once more with its flags, for one group only.
+    each:
+    - {name: level, property: DELAY, time: 1}
+    - {name: timer, property: TIMER_DELAY_SEC, time: 2}
+    given: [{topic: {read: 2, write: 2}}, group, {group: {body: {groupName: $group-2}}}, {send: {queue: 1, flag: 7, sysFlag: 1, body: {hex: "789ccbcf4b050002910143"}, properties: {"@property": "@time"}}}]
+    steps:
+    - pull: {queue: 1}
+      as: first
+      until: {messages: "1"}
+      only: [commitLogOffset]
+    - sendBack: {offset: "$first.message[0].commitLogOffset"}
+    - pull: {topic: $retry, sysFlag: 6, suspendTimeoutMillis: 30000}
+      only: [body, flag, sysFlag, reconsumeTimes, RETRY_TOPIC]
+    - maxOffset: {queue: 1}
+    - maxOffset: {topic: $retry-2}
+  back-last-attempt:
+    shows: A message is retried exactly `maxReconsumeTimes` times.
+    given: [topic, group, {topic: {name: $dlq}}]
+    steps:
+    - send: {again: 1}
+      as: sent
+    - sendBack: {offset: $sent.position, maxReconsumeTimes: 2}
+    - pull: {topic: $retry}
+      as: retried
+      until: {messages: "1"}
+      only: [commitLogOffset, reconsumeTimes]
+    - sendBack: {offset: "$retried.message[0].commitLogOffset", maxReconsumeTimes: 2}
+    - pull: {topic: $dlq}
+      until: {messages: "1"}
+      only: [body, reconsumeTimes, RETRY_TOPIC, ORIGIN_MESSAGE_ID]
+    - maxOffset: {topic: $retry}
+  back-later-level:
+    shows: Without a level, a later attempt waits longer than a first attempt.
+    given: [topic, group]
+    steps:
+    - send: {body: later, again: 2}
+      as: later
+    - send: {body: first}
+      as: first
+    - sendBack: {offset: $later.position, delayLevel: 0}
+    - sendBack: {offset: $first.position, delayLevel: 0}
+    - pull: {topic: $retry, sysFlag: 6, suspendTimeoutMillis: 30000}
+      notBefore: 9900
+      only: [body]
+  lock-released-one:
+    shows: An unlock frees only the queues that it names, and the next owner keeps them.
+    given: [{topic: {read: 2, write: 2}}, {topic: {name: $topic-2}}, group]
+    steps:
+    - lock: {body: {consumerGroup: $group, clientId: $client, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}, {topic: $topic, brokerName: $broker, queueId: 1}, {topic: $topic-2, brokerName: $broker, queueId: 0}]}}
+    - unlock
+    - lock: {body: {consumerGroup: $group, clientId: $client-2, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}, {topic: $topic, brokerName: $broker, queueId: 1}, {topic: $topic-2, brokerName: $broker, queueId: 0}]}}
+    - unlock
+    - lock
+  lock-contended:
+    shows: A lock holds while a client with a similar name asks for it for seconds.
+    given: [topic, group]
+    steps:
+    - lock: {body: {consumerGroup: $group, clientId: host@Aa, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
+    - lock: {body: {consumerGroup: $group, clientId: host@BB, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
+      repeatFor: 7000
+    - lock: {body: {consumerGroup: $group, clientId: host@Aa, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}

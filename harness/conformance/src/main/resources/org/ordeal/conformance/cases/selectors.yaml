@@ -98,3 +98,26 @@ cases:
       client: other
     - answer: {of: waiting}
       within: 15000
+  operators:
+    shows: AND binds closer than OR, bounds are exact, and texts keep their quotes and capitals.
+    given:
+    - topic
+    - group
+    - sendBatch: {body: {batch: [{body: one, properties: {a: 1, b: 1, s: "it's"}}, {body: two, properties: {a: 2, b: 2, s: 世界, n: 9007199254740993}}, {body: three, properties: {a: 3, s: Abc, n: 9007199254740992}}, {body: minus, properties: {a: -2, s: cAb}}]}}
+    steps:
+    - pull: {expressionType: SQL92, subscription: "a = 1 OR a = 2 AND b = 2"}
+      only: [body]
+    - pull: {expressionType: SQL92, subscription: "(a = 1 OR a = 2) AND b = 2"}
+      only: [body]
+    - pull: {expressionType: SQL92, subscription: "a >= 2 AND a < 3"}
+      only: [body]
+    - pull: {expressionType: SQL92, subscription: "2 > a"}
+      only: [body]
+    - pull: {expressionType: SQL92, subscription: "NOT (b > 1 AND a > 0)"}
+      only: [body]
+    - pull: {expressionType: SQL92, subscription: "NOT (b > 1 OR a > 5)"}
+      only: [body]
+    - pull: {expressionType: SQL92, subscription: "n > 9007199254740992"}
+      only: [body]
+    - pull: {expressionType: SQL92, subscription: "s = 'it''s' OR s = 'abc' OR s IN ('世界', 'cab')"}
+      only: [body]

@@ -122,3 +122,32 @@ cases:
     given: [topic]
     steps:
     - recall: {"@value": null}
+  levels-are-apart:
+    shows: A long delay does not hold up shorter delays, and messages of one level keep their order.
+    given: [topic, group, {send: {body: last, properties: {DELAY: 18}}}, {send: {body: beyond, properties: {DELAY: 19}}}, {send: {body: tomorrow, properties: {TIMER_DELAY_SEC: 86400}}}, {send: {body: one, properties: {DELAY: 1}}}, {send: {body: two, properties: {DELAY: 1}}}, {send: {body: three, properties: {DELAY: 1}}}]
+    steps:
+    - pull: {}
+      until: {messages: "3"}
+      repeatFor: 2500
+      only: [body]
+  recall-one-of-equal-times:
+    shows: Of messages with the same time, all are delivered that were not recalled.
+    given: [{topic: {read: 2, write: 2}}, group, {send: {queue: 1}}]
+    steps:
+    - pull: {queue: 1}
+      as: clock
+      only: [storeTimestamp]
+    - send: {properties: {KEYS: k, TIMER_DELIVER_MS: "$clock.message[0].storeTimestamp+8000"}}
+      only: []
+    - send: {properties: {KEYS: k, TIMER_DELIVER_MS: "$clock.message[0].storeTimestamp+8000"}}
+      as: sent
+      only: [recallHandle]
+    - send: {properties: {KEYS: k, TIMER_DELIVER_MS: "$clock.message[0].storeTimestamp+8000"}}
+      only: []
+    - recall: {recallHandle: $sent.fields.recallHandle}
+      only: []
+    - pull: {offset: 1, most: 1}
+      until: {code: "0"}
+      only: []
+    - maxOffset: {}
+      repeatFor: 2000

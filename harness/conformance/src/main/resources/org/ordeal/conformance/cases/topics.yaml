@@ -242,3 +242,28 @@ cases:
     shows: An unknown group consumes nothing.
     steps:
     - topicsOfGroup
+  created-again-all-queues:
+    shows: A topic that is created again has only new messages, and no offsets, in any queue.
+    given: [{topic: {read: 2, write: 2}}, group, {sendBatch: {queue: 1}}, {commit: {queue: 1, offset: 2}}, {pull: {queue: 1}}, deleteTopic]
+    steps:
+    - topic: {read: 2, write: 2}
+    - send: {queue: 1, body: new}
+    - pull: {queue: 1}
+      only: [body, queueOffset, minOffset, maxOffset]
+    - offset: {queue: 1, setZeroIfNotFound: false}
+  reduced-and-enlarged:
+    shows: A queue that is removed and added again has its messages and offsets.
+    given: [{topic: {read: 2, write: 2}}, group, {sendBatch: {queue: 1}}, {commit: {queue: 1}}, topic]
+    steps:
+    - topic: {read: 3, write: 3}
+    - send: {queue: 1}
+    - send: {queue: 2}
+    - pull: {queue: 1}
+      only: [body]
+    - offset: {queue: 1}
+  change-keeps-attributes:
+    shows: A change of a topic keeps the attributes that it does not name.
+    given: [{topic: {attributes: +message.type=FIFO}}]
+    steps:
+    - topic: {read: 2, write: 2}
+    - showTopic

@@ -168,3 +168,62 @@ cases:
     - send: {properties: {TRAN_MSG: "true", PGROUP: producer}}
       as: half
     - endTransaction: {tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position, "@value": null}
+  commit-order:
+    shows: Messages enter their own queue in the order of their commits, with their flags and keys.
+    given: [{topic: {read: 2, write: 2}}, group]
+    steps:
+    - send: {queue: 1, body: {hex: "789ccbcf4b050002910143"}, sysFlag: 5, properties: {TRAN_MSG: "true", PGROUP: producer, KEYS: k}}
+      as: one
+    - send: {queue: 1, body: two, properties: {TRAN_MSG: "true", PGROUP: producer}}
+      as: two
+    - endTransaction: {tranStateTableOffset: $two.fields.queueOffset, commitLogOffset: $two.position}
+    - endTransaction: {tranStateTableOffset: $one.fields.queueOffset, commitLogOffset: $one.position}
+    - pull: {queue: 1}
+      until: {messages: "2"}
+      only: [body, sysFlag, queueOffset]
+    - queryMessage: {}
+      until: {code: "0"}
+      only: [body]
+  commit-retried:
+    shows: A committed message that is given back comes again without another commit.
+    given: [topic, group]
+    steps:
+    - send: {properties: {TRAN_MSG: "true", PGROUP: producer}}
+      as: half
+    - endTransaction: {tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
+    - pull: {}
+      as: first
+      until: {messages: "1"}
+      only: [commitLogOffset]
+    - sendBack: {offset: "$first.message[0].commitLogOffset"}
+    - pull: {topic: $retry}
+      until: {messages: "1"}
+      only: [body, reconsumeTimes, RETRY_TOPIC]
+  open-among-ended:
+    shows: A producer that connects later is asked only about the open transaction of its own group.
+    given: [topic]
+    steps:
+    - send: {body: foreign, properties: {TRAN_MSG: "true", PGROUP: $group-2}}
+    - send: {body: open, properties: {TRAN_MSG: "true", PGROUP: $group}}
+      as: open
+    - endTransaction: {header: {flag: 2}, decision: 0, producerGroup: $group, tranStateTableOffset: $open.fields.queueOffset, commitLogOffset: $open.position}
+    # In another group: Apache RocketMQ may ask about a transaction that has just ended.
+    - send: {body: ended, properties: {TRAN_MSG: "true", PGROUP: $group-2}}
+      as: ended
+    - endTransaction: {decision: 12, producerGroup: $group-2, tranStateTableOffset: $ended.fields.queueOffset, commitLogOffset: $ended.position}
+    - maxOffset: {}
+      repeatFor: 2500
+    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+      only: []
+    - request: {code: 39, body: messages}
+      only: [body]
+    - request: {code: 39, body: messages}
+      only: [body]
+  immunity:
+    shows: The producer is not asked before `CHECK_IMMUNITY_TIME_IN_SECONDS`.
+    given: [topic, {heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}}]
+    steps:
+    - send: {born: $now, properties: {TRAN_MSG: "true", PGROUP: $group, CHECK_IMMUNITY_TIME_IN_SECONDS: 6}}
+    - request: {code: 39, body: messages}
+      notBefore: 4000
+      only: [body]
