@@ -250,10 +250,19 @@ public final class Nemesis {
       awaitRecordedElection(action, when);
       return !events.stopped();
     }
+    if (when != null && inRounds && when.event() == Event.HEALED) {
+      // A rolling restart may take minutes, and a fault that failed must not cost the later rounds.
+      FaultAction before = actions.get(when.number());
+      clock.await(() -> before.finished || !before.launched || events.stopped());
+      if (before.endNanos == null && when.followsRecovery()) {
+        return !events.stopped();
+      }
+    }
     if (when != null) {
       long longest =
           inRounds
-              ? action.entry.atMillis() + Overtime.LEAST_MILLIS
+              ? Math.max(action.entry.atMillis(), (clock.nanos() - originNanos) / 1_000_000)
+                  + Overtime.LEAST_MILLIS
               : schedule.durationMillis() + Overtime.mostMillis(schedule);
       boolean came = events.await(when, originNanos + longest * 1_000_000);
       if (came && when.followsRecovery()) {
