@@ -84,7 +84,9 @@ public final class KnownFindings {
                 one ->
                     one.signatures().runs().stream()
                         .anyMatch(
-                            s -> s.fits(failure, results, flush) && s.isTraced(failure, traces)))
+                            s ->
+                                s.fits(failure, results, flush)
+                                    && s.isTraced(failure, results, traces)))
             .findFirst()
             .map(Finding::known)
             .orElse(null));

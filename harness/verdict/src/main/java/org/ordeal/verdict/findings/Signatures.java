@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,7 +18,6 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
@@ -38,8 +36,6 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
 
   /** The key of a queue: topic, group of brokers, number. */
   private static final Pattern QUEUE = Pattern.compile(".+-(g\\d+)-\\d+");
-
-  private static final Pattern GROUP = Pattern.compile("g\\d+");
 
   public Signatures {
     runs = runs == null ? List.of() : List.copyOf(runs);
@@ -90,17 +86,30 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           && (fault == null || fault.explains(failure, kinds, run));
     }
 
-    boolean isTraced(Failure failure, Map<String, List<String>> traces) {
-      Predicate<String> logged =
+    /** Returns whether the trace is there; for what ended or stays down, in its own logs. */
+    boolean isTraced(Failure failure, Results run, Map<String, List<String>> traces) {
+      if (trace == null) {
+        return true;
+      }
+      Set<String> logged = new HashSet<>(traces.keySet());
+      logged.removeIf(
           node ->
-              traces.getOrDefault(node, List.of()).stream().anyMatch(line -> finds(trace, line));
-      return trace == null
-          || (traces.keySet().stream().anyMatch(logged)
-              && failure.unrecovered().stream()
-                  .allMatch(
-                      name ->
-                          GROUP.matcher(name).matches()
-                              || (disablesBroker() && logged.test(name))));
+              traces.getOrDefault(node, List.of()).stream().noneMatch(line -> finds(trace, line)));
+      Set<String> down = new HashSet<>(disablesBroker() ? logged : Set.of());
+      run.proven().stream()
+          .flatMap(proof -> proof.nodes().stream())
+          .filter(hit -> logged.contains(hit.node()))
+          .forEach(hit -> down.add(hit.group()));
+      return !logged.isEmpty()
+          && down.containsAll(failure.unrecovered())
+          && run.checks().values().stream()
+              .flatMap(result -> result.anomalies().stream())
+              .filter(
+                  one ->
+                      one.kind() == AnomalyKind.NOT_SERVING
+                          && failure.anomalies().containsKey(one.kind()))
+              .allMatch(
+                  one -> logged.stream().anyMatch(node -> one.summary().startsWith(node + " ")));
     }
 
     /** A broker that does not answer for a queue has not recovered either. */
@@ -211,20 +220,30 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
             case MAJORITY ->
                 proof.groupSize() > 1
                     && brokers > 0
-                    && 2 * (brokers + cutOff(fault, run)) > proof.groupSize();
+                    && 2 * (brokers + cutOff(proof, run)) > proof.groupSize();
             case GROUP -> brokers > 0 && brokers >= proof.groupSize();
           };
     }
 
-    private static long cutOff(FaultRecord fault, Results run) {
-      return run.faults().stream()
-          .filter(other -> other.took() && other.traits().has(Trait.CUTS_NETWORK))
-          .filter(other -> other.startNanos() < fault.startNanos())
-          .filter(other -> other.endNanos() == null || other.endNanos() > fault.startNanos())
+    private static long cutOff(FaultProof proof, Results run) {
+      FaultRecord fault = run.faults().get(proof.number());
+      return run.proven().stream()
+          .filter(other -> cutsAt(run.faults().get(other.number()), fault.startNanos()))
           .flatMap(other -> other.nodes().stream())
-          .filter(node -> NodeKind.BROKER.names(node) && !fault.nodes().contains(node))
+          .filter(
+              hit ->
+                  hit.group().equals(proof.nodes().getFirst().group())
+                      && !fault.nodes().contains(hit.node()))
+          .map(FaultProof.Hit::node)
           .distinct()
           .count();
+    }
+
+    private static boolean cutsAt(FaultRecord fault, long nanos) {
+      return fault.took()
+          && fault.traits().has(Trait.CUTS_NETWORK)
+          && fault.startNanos() < nanos
+          && nanos < Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE);
     }
 
     private boolean covers(FaultRecord fault, Failure.@Nullable Span lost) {

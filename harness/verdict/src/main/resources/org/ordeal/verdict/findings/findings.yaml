@@ -187,10 +187,14 @@
   signatures:
     runs:
       - anomalies: [never-delivered, late-delivery, not-serving]
+        examples: its delay of|after it was due|left unfinished|had ended by itself
         trace: dequeue_read_timerlog\S+ \S+ num:\d{7}
         fault: {effects: [drops-unsynced], hits: BROKER}
   remedy:
-    text: No remedy is known.
+    text: From 5.4.0, set timerWheelSnapshotFlush=true beforehand.
+    properties: {timerWheelSnapshotFlush: "true"}
+    prevents: true
+    trial: With it, one run passed.
   analysis:
     effect: No timer and no retry of a pop comes any more. The broker fills its heap, again after every restart.
     cause: "`TimerMessageStore.recover` keeps slots of the wheel that point beyond the timer log's end. New entries close a loop, which `dequeue` follows for ever."
@@ -205,7 +209,8 @@
       effect: 定时消息和 Pop 重试都不再投递。Broker 的堆被占满，每次重启后都是如此。
       cause: "`TimerMessageStore.recover` 保留了指向 TimerLog 末尾之外的时间轮槽位。新条目形成环，`dequeue` 沿着它永远循环。"
       seen: 在一次默认运行中出现，放慢 TimerLog 时也会出现。
-      remedy: 尚无已知对策。
+      remedy: 从 5.4.0 起，事先设置 timerWheelSnapshotFlush=true。
+      trial: 设置后，一次运行通过。
 
 - id: unsynced-queues
   title: A kill and a later power loss cut entries out of queues
@@ -653,9 +658,10 @@
   configuration: {}
   signatures:
     runs:
-      - anomalies: [order-violation, double-ownership, never-delivered]
+      - anomalies: [order-violation, double-ownership]
         check: ordered-delivery
         trace: "group not found: ordeal-fifo"
+        fault: {effects: [ends-process], hits: GROUP}
   remedy:
     text: No remedy is known.
   analysis:
@@ -679,6 +685,8 @@
   configuration: {topologies: [controller, dledger]}
   signatures:
     runs:
+      - anomalies: [forgotten]
+        examples: the offset of the group
       - anomalies: [group-offset-regression]
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER}
   remedy:
