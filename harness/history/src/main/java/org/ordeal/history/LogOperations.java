@@ -77,6 +77,9 @@ public final class LogOperations {
   /** Pull from a follower beyond its end; ok value {@code [asked, offset to go on at]}. */
   public static final String PULL_AHEAD = "pull-ahead";
 
+  /** The error, also of an {@code ok}, of a poll that only compares a follower begins with this. */
+  public static final String BESIDE_MASTER = "beside the master";
+
   /** The error of an inspection that learned nothing begins with this. */
   public static final String UNANSWERED = "unanswered: ";
 

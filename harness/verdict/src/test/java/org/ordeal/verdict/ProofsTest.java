@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
@@ -198,6 +199,30 @@ class ProofsTest {
     history.add(new ClusterEvent.RecoveryEnded(true, List.of(), null).at(0, 7_000 * MILLI));
     history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
     assertThat(sends(_ -> true).drained().judge().broken()).containsExactly("not-serving");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9000, PASS", "17000, UNKNOWN"})
+  void shouldGiveClientsSomeSecondsToLearnOfARecovery(int learned, Verdict verdict)
+      throws IOException {
+    fault(KILL, 5_000, 6_000);
+    history.add(new ClusterEvent.RecoveryEnded(true, List.of(), null).at(0, 6_100 * MILLI));
+    for (int millis = 6_201; millis < 9_000; millis += 4) {
+      done(millis, "send", "n0", "r" + millis, "r" + millis, "no route");
+    }
+
+    assertThat(sends(at -> at < 5_000 || at > learned).drained().judge().verdict())
+        .isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"beside the master: refused, PASS", "refused, UNKNOWN"})
+  void shouldOweNoServiceToAReaderOfFollowers(String error, Verdict verdict) throws IOException {
+    for (int millis = 1; millis < 20_000; millis += 500) {
+      done(millis, "poll", "n1", 0L, 0L, error);
+    }
+
+    assertThat(sends(_ -> true).drained().judge().verdict()).isEqualTo(verdict);
   }
 
   private static List<Verdict> verdicts(Results results) {

@@ -49,7 +49,7 @@ import org.ordeal.workloads.control.Request;
 
 /**
  * Apache's client of the remoting protocol. It has its defaults, but for intervals that are longer
- * than a fault: routes every second, heartbeats and a rebalancing every three.
+ * than a fault: a producer asks for routes every second, and all else happens every three.
  */
 public final class ClassicLibrary implements ClientLibrary {
 
@@ -103,7 +103,8 @@ public final class ClassicLibrary implements ClientLibrary {
     client.setInstanceName(
         environment.config().name() + "-" + name + "@" + ProcessHandle.current().pid());
     client.setNamesrvAddr(String.join(";", environment.config().nameServers()));
-    client.setPollNameServerInterval(INTERVAL_MILLIS);
+    client.setPollNameServerInterval(
+        (client instanceof TransactionMQProducer ? 1 : 3) * INTERVAL_MILLIS);
     client.setHeartbeatBrokerInterval(3 * INTERVAL_MILLIS);
   }
 

@@ -10,6 +10,7 @@ import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.ordeal.history.LogOperations;
 import org.ordeal.workloads.control.Layout;
@@ -24,6 +25,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
 record IdleState(BrokerWire wire, RecordedProcess process, Request.Drain cluster) {
 
   private static final long REQUEST_MILLIS = 3_000;
+  private static final int TRIES = 3;
 
   /** No parser reads every release's table of offsets: its keys may lack their quotes. */
   private static final Pattern OFFSET =
@@ -32,17 +34,26 @@ record IdleState(BrokerWire wire, RecordedProcess process, Request.Drain cluster
   void record() throws InterruptedException {
     for (ServingNode node : cluster.nodes()) {
       process.invoke(LogOperations.IDLE_STATE, null, node.node(), null);
-      try {
-        process.ok(node.node(), of(node));
-      } catch (RemotingException | MQBrokerException unanswered) {
-        process.fail(node.node(), null, LogOperations.UNANSWERED + Outcomes.text(unanswered));
+      for (int tries = 1; process.isOpen(); tries++) {
+        Map<String, Object> state = new TreeMap<>();
+        try {
+          ask(node, state);
+          process.ok(node.node(), state);
+        } catch (RemotingException | MQBrokerException failure) {
+          if (failure instanceof MQBrokerException refusal
+              && refusal.getResponseCode() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
+            process.ok(node.node(), state);
+          } else if (tries == TRIES) {
+            process.fail(node.node(), null, LogOperations.UNANSWERED + Outcomes.text(failure));
+          }
+        }
       }
     }
   }
 
-  private Map<String, Object> of(ServingNode node)
+  /** Asks for what most brokers tell first. */
+  private void ask(ServingNode node, Map<String, Object> state)
       throws RemotingException, MQBrokerException, InterruptedException {
-    Map<String, Object> state = new TreeMap<>();
     Map<String, TopicConfig> topics = wire.topicSettings(node.address(), REQUEST_MILLIS);
     topics.forEach(
         (name, topic) -> {
@@ -51,7 +62,7 @@ record IdleState(BrokerWire wire, RecordedProcess process, Request.Drain cluster
           }
         });
     if (!topics.containsKey(LogOperations.PAST)) {
-      return state;
+      return;
     }
     for (int id = 0; id < topics.get(LogOperations.PAST).getWriteQueueNums(); id++) {
       Layout.Queue queue = new Layout.Queue(LogOperations.PAST, node.group(), id);
@@ -72,6 +83,5 @@ record IdleState(BrokerWire wire, RecordedProcess process, Request.Drain cluster
     if (offset.find()) {
       state.put("the offset of the group " + LogOperations.PAST, offset.group(1));
     }
-    return state;
   }
 }

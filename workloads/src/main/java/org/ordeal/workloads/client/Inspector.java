@@ -187,10 +187,15 @@ final class Inspector {
   private void pullAhead(ServingNode node, Layout.Queue queue)
       throws RemotingException, MQBrokerException, InterruptedException {
     long ahead = wire.maxOffset(node.address(), queue, REQUEST_MILLIS) + SAMPLE;
-    BrokerWire.Pulled answer = wire.pull(node.address(), queue, ahead, 1, REQUEST_MILLIS);
+    long next;
+    try {
+      next = wire.pull(node.address(), queue, ahead, 1, REQUEST_MILLIS).next();
+    } catch (MQBrokerException refused) {
+      next = ahead;
+    }
     if (!Leadership.claimedIn(wire.brokerConfig(node.address(), REQUEST_MILLIS))) {
       process.invoke(LogOperations.PULL_AHEAD, queue.key(), node.node(), ahead);
-      process.ok(node.node(), List.of(ahead, answer.next()));
+      process.ok(node.node(), List.of(ahead, next));
     }
   }
 

@@ -226,7 +226,14 @@ public final class Operations {
   public long tryPoll(RecordedProcess process, Layout.Queue queue, long offset)
       throws InterruptedException {
     String master = environment.leaders().of(queue.group());
-    return master == null ? -1 : poll(process, queue, offset, master, timeoutMillis);
+    return master == null ? -1 : poll(process, queue, offset, master, timeoutMillis, "");
+  }
+
+  /** {@code poll} of a follower that no consumer needs; returns the offset to go on at. */
+  long pollFollower(RecordedProcess process, Layout.Queue queue, long offset, String address)
+      throws InterruptedException {
+    return Math.max(
+        offset, poll(process, queue, offset, address, timeoutMillis, LogOperations.BESIDE_MASTER));
   }
 
   /**
@@ -245,7 +252,7 @@ public final class Operations {
     replicas.addAll(environment.leaders().replicas(queue.group()));
     for (String replica : replicas) {
       long next =
-          poll(process, queue, offset, replica, Math.min(timeoutMillis, OTHER_REPLICA_MILLIS));
+          poll(process, queue, offset, replica, Math.min(timeoutMillis, OTHER_REPLICA_MILLIS), "");
       if (next >= 0) {
         return next;
       }
@@ -254,8 +261,13 @@ public final class Operations {
   }
 
   /** Returns the offset to go on at, or -1 where the node did not answer. */
-  long poll(
-      RecordedProcess process, Layout.Queue queue, long offset, String address, long atMostMillis)
+  private long poll(
+      RecordedProcess process,
+      Layout.Queue queue,
+      long offset,
+      String address,
+      long atMostMillis,
+      String note)
       throws InterruptedException {
     String node = ClientEnvironment.nodeAt(address);
     process.invoke(LogOperations.POLL, queue.key(), node, offset);
@@ -268,10 +280,14 @@ public final class Operations {
         pairs.add(List.of(message.getQueueOffset(), WholeMessage.read(message, queue)));
         next = Math.max(next, message.getQueueOffset() + 1);
       }
-      process.ok(node, pairs);
+      if (note.isEmpty()) {
+        process.ok(node, pairs);
+      } else {
+        process.ok(node, pairs, note);
+      }
       return next;
     } catch (RemotingException | MQBrokerException e) {
-      process.fail(node, offset, Outcomes.text(e));
+      process.fail(node, offset, (note + " " + Outcomes.text(e)).strip());
       return -1;
     }
   }

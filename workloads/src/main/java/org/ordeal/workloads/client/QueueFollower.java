@@ -11,9 +11,6 @@ public final class QueueFollower {
 
   private static final long IDLE_MILLIS = 100;
 
-  /** As long as any request: a client closes the connection on which one times out. */
-  private static final long FOLLOWER_MILLIS = 3_000;
-
   private QueueFollower() {}
 
   /** A reader that asks the master of the queue's group. */
@@ -47,9 +44,7 @@ public final class QueueFollower {
       for (String replica : environment.leaders().replicas(queue.group())) {
         if (!replica.equals(environment.leaders().of(queue.group()))) {
           long from = offsets.getOrDefault(replica, 0L);
-          offsets.put(
-              replica,
-              Math.max(from, operations.poll(process, queue, from, replica, FOLLOWER_MILLIS)));
+          offsets.put(replica, operations.pollFollower(process, queue, from, replica));
         }
       }
       Thread.sleep(3 * IDLE_MILLIS);

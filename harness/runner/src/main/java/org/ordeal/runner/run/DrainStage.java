@@ -55,6 +55,9 @@ record DrainStage(
   /** Time for the ends of the queues to hold still, where a review has waited in vain already. */
   private static final Duration SECOND_WAIT = Duration.ofSeconds(10);
 
+  /** Time within which a broker writes the offsets of groups. */
+  private static final Duration WRITTEN = Duration.ofSeconds(12);
+
   /**
    * Reads what is new, and returns whether all replicas of each group ended alike.
    *
@@ -92,8 +95,14 @@ record DrainStage(
     return routes.complete();
   }
 
-  /** Records the state of each broker that no client changes, and that every fault must leave. */
-  void idleState() throws IOException, InterruptedException {
+  /** Records the state that every fault must leave, if the brokers get the time to write it. */
+  void beforeFaults() throws IOException, InterruptedException {
+    if (Series.firstMillis(plan.schedule().faults()) > WRITTEN.toMillis()) {
+      idleState();
+    }
+  }
+
+  private void idleState() throws IOException, InterruptedException {
     fleet.inspect(new Request.Inspect(everything(patience()), Set.of(Part.IDLE_STATE)));
   }
 

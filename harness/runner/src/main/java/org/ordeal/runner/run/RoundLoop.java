@@ -49,9 +49,6 @@ record RoundLoop(
 
   private static final long LOOK_MILLIS = 100;
 
-  /** Time within which a broker writes the offsets of groups. */
-  private static final Duration WRITTEN = Duration.ofSeconds(10);
-
   /** Longer than a client waits for an answer. */
   private static final Duration ANSWER_BOUND = Duration.ofSeconds(10);
 
@@ -78,8 +75,8 @@ record RoundLoop(
         findings.endsBefore(first, "no messages were acknowledged");
         return;
       }
-      if (round == 0 && plan.workload().beforeFaults().compareTo(WRITTEN) > 0) {
-        reader.idleState();
+      if (round == 0) {
+        reader.beforeFaults();
       }
       findings.roundBegins(first, faults.size(), plan.promise(series.round(round)));
       nemesis.startRound(first, series.end(round));

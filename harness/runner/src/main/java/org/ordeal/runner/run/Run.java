@@ -361,6 +361,7 @@ public final class Run {
       long start = counters.awaitCarried(journal);
       if (series.size() == 0) {
         nemesis.start(start);
+        reader.beforeFaults();
         watch(counters, nemesis, start);
         Documents.write(run.executed(), nemesis.executed());
         progress.phase("heal");

@@ -180,6 +180,8 @@ public final class Inspection {
     if (before == null) {
       if (keeps && !disturbed && answer.value() instanceof Map<?, ?> first) {
         idle.put(node, new TreeMap<>(first));
+      } else if (keeps && !disturbed) {
+        answered(answer);
       }
       return;
     }

@@ -97,7 +97,7 @@ public final class Service {
 
   /** A stretch of the run with no fault in force: after the cold start, or after a recovery. */
   private static final class Calm {
-    final Attempts sends = new Attempts();
+    Attempts sends = new Attempts();
 
     /** The first of the refusals since the last acknowledgement, and their number. */
     @Nullable Operation refusal;
@@ -124,6 +124,9 @@ public final class Service {
   private final Map<String, Unserved> unserved = new TreeMap<>();
   private final List<Calm> calms = new ArrayList<>(List.of(new Calm()));
   private @Nullable Calm calm = calms.getFirst();
+
+  /** By process: the invocation of its poll, whose completion tells whether it counts. */
+  private final Map<Integer, Operation> polls = new HashMap<>();
 
   /** By node and queue: the end of the last drain. */
   private final Map<String, Map<String, Operation>> drains = new TreeMap<>();
@@ -161,11 +164,27 @@ public final class Service {
 
   private void take(Operation operation) {
     String f = operation.f();
-    String key = String.valueOf(operation.key());
     if (operation.byNemesis()) {
       event(operation);
       return;
     }
+    if (f.equals(LogOperations.POLL) && operation.type() == OperationType.INVOKE) {
+      polls.put(operation.process(), operation);
+      return;
+    }
+    Operation poll = polls.remove(operation.process());
+    if (String.valueOf(operation.error()).startsWith(LogOperations.BESIDE_MASTER)) {
+      return; // A follower may lag, or refuse.
+    }
+    if (poll != null) {
+      ofClient(poll);
+    }
+    ofClient(operation);
+  }
+
+  private void ofClient(Operation operation) {
+    String f = operation.f();
+    String key = String.valueOf(operation.key());
     operations.computeIfAbsent(f, _ -> new Attempts()).count(operation);
     queues.computeIfAbsent(key, _ -> new QueueConsumption()).take(operation);
     boolean ok = operation.type() == OperationType.OK;
@@ -196,6 +215,11 @@ public final class Service {
   }
 
   private void sent(Calm now, Operation send) {
+    if (send.type() == OperationType.OK
+        && now.sends.succeeded == 0
+        && send.time() < recoveredNanos + REFUSING_NANOS) {
+      now.sends = new Attempts(); // Clients and proxies learn of a recovery some seconds late.
+    }
     now.sends.count(send);
     if (send.type() == OperationType.OK) {
       now.refusal = null;
