@@ -304,4 +304,40 @@ class PopTest extends PopCalls {
     assertThat(bodies(popAll("timed", 2, Duration.ofHours(1))))
         .containsExactly("delivered", "waiting");
   }
+
+  @Test
+  void shouldGiveAnOrderedMessageAgainBeforeItsSuccessor(@TempDir Path directory) throws Exception {
+    start(directory, 1);
+    fill("fifo", 1, 1);
+    popOrdered("fifo", "a", MINUTE, Duration.ZERO);
+    requests.send(leader(), "fifo", "m1", Map.of());
+    cluster.clock().advance(MINUTE.plusSeconds(1));
+    assertThat(popOrdered("fifo", "b", MINUTE, Duration.ZERO))
+        .extracting(MessageExt::getQueueOffset)
+        .containsExactly(0L, 1L);
+  }
+
+  @Test
+  void shouldGiveMessagesAgainBehindOneOfADeletedTopic(@TempDir Path directory) throws Exception {
+    start(directory, 1);
+    fill("gone", 1, 1);
+    fill("kept", 1, 1);
+    popAll("gone", 1, MINUTE);
+    popAll("kept", 1, MINUTE);
+    var _ = leader().node().replica().deleteTopic("gone").get();
+    cluster.clock().advance(MINUTE.plusSeconds(1));
+    assertThat(bodies(popAll("kept", 1, MINUTE))).containsExactly("m0");
+  }
+
+  @Test
+  void shouldExtendTheInvisibleTimeTwice(@TempDir Path directory) throws Exception {
+    start(directory, 1);
+    fill("slow", 1, 1);
+    var message = popAll("slow", 1, Duration.ofSeconds(10)).getFirst();
+    change(message, Duration.ofSeconds(20));
+    change(message, MINUTE);
+    cluster.clock().advance(Duration.ofSeconds(30));
+    assertThat(pop("slow", MINUTE, Duration.ZERO).getPopStatus())
+        .isEqualTo(PopStatus.POLLING_NOT_FOUND);
+  }
 }

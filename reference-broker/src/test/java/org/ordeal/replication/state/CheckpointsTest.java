@@ -278,4 +278,41 @@ class CheckpointsTest {
       assertThat(store.checkpoints().indexOnDisk()).isEqualTo(harm == Harm.NONE ? 100 : 0);
     }
   }
+
+  @Test
+  void shouldSaveQueuesAsOfTheIndexOfTheImage() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      apply(store, 1, 5);
+      var image = store.applied().image();
+      apply(store, 6, 7);
+      assertThat(store.checkpoint(store.files(), image)).isTrue();
+    }
+    try (var store = open(disk)) {
+      assertThat(store.applied().appliedIndex()).isEqualTo(5);
+      assertThat(Objects.requireNonNull(store.applied().queue("T", 0)).maxOffset()).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void shouldFindOldKeysAfterACrash() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      apply(store, 1, 5);
+      assertThat(checkpoint(store)).isTrue();
+      apply(store, 6, 7);
+    }
+    try (var store = open(disk)) {
+      assertThat(store.files().reader().byKey("T", "k2", 1, 0, Long.MAX_VALUE)).hasSize(1);
+    }
+  }
+
+  @Test
+  void shouldServeAFirstMessageBeyondTheByteLimit() throws Exception {
+    try (var store = open(new SimulatedDisk())) {
+      apply(store, 1, 2);
+      var found = store.files().reader().fetch("T", 0, 0, 9, 10, Replica.TagFilter.ALL);
+      assertThat(found.count()).isOne();
+    }
+  }
 }
