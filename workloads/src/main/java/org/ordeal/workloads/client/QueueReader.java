@@ -30,6 +30,7 @@ public final class QueueReader {
 
   private static final int OFFSETS_AT_ONCE = 256;
   private static final int REQUESTS_AT_ONCE = 16;
+  private static final int MOST_BYTES = 8 << 20;
   private static final long PAUSE_MILLIS = 50;
 
   private final Source source;
@@ -46,18 +47,20 @@ public final class QueueReader {
    * Appends messages to a list, in order of offset.
    *
    * @param end one past the last offset that is wanted
-   * @param most stop once the list has so many messages
+   * @param most stop once the list has so many messages, or 8 MiB of bodies were added
    * @return the offset at which to go on
    */
   public long read(List<MessageExt> into, long from, long end, int most)
       throws RemotingException, MQBrokerException, InterruptedException {
     long offset = from;
-    while (offset < end && into.size() < most) {
+    long bytes = 0;
+    while (offset < end && into.size() < most && bytes < MOST_BYTES) {
       long before = offset;
       for (MessageExt message : source.pull(offset, BrokerWire.PULL_MESSAGES).messages()) {
         // A batch that came twice must not look like a message that is stored twice.
         if (message.getQueueOffset() >= offset && message.getQueueOffset() < end) {
           into.add(message);
+          bytes += message.getBody() == null ? 0 : message.getBody().length;
           offset = message.getQueueOffset() + 1;
         }
       }

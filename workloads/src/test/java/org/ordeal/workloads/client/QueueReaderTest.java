@@ -93,4 +93,18 @@ class QueueReaderTest {
     assertThat(reader.servedEnd(4_950, 6_181)).isEqualTo(4_950);
     assertThat(reader.servedEnd(0, 0)).isZero();
   }
+
+  @Test
+  void shouldHoldFewLargeMessagesAtOnce() throws Exception {
+    QueueReader.Source small = serving(LongStream.range(0, 100));
+    QueueReader reader =
+        new QueueReader(
+            (offset, _) -> {
+              BrokerWire.Pulled one = small.pull(offset, 1);
+              one.messages().getFirst().setBody(new byte[1 << 20]);
+              return one;
+            });
+
+    assertThat(reader.read(new ArrayList<>(), 0, 100, 512)).isEqualTo(8);
+  }
 }
