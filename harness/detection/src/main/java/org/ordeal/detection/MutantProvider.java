@@ -39,7 +39,7 @@ public final class MutantProvider implements SystemProvider {
 
   @Override
   public SystemUnderTest resolve(String argument, Consumer<String> progress) {
-    Subject subject = Subjects.named(argument);
+    Subject subject = Subjects.together(argument);
     SystemUnderTest sound = new ReferenceProvider().resolve("", progress);
     if (subject.code().edits().isEmpty()) {
       return sound;

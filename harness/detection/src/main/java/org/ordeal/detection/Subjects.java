@@ -65,6 +65,16 @@ public final class Subjects {
     throw UsageException.unknownName("mutant", name, known);
   }
 
+  /** Returns the mutants of {@code NAME+NAME} as one broker; a single name as {@link #named}. */
+  static Subject together(String names) {
+    List<Subject> all = Stream.of(names.split("\\+", -1)).map(Subjects::named).toList();
+    List<Subject.Edit> edits = all.stream().flatMap(one -> one.code().edits().stream()).toList();
+    return all.size() == 1
+        ? all.getFirst()
+        : new Subject(
+            "several", names, "", List.of(), List.of(), new Subject.Code(edits, ""), null);
+  }
+
   private static List<String> names(String kind) {
     Path folder = directory().resolve(kind);
     try (Stream<Path> files = Files.list(folder)) {

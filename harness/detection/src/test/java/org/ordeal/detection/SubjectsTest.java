@@ -111,4 +111,12 @@ class SubjectsTest {
     assertThat(step.entry().attributes()).isEqualTo(Map.of("keep", "0.5"));
     assertThat(step.entry().target()).isEqualTo(FaultTarget.ONE);
   }
+
+  @Test
+  void shouldLetMutantsShareABroker() {
+    assertThat(Subjects.together("lazy-topics+bodies-cut").code().edits())
+        .containsAll(Subjects.named("lazy-topics").code().edits())
+        .containsAll(Subjects.named("bodies-cut").code().edits());
+    assertThat(Subjects.together("lazy-topics")).isEqualTo(Subjects.named("lazy-topics"));
+  }
 }

@@ -189,6 +189,36 @@ class NemesisTest {
     assertThat(ScheduleFile.read(file)).isEqualTo(schedule);
   }
 
+  @ParameterizedTest
+  @CsvSource({"TAKES, 0", "CANNOT_BE_INJECTED, 20"})
+  void shouldGoOnAfterAFaultThatTookMinutesOrFailed(Conduct conduct, long acknowledgements)
+      throws Exception {
+    Schedule.Entry slow =
+        new Schedule.Entry(0, 300_000, "restart", FaultTarget.ONE, List.of("n0"), Map.of());
+    Schedule.Trigger healed =
+        new Schedule.Trigger(Schedule.Event.HEALED, 0, null, acknowledgements, 100);
+    List<Fault> faults =
+        List.of(
+            FakeFault.of("restart", FaultRequirement.PROCESS, "one").that(conduct),
+            noted(FakeFault.of("kill", FaultRequirement.PROCESS, "one")));
+    FaultEnvironment brokers = new Brokers(clock, "n0");
+    try (NemesisJournal journal =
+        new NemesisJournal(directory.resolve("nemesis.jsonl"), brokers::nanos)) {
+      Nemesis nemesis =
+          new Nemesis(
+              brokers,
+              new FaultCatalogue(faults),
+              new Schedule(1, 400_000, List.of(slow, entry(1, "kill").when(healed))),
+              journal,
+              new RunEvents(clock),
+              line -> {});
+      nemesis.startRound(0, 2);
+      nemesis.await();
+    }
+
+    assertThat(injected).containsExactly("kill");
+  }
+
   private Schedule executed(Fault fault, Schedule.Entry entry) throws Exception {
     FaultEnvironment environment = new Brokers(clock, "n0");
     try (NemesisJournal journal =
