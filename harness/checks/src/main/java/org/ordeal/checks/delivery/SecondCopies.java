@@ -18,8 +18,11 @@ import org.ordeal.history.Operation;
  * once the broker has gone on delivering for {@link #STORED_AFTER} seconds. Not thread-safe.
  */
 final class SecondCopies {
-  /** RocketMQ's {@code flushDelayOffsetInterval}, and half as much again. */
-  private static final int STORED_AFTER = 15;
+  /** A system that stores its progress at longer intervals, as Apache RocketMQ, declares that. */
+  private static final int STORED_AFTER = 5;
+
+  /** Seconds for which a healed fault may still disturb a broker. */
+  private static final int AFTERMATH = 15;
 
   /**
    * The first sighting of a copy.
@@ -82,7 +85,7 @@ final class SecondCopies {
           for (int i = 1; i < all.size(); i++) {
             Copy first = all.get(i - 1);
             Copy second = all.get(i);
-            long from = sent.getOrDefault(value, 0L) - STORED_AFTER * GroupModel.SECOND;
+            long from = sent.getOrDefault(value, 0L) - AFTERMATH * GroupModel.SECOND;
             if (!faults.within(from, second.read.time())
                 || (first.worked >= 0 && second.worked - first.worked > STORED_AFTER)) {
               String summary =
