@@ -391,6 +391,7 @@ final class DeliveryRules {
           group.resets.stream()
               .anyMatch(r -> r.ok() && before.nanos() < r.nanos() && r.nanos() < again.nanos()));
       if (message.copies.size() > 1
+          || (repeat && isOwedRetry(delivery.steps.subList(0, i + 1)))
           || delivery.steps.subList(0, i).stream().anyMatch(s -> isExposed(s, again))) {
         count("repeated", true);
       } else if (repeat) {
@@ -411,6 +412,16 @@ final class DeliveryRules {
         return;
       }
     }
+  }
+
+  /** Returns whether the last step is a retry that is due: two members may both have failed. */
+  private boolean isOwedRetry(List<Step> steps) {
+    int last = steps.size() - 1;
+    return subscription.kind() == Kind.PUSH
+        && subscription.retries() == Subscription.ENDLESS
+        && steps.get(last).isRetry()
+        && steps.stream().filter(Step::isRetry).count()
+            <= steps.subList(0, last).stream().filter(step -> !step.ok()).count();
   }
 
   private boolean isExposed(Step first, Step again) {

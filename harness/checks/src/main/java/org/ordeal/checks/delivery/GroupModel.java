@@ -37,6 +37,11 @@ final class GroupModel {
       return begun.f().equals(f);
     }
 
+    /** Returns whether a push consumer got the message from its retry topic, without an offset. */
+    boolean isRetry() {
+      return begun.value() instanceof List<?> pair && Long.valueOf(-1).equals(pair.get(0));
+    }
+
     /** Returns when the consumer got the message. */
     long nanos() {
       return is(DeliveryOperations.CONSUME) ? begun.time() : ended.time();

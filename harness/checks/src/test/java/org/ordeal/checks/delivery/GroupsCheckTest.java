@@ -469,4 +469,26 @@ class GroupsCheckTest {
         .extracting(one -> one.kind().id())
         .matches(ids -> anomaly == null ? ids.isEmpty() : ids.contains(anomaly));
   }
+
+  @ParameterizedTest
+  @CsvSource({"2,", "3, redelivered"})
+  void shouldOweOneRetryToEachMemberThatFailed(int retries, String anomaly) {
+    group =
+        new Subscription(
+            "ordeal-push", Kind.PUSH, List.of("t0"), Filter.ALL, false, Subscription.ENDLESS, 0);
+    change(0, "join");
+    send(1, "a");
+    List<Object> held = List.of(0L, "a");
+    for (int member = 1; member <= 2; member++) {
+      at(3 + member)
+          .on(group.key(QUEUE))
+          .invoke(member, "consume", held)
+          .end(member, OperationType.FAIL, held, "back");
+    }
+    for (int retry = 0; retry < retries; retry++) {
+      consume(14 + retry, "a");
+    }
+
+    assertFinds(anomaly);
+  }
 }
