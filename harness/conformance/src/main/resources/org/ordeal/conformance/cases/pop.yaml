@@ -436,3 +436,17 @@ cases:
       only: []
     - pop: {queue: 0}
       only: [body]
+  behind-deleted:
+    shows: A message comes again although the @name of an earlier pop was deleted meanwhile.
+    each:
+    - {name: topic, call: deleteTopic}
+    - {name: group, call: deleteGroup}
+    given: [topic, {topic: {name: $topic-2}}, group, {group: {body: {groupName: $group-2}}}, send, {send: {topic: $topic-2}}, {pop: {queue: 0, invisibleTime: 3000}}]
+    steps:
+    - "@call": {}
+      only: []
+    - pop: {consumerGroup: $group-2, topic: $topic-2, queue: 0, invisibleTime: 4000}
+      only: [body]
+    - pop: {consumerGroup: $group-2, topic: $topic-2}
+      until: {messages: "1"}
+      only: [body]

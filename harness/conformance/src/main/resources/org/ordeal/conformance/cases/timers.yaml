@@ -151,3 +151,15 @@ cases:
       only: []
     - maxOffset: {}
       repeatFor: 2000
+  behind-deleted-topic:
+    shows: A message with a @name comes although the topic of an earlier one was deleted meanwhile.
+    each:
+    - {name: timer, properties: {TIMER_DELAY_MS: 3000}}
+    - {name: level, properties: {DELAY: 2}}
+    given: [topic, {topic: {name: $topic-2}}, group, {send: {topic: $topic-2, properties: "@properties"}}, {deleteTopic: {topic: $topic-2}}]
+    steps:
+    - send: {properties: "@properties"}
+      only: []
+    - pull: {}
+      until: {messages: "1"}
+      only: [body]
