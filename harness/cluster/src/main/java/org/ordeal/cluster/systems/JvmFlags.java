@@ -60,11 +60,6 @@ final class JvmFlags {
   private static final List<String> PROXY =
       List.of("-Xmx320m", "-XX:MaxDirectMemorySize=512m", QUICK_COMPILER);
 
-  /**
-   * Variable with further options of the JVMs of a kind of node, such as an agent or a profiler.
-   */
-  private static final String OPTIONS = "ORDEAL_%s_JAVA_OPTIONS";
-
   private JvmFlags() {}
 
   /** Returns the flags that every node of that kind gets, and the system's own. */
@@ -77,7 +72,8 @@ final class JvmFlags {
           case NAMESERVER, CONTROLLER, CLIENT -> NAME_SERVER;
         });
     flags.addAll(own);
-    String more = System.getenv(OPTIONS.formatted(kind.name()));
+    // Such as an agent or a profiler.
+    String more = System.getenv("ORDEAL_%s_JAVA_OPTIONS".formatted(kind.name()));
     if (more != null && !more.isBlank()) {
       flags.addAll(List.of(more.strip().split("\\s+")));
     }
