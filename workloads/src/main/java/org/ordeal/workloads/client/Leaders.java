@@ -107,7 +107,8 @@ final class Leaders implements ClientEnvironment.Masters, AutoCloseable {
 
   private Map<String, String> ask(String nameServer)
       throws RemotingException, MQBrokerException, InterruptedException {
-    Map<String, String> found = new HashMap<>();
+    // A restarted NameServer knows no group for up to 30 s; Apache's clients keep their routes too.
+    Map<String, String> found = new HashMap<>(masters);
     wire.cluster(nameServer, ASK_MILLIS)
         .getBrokerAddrTable()
         .forEach(
@@ -118,6 +119,8 @@ final class Leaders implements ClientEnvironment.Masters, AutoCloseable {
               String master = data.getBrokerAddrs().get(MixAll.MASTER_ID);
               if (master != null) {
                 found.put(group, master);
+              } else {
+                found.remove(group);
               }
             });
     return Map.copyOf(found);
