@@ -212,13 +212,42 @@
       remedy: 从 5.4.0 起，事先设置 timerWheelSnapshotFlush=true。
       trial: 设置后，一次运行通过。
 
+- id: dropped-pops
+  title: A popped message never comes again if the master refuses writes
+  releases: {since: 5.1.0, seen: [5.5.1]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        examples: left unfinished by ordeal-(push-)?pop,
+        most: 200
+        trace: revive error, msg is
+  remedy:
+    text: No remedy is known. With minInSyncReplicas=2, never stop both slaves at once.
+  analysis:
+    effect: A message's invisible time ends while the master has too few slaves. Its group never gets it again.
+    cause: The retry is refused. `PopReviveService.rePutCK` ignores that its own write is refused too.
+    seen: One run dropped 37 retries.
+    command: ordeal run --system rocketmq:5.5.1 --topology controller --hardened --nameservers 1 --clients 1 --rate 10 --time 40s --seed 1
+    diagram: |
+      Master-xLog: retry, refused
+      Master-xLog: try later, refused
+      Note over Master: counts it as done
+    chinese:
+      title: Master 拒绝写入时，已 Pop 的消息不再重投
+      effect: 消息的不可见时间在 Master 的 Slave 不足时结束。其消费组再也收不到它。
+      cause: 重试消息的写入被拒绝。`PopReviveService.rePutCK` 忽略了自己的写入同样被拒绝。
+      seen: 一次运行丢弃了 37 次重试。
+      remedy: 尚无已知对策。设置 minInSyncReplicas=2 时，切勿同时停止两个 Slave。
+
 - id: unsynced-queues
   title: A kill and a later power loss cut entries out of queues
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.1]}
   configuration: {topologies: [single, async-master, sync-master, controller]}
   signatures:
     runs:
-      - anomalies: [unreadable, never-delivered, skipped-by-tag, offset-gap, inconsistent-offset, nonmonotonic-offset, truncated]
+      - anomalies: [unreadable, skipped-by-tag, offset-gap, inconsistent-offset, nonmonotonic-offset, truncated]
+        beside: unreadable
         trace: main - \[BUG]logic queue order maybe wrong
         fault: {effects: [drops-unsynced], hits: BROKER}
   remedy:
