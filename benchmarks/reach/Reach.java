@@ -68,7 +68,7 @@ void findJars(ProcessHandle process, String wanted) {
     var words = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
     if (words.contains("-javaagent:")) {
       Stream.of(words.split("[\0:]"))
-          .filter(word -> word.matches("/.*/(" + wanted + ")\\.jar"))
+          .filter(word -> word.matches("/.*/((" + wanted + ")\\.jar|reference-broker/target/classes)"))
           .forEach(jar -> jars.add(Path.of(jar)));
     }
   } catch (IOException ended) {
