@@ -2,6 +2,7 @@ package org.ordeal.runner.run;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,11 +20,13 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.load.Stalls;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.Series;
 import org.ordeal.verdict.Rounds;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
  * Executes a {@link Series} under a running load. Each round waits for acknowledgements, injects,
@@ -51,6 +54,9 @@ record RoundLoop(
 
   /** Longer than a client waits for an answer. */
   private static final Duration ANSWER_BOUND = Duration.ofSeconds(10);
+
+  /** The longest time for which a workload asks a broker to hold a message back. */
+  private static final Duration LONGEST_DELAY = Duration.ofSeconds(10);
 
   /** Anomalies that stay in the brokers' stores, and would count against every later fault. */
   private static final Set<AnomalyKind> LASTING =
@@ -118,11 +124,18 @@ record RoundLoop(
     }
     Recovery.Outcome back = recovery.await(bound());
     findings.recovered(back);
+    long backNanos = clock.nanos();
     // A queue that the last fault has put out of service shows only after some seconds.
     boolean last = round + 1 == Math.min(series.size(), Series.MOST_ROUNDS);
     long due = last ? clock.nanos() + 3 * FLOW_NANOS : 0;
     if (!back.unrecovered().isEmpty() || !awaitFlow(round, flow(), due)) {
       return "it did not recover";
+    }
+    // No fault follows the last round, and the drain waits for everything.
+    Set<String> stalled =
+        last || !plan.workload().holdsMessages() ? Set.of() : awaitWork(round, backNanos);
+    if (!stalled.isEmpty()) {
+      return "these stood still: " + String.join(", ", stalled);
     }
     fleet.hold(true);
     Reply.Progress held = clock.poll(ANSWER_BOUND, fleet::progress, p -> p.outstanding() == 0);
@@ -214,6 +227,25 @@ record RoundLoop(
       before = now.ok();
     }
     return false;
+  }
+
+  /** Waits until brokers have done work of each kind; returns the kinds that stand still. */
+  private Set<String> awaitWork(int round, long sinceNanos)
+      throws IOException, InterruptedException {
+    while (true) {
+      long lookedNanos = clock.nanos();
+      Set<String> stalled =
+          Stalls.since(
+              sinceNanos, HistoryMerge.open(fleet.directories(), Collections.emptyIterator()));
+      if (stalled.isEmpty() || lookedNanos > sinceNanos + bound().plus(LONGEST_DELAY).toNanos()) {
+        return stalled;
+      }
+      // Reading the logs must leave processor time to the cluster.
+      long next = clock.nanos() + Math.max(FLOW_NANOS, 3 * (clock.nanos() - lookedNanos));
+      while (clock.nanos() < next) {
+        watch.look(LOOK_MILLIS, expectedEnd(round));
+      }
+    }
   }
 
   private Duration bound() {

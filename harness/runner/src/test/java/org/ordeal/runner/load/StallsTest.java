@@ -1,0 +1,65 @@
+package org.ordeal.runner.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.MessageType;
+
+class StallsTest {
+  private static final String DELAYED = MessageType.DELAY.topic("t");
+  private final List<Operation> history = new ArrayList<>();
+
+  private Set<String> after(OperationType type, String f, String key, Object value) {
+    history.add(new Operation(history.size(), history.size(), 1, type, f, value, key, "n0", null));
+    return Stalls.since(0, history.iterator());
+  }
+
+  private Set<String> ok(String f, String key, Object value) {
+    return after(OperationType.OK, f, key, value);
+  }
+
+  private Set<String> got(String f, String value) {
+    return ok(f, "q", List.of(List.of(0L, value)));
+  }
+
+  @Test
+  void shouldWaitForEachRequestAtEachQueue() {
+    after(OperationType.INVOKE, "commit", "q", 1L);
+    after(OperationType.INFO, "commit", "q", 1L);
+    assertThat(ok("commit", "other", 1L)).containsExactly("'commit' of q");
+    assertThat(Stalls.since(2, history.iterator())).isEmpty();
+    assertThat(ok("commit", "q", 1L)).isEmpty();
+  }
+
+  @Test
+  void shouldWaitForANewMessageOfEachKindOfDelay() {
+    ok("send", DELAYED, "1000ms-a");
+    ok("send", DELAYED, "5000ms-b");
+    ok("send", DELAYED, "1234ms-c");
+    assertThat(got("poll", "1000ms-old")).containsExactly("delay levels", "timers");
+    assertThat(got("poll", "1000ms-a")).containsExactly("timers");
+    assertThat(got("poll", "1234ms-c")).isEmpty();
+  }
+
+  @Test
+  void shouldWaitForBothWaysToEndATransaction() {
+    assertThat(ok("end", "t", List.of("a", "rollback"))).isEmpty();
+    ok("end", "t", List.of("b", "commit"));
+    assertThat(ok("end", "t", List.of("c", "unknown"))).hasSize(2);
+    assertThat(got("poll", "b")).containsExactly("questions about open transactions");
+    assertThat(ok("answer", "t", List.of("c", "rollback"))).isEmpty();
+  }
+
+  @Test
+  void shouldWaitUntilAPoppedMessageComesAgain() {
+    got("pop", "a");
+    assertThat(ok("acknowledge", "q", "a")).isEmpty();
+    assertThat(got("pop", "b")).containsExactly("retries of popped messages");
+    assertThat(got("pop", "b")).isEmpty();
+  }
+}
