@@ -14,8 +14,8 @@ import org.ordeal.model.run.FaultRequest;
 enum FaultPattern {
   /** The leader is cut off until the others have elected. */
   ISOLATED_LEADER(2),
-  /** The leadership is handed on until a process leads for a second time. */
-  RETURNING_LEADER(3),
+  /** A member is rebuilt from the others; then it leads, follows, and leads again. */
+  REBUILT_LEADER(3),
   /** All brokers lose power, and parts of unsynced pages survive. */
   TORN_WRITES(1),
   /** All brokers restart while the old leader has entries that were never committed. */
@@ -36,6 +36,8 @@ enum FaultPattern {
   POWER_LOSS(1),
   /** Leaders stall one after the other, so that a process leads for a second time. */
   FLAPPING_LEADER(3),
+  /** The leadership is handed on until a process leads for a second time. */
+  RETURNING_LEADER(3),
   /** The leader dies. */
   KILLED_LEADER(1);
 
@@ -46,8 +48,13 @@ enum FaultPattern {
    * @param delayMillis time since the start of the step before
    * @param millis how long it is in force
    * @param follows whether the delay counts from the healing of the step before instead
+   * @param nodes those that it hits; empty where its target decides
    */
-  record Step(String fault, long delayMillis, long millis, boolean follows) {
+  record Step(String fault, long delayMillis, long millis, boolean follows, List<String> nodes) {
+    Step(String fault, long delayMillis, long millis, boolean follows) {
+      this(fault, delayMillis, millis, follows, List.of());
+    }
+
     Step(String fault, long delayMillis, long millis) {
       this(fault, delayMillis, millis, false);
     }
@@ -68,8 +75,8 @@ enum FaultPattern {
     return brokers >= leastBrokers;
   }
 
-  /** Draws the steps, in rounds: the cluster recovers before each round. */
-  List<List<Step>> rounds(RandomGenerator random) {
+  /** Draws the steps for the members of a group, in rounds: the cluster recovers before each. */
+  List<List<Step>> rounds(RandomGenerator random, List<String> members) {
     long away = random.nextLong(5_000, 8_000);
     long down = random.nextLong(500, 2_000);
     long soon = random.nextLong(50, 300);
@@ -95,6 +102,17 @@ enum FaultPattern {
               new Step("partition:leader", 1_500 + soon, away / 2));
       case FLAPPING_LEADER ->
           Collections.nCopies(3, List.of(new Step("pause:leader", 0, away / 2)));
+      case REBUILT_LEADER -> {
+        int at = random.nextInt(members.size());
+        List<String> one = List.of(members.get(at));
+        List<String> next = List.of(members.get((at + 1) % members.size()));
+        yield List.of(
+            List.of(new Step("disk-loss:one", 0, 500, false, one)),
+            List.of(
+                new Step("transfer:follower", 0, 0, false, one),
+                new Step("transfer:follower", 900, 0, true, next),
+                new Step("transfer:follower", 900, 0, true, one)));
+      }
       case RETURNING_LEADER -> {
         Step again = new Step("transfer:follower", 900, 0, true);
         yield round(new Step("transfer:follower", 0, 0), again, again);

@@ -81,7 +81,7 @@ final class MixedSchedule {
       } else {
         patterns
             .get(Math.floorMod((seed - 1) * (rounds / 2) + i / 2, patterns.size()))
-            .rounds(random)
+            .rounds(random, groups.get(Math.floorMod(seed, groups.size())))
             .forEach(round -> add(round, random));
       }
     }
@@ -90,7 +90,7 @@ final class MixedSchedule {
 
   private boolean fits(FaultPattern pattern) {
     return pattern.fits(groups.getFirst().size())
-        && pattern.rounds(new SeededRandom(0)).stream()
+        && pattern.rounds(new SeededRandom(0), groups.getFirst()).stream()
             .flatMap(List::stream)
             .allMatch(step -> possible.test(step.request()));
   }
@@ -101,7 +101,7 @@ final class MixedSchedule {
    */
   private boolean fair(FaultRequest fault) {
     FaultTraits traits = traits(fault);
-    Schedule alone = new Schedule(0, 0, List.of(entry(fault, 0, 0).declaring(traits)));
+    Schedule alone = new Schedule(0, 0, List.of(entry(fault, 0, 0, List.of()).declaring(traits)));
     return !traits.has(Trait.UNKNOWN, Trait.FILLS_DISK, Trait.STOPS_WRITES)
         && !needs(fault).contains(FaultRequirement.DISK_LINK)
         && (!target(fault).needsControllers() || configuration.topology() == Topology.CONTROLLER)
@@ -159,7 +159,7 @@ final class MixedSchedule {
       at = (step.follows() ? end : at) + step.delayMillis();
       Event event = step.follows() ? Event.HEALED : Event.IN_FORCE;
       entries.add(
-          entry(fault, at, millis)
+          entry(fault, at, millis, step.nodes())
               .when(
                   number == first
                       ? next
@@ -175,9 +175,9 @@ final class MixedSchedule {
     nextMillis = end + pause;
   }
 
-  private static Schedule.Entry entry(FaultRequest fault, long at, long millis) {
-    return new Schedule.Entry(
-        at, millis, fault.fault(), target(fault), List.of(), fault.attributes());
+  private static Schedule.Entry entry(
+      FaultRequest fault, long at, long millis, List<String> nodes) {
+    return new Schedule.Entry(at, millis, fault.fault(), target(fault), nodes, fault.attributes());
   }
 
   private static FaultTarget target(FaultRequest fault) {

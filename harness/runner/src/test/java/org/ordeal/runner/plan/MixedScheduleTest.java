@@ -117,6 +117,21 @@ class MixedScheduleTest {
         .doesNotContain("undeclared");
   }
 
+  @Test
+  void shouldLetAMemberLeadThatHasLostItsDisk() {
+    List<Schedule.Entry> round =
+        faults(planner(3, ALL), 1, 1).stream()
+            .dropWhile(entry -> !entry.fault().equals("disk-loss"))
+            .limit(4)
+            .toList();
+
+    assertThat(round.getFirst().nodes())
+        .hasSize(1)
+        .isEqualTo(round.get(1).nodes())
+        .isNotEqualTo(round.get(2).nodes())
+        .isEqualTo(round.get(3).nodes());
+  }
+
   private static final class PlugIn extends DescribedFault {
     PlugIn(String name, FaultTraits traits) {
       super(name, "does nothing", traits);
