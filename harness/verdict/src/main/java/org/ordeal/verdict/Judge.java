@@ -188,7 +188,11 @@ public final class Judge {
     List<String> behind = unrecovered.stream().filter(service::isUpAndBehind).toList();
     unrecovered.removeAll(behind);
     service
-        .failure(behind, !doubts.isEmpty() || info.audit() != null)
+        .failure(
+            behind,
+            !doubts.isEmpty() || info.audit() != null,
+            !unrecovered.isEmpty()
+                || found.values().stream().anyMatch(one -> one.verdict() == Verdict.FAIL))
         .ifPresent(failure -> found.put(failure.check(), failure));
     // Each reason for doubt would cause the later ones too.
     // Behind an endpoint, nobody knows when no fault was in force; that audit has its own floor.

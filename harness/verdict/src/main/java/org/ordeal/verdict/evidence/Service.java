@@ -71,6 +71,11 @@ public final class Service {
       return count >= 3 && last.time() - first.time() >= 2 * Proofs.SECOND;
     }
 
+    /** Returns whether no client could wait for so long. */
+    boolean isOutage() {
+      return count >= ATTEMPTS / 4 && last.time() - first.time() >= 3 * REFUSING_NANOS;
+    }
+
     String sentence() {
       return "With no fault in force, %s served none of its last %d operations '%s' (%s)."
           .formatted(first.key(), count, first.f(), first.error());
@@ -122,6 +127,13 @@ public final class Service {
   private final Map<String, Attempts> operations = new TreeMap<>();
   private final Map<String, QueueConsumption> queues = new TreeMap<>();
   private final Map<String, Unserved> unserved = new TreeMap<>();
+
+  /** The keys of {@link #unserved} that have succeeded at some time. */
+  private final Set<String> served = new HashSet<>();
+
+  /** As {@link #unserved}, for those that were served before, and since the last fault only. */
+  private final Map<String, Unserved> outages = new TreeMap<>();
+
   private final List<Calm> calms = new ArrayList<>(List.of(new Calm()));
   private @Nullable Calm calm = calms.getFirst();
 
@@ -157,6 +169,12 @@ public final class Service {
     Service service = new Service(faults);
     try (OperationStream operations = history.open()) {
       operations.forEachRemaining(service::take);
+      service
+          .polls
+          .values()
+          .forEach(
+              poll ->
+                  service.operations.computeIfAbsent(poll.f(), _ -> new Attempts()).count(poll));
       service.truncated = operations.truncated().orElse(null);
     }
     return service;
@@ -203,10 +221,17 @@ public final class Service {
         sent(calm, operation);
       }
     }
+    String request = f + " " + key;
     if (ok) {
-      unserved.remove(f + " " + key);
+      served.add(request);
+      unserved.remove(request);
+      outages.remove(request);
     } else if (calm != null && operation.type() != OperationType.INVOKE && OWED.contains(f)) {
-      unserved.merge(f + " " + key, new Unserved(operation, operation, 1), Unserved::and);
+      Unserved one = new Unserved(operation, operation, 1);
+      unserved.merge(request, one, Unserved::and);
+      if (served.contains(request) && !restarting) {
+        outages.merge(request, one, Unserved::and);
+      }
     }
     if (ok && operation.time() > lastHealNanos) {
       writesAfter += LogOperations.writes(f) || f.equals("cas") ? 1 : 0;
@@ -244,6 +269,7 @@ public final class Service {
       case RoleChanged change -> roles.take(change, operation.time());
       case ClusterEvent.FaultChanged change -> {
         calm = null;
+        outages.clear();
         if (change.stage() == ClusterEvent.Stage.BEGINNING) {
           ordered
               .computeIfAbsent(operation.time(), _ -> new HashSet<>())
@@ -282,7 +308,10 @@ public final class Service {
             .filter(fault -> fault.nodes().contains(node) && fault.startNanos() <= nanos)
             .filter(
                 fault ->
-                    Losses.end(fault) >= recoveredNanos || fault.traits().takes(LossCause.DAMAGED))
+                    Losses.end(fault) >= recoveredNanos
+                        || fault
+                            .traits()
+                            .has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES, Trait.UNKNOWN))
             .map(FaultRecord::traits)
             .anyMatch(
                 traits ->
@@ -331,9 +360,16 @@ public final class Service {
    *
    * @param behind nodes of which {@link #isUpAndBehind} holds
    * @param ours whether refusals and exits may be the harness's doing, or nobody knows the faults
+   * @param explained whether the run has another failure, of which unserved requests may be a
+   *     symptom
    */
-  public Optional<CheckResult> failure(List<String> behind, boolean ours) {
+  public Optional<CheckResult> failure(List<String> behind, boolean ours, boolean explained) {
     List<Anomaly> found = new ArrayList<>(ours ? List.of() : broken);
+    if (!ours && !explained && found.isEmpty() && behind.isEmpty()) {
+      outages.values().stream()
+          .filter(Unserved::isOutage)
+          .forEach(one -> found.add(anomaly(AnomalyKind.NOT_SERVING, one.sentence(), one.first())));
+    }
     for (String node : behind) {
       Operation end =
           drains.getOrDefault(node, Map.of()).values().stream()

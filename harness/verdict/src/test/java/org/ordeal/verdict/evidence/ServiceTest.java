@@ -164,6 +164,27 @@ class ServiceTest {
         .isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "commit, OK, 40, FAIL, true",
+    "pop, OK, 40, FAIL, true",
+    "commit, FAIL, 40, FAIL, false",
+    "commit, OK, 30, FAIL, false",
+    "commit, OK, 40, OK, false"
+  })
+  void shouldFailAQueueThatStopsServingOneKindOfRequestForGood(
+      String f, OperationType first, int until, OperationType last, boolean fails)
+      throws Exception {
+    Histories history = sent(10).add(3, f, 0L, first, 0L);
+    for (int second = 4; second < until; second += 2) {
+      history.add(second, f, 0L, OperationType.FAIL, 0L);
+    }
+    Service service = Service.of(history.add(until, f, 0L, last, 0L).in(directory), List.of());
+
+    assertThat(service.failure(List.of(), false, false).isPresent()).isEqualTo(fails);
+    assertThat(service.failure(List.of(), true, false)).isEmpty();
+  }
+
   /** A history in which something was read. */
   private static Histories history() {
     return new Histories().add(0, "read", 0L, OperationType.OK, List.of(0L, "m0"));
