@@ -39,6 +39,8 @@ public final class Inspection {
   /** The precision of an expiry, as in the checks of logs. */
   private static final long SECOND = 1_000_000_000;
 
+  private static final String IDLE_VALUES = "idle-values";
+
   private record Replica(String node, String queue) {}
 
   /** A hash of each message that one reading of a replica has returned; 0 for none. */
@@ -83,6 +85,9 @@ public final class Inspection {
 
   /** By node: its idle state before the first fault, less what has been reported. */
   private final Map<String, Map<?, ?>> idle = new HashMap<>();
+
+  /** Nodes whose idle state was compared with that. */
+  private final Set<String> compared = new HashSet<>();
 
   private final boolean keeps;
   private boolean disturbed;
@@ -187,6 +192,8 @@ public final class Inspection {
     }
     answered(answer);
     if (answer.value() instanceof Map<?, ?> now) {
+      compared.add(node);
+      counts.merge(IDLE_VALUES, (long) before.size(), Long::sum);
       for (Object what : List.copyOf(before.keySet())) {
         Object found = now.get(what);
         if (!Objects.equals(before.get(what), found)) {
@@ -315,17 +322,36 @@ public final class Inspection {
 
   /** Returns the result; empty for a history without an inspection. */
   public Optional<CheckResult> result() {
-    String open =
-        doubt != null || !restarted || drained.isEmpty()
-            ? doubt
-            : "Not every queue was read again after the restart of all brokers.";
+    String open = doubt != null || !restarted ? doubt : notRepeated();
     long operations = counts.values().stream().mapToLong(Long::longValue).sum();
     String passed =
-        "%d answers of NameServers had every route, %d lookups found their message, and %d copies of messages were read again after a restart of all brokers."
+        "%d answers of NameServers had every route, %d lookups found their message, and %d copies of messages were read again after a restart of all brokers. %s"
             .formatted(
-                count(LogOperations.ROUTES), count(LogOperations.LOOKUP), count("read-again"));
+                count(LogOperations.ROUTES),
+                count(LogOperations.LOOKUP),
+                count("read-again"),
+                idleSentence());
     return Optional.of(anomalies.result("inspection", open, passed, operations, startNanos, counts))
         .filter(_ -> operations > 0 || open != null || !anomalies.none());
+  }
+
+  private @Nullable String notRepeated() {
+    if (!drained.isEmpty()) {
+      return "Not every queue was read again after the restart of all brokers.";
+    }
+    return count(LogOperations.ROUTES) == 0 || compared.containsAll(idle.keySet())
+        ? null
+        : "Not every broker was asked for its topics, groups and offsets after the faults.";
+  }
+
+  private String idleSentence() {
+    return count(IDLE_VALUES) > 0
+        ? "Unused settings and offsets were unchanged in %d comparisons."
+            .formatted(count(IDLE_VALUES))
+        : "Unused settings and offsets were not compared: "
+            + (keeps
+                ? "none were recorded before the first fault."
+                : "these faults may take them.");
   }
 
   private long count(String name) {

@@ -53,6 +53,13 @@ class InspectionTest {
     }
 
     assertThat(result().count(AnomalyKind.FORGOTTEN)).isEqualTo(forgotten);
+    if (forgotten == 0) {
+      assertThat(result().reason())
+          .contains(
+              promised && trait != FaultTraits.Trait.LOSES_DISK
+                  ? "unchanged in 2 comparisons"
+                  : "were not compared");
+    }
   }
 
   @ParameterizedTest
