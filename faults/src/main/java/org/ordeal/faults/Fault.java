@@ -65,6 +65,11 @@ public interface Fault {
     return false;
   }
 
+  /** Returns the attributes that it gets in mixed faults, where its defaults would hide bugs. */
+  default Map<String, Object> mixedAttributes() {
+    return Map.of();
+  }
+
   /** Returns whether a plan injects it only once, however long the load runs. */
   default boolean once() {
     return false;

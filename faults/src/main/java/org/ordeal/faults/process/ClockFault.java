@@ -51,6 +51,12 @@ public final class ClockFault extends ProcessFault {
         .toList();
   }
 
+  /** No time of a delivery is judged until a clock has come to where it had been. */
+  @Override
+  public Map<String, Object> mixedAttributes() {
+    return Map.of(OFFSET, 5_000L);
+  }
+
   @Override
   public Set<FaultRequirement> needs() {
     return EnumSet.of(FaultRequirement.CLOCK);

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.process.ClockFault;
 import org.ordeal.faults.storage.CrashTrigger;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
@@ -36,9 +35,6 @@ final class FreeFaults {
           Map.of("operation", "fsync", "moment", "before"),
           Map.of("operation", "fsync", "moment", "after", "during", "start"));
 
-  /** No time of a delivery is judged until a clock has come to where it had been. */
-  private static final Map<String, Object> SMALL_SHIFT = Map.of(ClockFault.OFFSET, 5_000L);
-
   private final List<Card> ofDisks = new ArrayList<>();
   private final List<Card> commands = new ArrayList<>();
   private final List<Card> others = new ArrayList<>();
@@ -53,7 +49,7 @@ final class FreeFaults {
    */
   FreeFaults(FaultCatalogue catalogue, Predicate<FaultRequest> fair) {
     for (Fault fault : catalogue.faults()) {
-      add(fault, fault instanceof ClockFault ? SMALL_SHIFT : Map.of(), fair);
+      add(fault, fault.mixedAttributes(), fair);
       if (fault.attributes().containsAll(CrashTrigger.ATTRIBUTES)) {
         MOMENTS.forEach(moment -> add(fault, moment, fair));
       }
