@@ -6,6 +6,7 @@
 #   SEEDS='3 4 5' benchmarks/reach.sh
 #
 # The page is STORE/reach.md (store/reach). STORE/best keeps the highest share so far, in percent.
+# JaCoCo can show single lines from STORE/jacoco.exec.
 # Exit code 1 if the share is more than 2 points below that: timing moves it a little.
 set -euo pipefail
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)"

@@ -5,6 +5,7 @@ import org.jacoco.core.analysis.ICounter;
 import org.jacoco.core.analysis.IMethodCoverage;
 import org.jacoco.core.data.ExecutionDataReader;
 import org.jacoco.core.data.ExecutionDataStore;
+import org.jacoco.core.data.ExecutionDataWriter;
 
 // Reach AGENTS JARS PAGE COMMAND...: runs a command whose servers have the JVM options AGENTS, writes the page of
 // what they never executed, and prints the share of lines that they did, in percent. JARS is a regular expression
@@ -38,6 +39,9 @@ void main(String[] arguments) throws Exception {
   var classes = classes();
   var lines = classes.getBundle("").getLineCounter();
   Files.writeString(Path.of(arguments[2]), "Share of the lines so far:\n\n" + steps + "\n" + page(classes, lines));
+  try (var counters = Files.newOutputStream(Path.of(arguments[2]).resolveSibling("jacoco.exec"))) {
+    executed.accept(new ExecutionDataWriter(counters));
+  }
   IO.println(Math.round(100 * lines.getCoveredRatio()));
 }
 
