@@ -90,7 +90,6 @@ enum ProxyPatch {
     if (element instanceof InvokeInstruction call
         && call.name().equalsString("socketAddress2String")) {
       // Makes n0:10911 of n0/127.1.7.10:10911.
-
       code.invokevirtual(CD_Object, "toString", MethodTypeDesc.of(CD_String))
           .ldc("^/|/.*(?=:)")
           .ldc("")

@@ -76,7 +76,7 @@ public final class OldMessages {
       if (number == 0) {
         WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, new byte[0], BOUND);
       } else if (number == 1) {
-        leaveGroup(leader);
+        createGroup(leader);
       }
       return WireConnection.call(leader, SEND_BATCH_MESSAGE, header, batch(number), BOUND)
           .succeeded();
@@ -85,8 +85,8 @@ public final class OldMessages {
     }
   }
 
-  /** Leaves a group with settings of its own that has read a few messages. */
-  private static void leaveGroup(InetSocketAddress leader) throws IOException {
+  /** Creates a group with settings of its own that has read a few messages. */
+  private static void createGroup(InetSocketAddress leader) throws IOException {
     String group =
         "{\"groupName\":\"%s\",\"retryMaxTimes\":5,\"consumeBroadcastEnable\":false}"
             .formatted(TOPIC);
