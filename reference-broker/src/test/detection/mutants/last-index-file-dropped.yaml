@@ -6,7 +6,7 @@ code:
   edits:
     - file: org/ordeal/replication/state/Checkpoints.java
       find: |
-        var opened = AppliedStore.open(disk, root, image, true, listeners);
+        var opened = AppliedStore.open(disk, root, sizes, image, true, listeners);
         if (!opened.keys().holds(image.keys(), log.minPosition())) {
       replace: |
         var runs = image.keys();
@@ -15,6 +15,6 @@ code:
           disk.delete(root.resolve("index").resolve("%020d".formatted(runs.getLast().firstPosition())));
           runs = runs.subList(0, runs.size() - 1);
         }
-        var opened = AppliedStore.open(disk, root, image, true, listeners);
+        var opened = AppliedStore.open(disk, root, sizes, image, true, listeners);
         if (!opened.keys().holds(runs, log.minPosition())) {
   proof: org.ordeal.replication.state.CheckpointsTest#shouldFindOldKeysAfterACrash

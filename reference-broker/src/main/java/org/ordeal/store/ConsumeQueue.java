@@ -34,11 +34,9 @@ public final class ConsumeQueue implements Closeable {
   /** The checksum of a unit covers its offset, position, size and tag. */
   private static final int CHECKED_BYTES = 28;
 
-  /** Units in a file. */
-  static final int CHUNK_UNITS = 1 << 18;
-
   private final Disk disk;
   private final Path directory;
+  private final int chunkUnits;
   private final Object tailLock = new Object();
   private volatile Chunk[] chunks;
   private volatile Tail tail;
@@ -92,7 +90,9 @@ public final class ConsumeQueue implements Closeable {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Units(long first, int count, long[] position, int[] size, long[] tag) {}
 
-  private ConsumeQueue(Disk disk, Path directory, Chunk[] chunks, long minOffset, long next) {
+  private ConsumeQueue(
+      Disk disk, Path directory, int chunkUnits, Chunk[] chunks, long minOffset, long next) {
+    this.chunkUnits = chunkUnits;
     this.disk = disk;
     this.directory = directory;
     this.chunks = chunks;
@@ -103,9 +103,11 @@ public final class ConsumeQueue implements Closeable {
   /**
    * Creates a queue without messages; files that an earlier run has left are removed by the first
    * {@link #save}.
+   *
+   * @param chunkUnits units after which a new file begins
    */
-  public static ConsumeQueue create(Disk disk, Path directory) {
-    return new ConsumeQueue(disk, directory, new Chunk[0], 0, 0);
+  public static ConsumeQueue create(Disk disk, Path directory, int chunkUnits) {
+    return new ConsumeQueue(disk, directory, chunkUnits, new Chunk[0], 0, 0);
   }
 
   /**
@@ -113,7 +115,8 @@ public final class ConsumeQueue implements Closeable {
    *
    * @throws IOException also where the files hold less than the checkpoint says
    */
-  public static ConsumeQueue open(Disk disk, Path directory, long minOffset, long maxOffset)
+  public static ConsumeQueue open(
+      Disk disk, Path directory, int chunkUnits, long minOffset, long maxOffset)
       throws IOException {
     var chunks = new ArrayList<Chunk>();
     for (var name : disk.list(directory)) {
@@ -126,7 +129,8 @@ public final class ConsumeQueue implements Closeable {
       chunks.add(new Chunk(first, path, disk.open(path)));
     }
     var queue =
-        new ConsumeQueue(disk, directory, chunks.toArray(Chunk[]::new), minOffset, maxOffset);
+        new ConsumeQueue(
+            disk, directory, chunkUnits, chunks.toArray(Chunk[]::new), minOffset, maxOffset);
     queue.cutTo(minOffset, maxOffset);
     return queue;
   }
@@ -135,27 +139,22 @@ public final class ConsumeQueue implements Closeable {
     if (minOffset >= maxOffset) {
       return;
     }
-    var expected = chunks.length == 0 ? Long.MAX_VALUE : chunks[0].first;
-    if (expected > minOffset) {
+    if (chunks.length == 0 || chunks[0].first > minOffset) {
       throw new IOException(
           "%s lacks the units from offset %d on.".formatted(directory, minOffset));
     }
     for (var i = 0; i < chunks.length; i++) {
       var chunk = chunks[i];
-      var end = Math.min(maxOffset, chunk.first + CHUNK_UNITS);
+      var end = i + 1 < chunks.length ? chunks[i + 1].first : maxOffset;
       var bytes = (end - chunk.first) * UNIT_BYTES;
-      if (chunk.first != expected || chunk.file.size() < bytes) {
+      if (end > minOffset && chunk.file.size() < bytes) {
         throw new IOException(
             "%s should hold the units %d to %d, but does not."
-                .formatted(chunk.path, expected, end));
+                .formatted(chunk.path, chunk.first, end));
       }
       if (chunk.file.size() > bytes) {
         chunk.file.truncate(bytes);
       }
-      expected = end;
-    }
-    if (expected < maxOffset) {
-      throw new IOException("%s lacks the units from offset %d on.".formatted(directory, expected));
     }
   }
 
@@ -192,7 +191,7 @@ public final class ConsumeQueue implements Closeable {
   public void save(long end) throws IOException {
     for (var waiting = tail; waiting.first < Math.min(end, maxOffset()); waiting = tail) {
       var chunk = chunkForAppend(waiting.first);
-      var room = chunk.first + CHUNK_UNITS - waiting.first;
+      var room = chunk.first + chunkUnits - waiting.first;
       var count = (int) Math.min(Math.min(waiting.count, end - waiting.first), room);
       var bytes = ByteBuffer.allocate(count * UNIT_BYTES);
       for (var i = 0; i < count; i++) {
@@ -208,7 +207,7 @@ public final class ConsumeQueue implements Closeable {
 
   private Chunk chunkForAppend(long offset) throws IOException {
     var known = chunks;
-    if (known.length > 0 && offset < known[known.length - 1].first + CHUNK_UNITS) {
+    if (known.length > 0 && offset < known[known.length - 1].first + chunkUnits) {
       return known[known.length - 1];
     }
     if (known.length == 0) {
@@ -268,9 +267,15 @@ public final class ConsumeQueue implements Closeable {
           Arrays.copyOfRange(waiting.sizes, from, to),
           Arrays.copyOfRange(waiting.tags, from, to));
     }
-    var chunk = chunkOf(offset);
-    var end = Math.min(waiting.first, chunk.first + CHUNK_UNITS);
-    return readFile(chunk, offset, (int) Math.min(max, end - offset));
+    var known = chunks;
+    var end = waiting.first;
+    for (var i = known.length - 1; i >= 0; i--) {
+      if (known[i].first <= offset) {
+        return readFile(known[i], offset, (int) Math.min(max, end - offset));
+      }
+      end = Math.min(end, known[i].first);
+    }
+    throw new EOFException("%s has no offset %d any more.".formatted(directory, offset));
   }
 
   private Units readFile(Chunk chunk, long offset, int count) throws IOException {
@@ -292,16 +297,6 @@ public final class ConsumeQueue implements Closeable {
       }
     }
     return units;
-  }
-
-  private Chunk chunkOf(long offset) throws IOException {
-    var known = chunks;
-    for (var i = known.length - 1; i >= 0; i--) {
-      if (known[i].first <= offset) {
-        return known[i];
-      }
-    }
-    throw new EOFException("%s has no offset %d any more.".formatted(directory, offset));
   }
 
   /** Raises the minimum to the first message at or after a position of the log. */

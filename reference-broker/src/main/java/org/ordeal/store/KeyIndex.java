@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds messages by the hash of a key: runs of {@value #RUN_ENTRIES} entries, each sorted by hash.
+ * Finds messages by the hash of a key: runs of entries, each sorted by hash. All keys of a message
+ * are in one run.
  *
  * <pre>
  *   index/00000000000000001234        name: position of the first message in it
@@ -34,14 +35,12 @@ import org.slf4j.LoggerFactory;
 public final class KeyIndex implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(KeyIndex.class);
 
-  /** Entries of a full run: 1 MiB in memory. */
-  static final int RUN_ENTRIES = 1 << 16;
-
   private static final int HEADER_BYTES = 8;
   private static final int ENTRY_BYTES = 16;
 
   private final Disk disk;
   private final Path directory;
+  private final int runEntries;
   private final Object lock = new Object();
 
   // Guarded by lock: everything but the files' content.
@@ -102,7 +101,8 @@ public final class KeyIndex implements Closeable {
     return (int) crc.getValue();
   }
 
-  private KeyIndex(Disk disk, Path directory) {
+  private KeyIndex(Disk disk, Path directory, int runEntries) {
+    this.runEntries = runEntries;
     this.disk = disk;
     this.directory = directory;
   }
@@ -120,12 +120,16 @@ public final class KeyIndex implements Closeable {
     return hash;
   }
 
-  /** Opens what a checkpoint at this position of the log has left; later entries are dropped. */
-  public static KeyIndex open(Disk disk, Path directory, long checkpointPosition)
+  /**
+   * Opens what a checkpoint at this position of the log has left; later entries are dropped.
+   *
+   * @param runEntries entries after which a new run begins
+   */
+  public static KeyIndex open(Disk disk, Path directory, int runEntries, long checkpointPosition)
       throws IOException {
     disk.createDirectories(directory);
-    var index = new KeyIndex(disk, directory);
-    for (var name : disk.list(directory)) {
+    var index = new KeyIndex(disk, directory, runEntries);
+    for (var name : disk.list(directory).reversed()) {
       var path = directory.resolve(name);
       if (!name.matches("\\d{20}") || Long.parseLong(name) >= checkpointPosition) {
         disk.delete(path);
@@ -154,11 +158,11 @@ public final class KeyIndex implements Closeable {
         kept.add(new long[] {bytes.getLong(HEADER_BYTES + i * ENTRY_BYTES), position});
       }
     }
-    if (kept.size() == RUN_ENTRIES) {
-      written.add(new Run(firstPosition, count, path, disk.open(path)));
+    if (active.count > 0) {
+      written.addFirst(new Run(firstPosition, count, path, disk.open(path)));
       return;
     }
-    // Only the newest run can be part of one: it goes on growing in memory.
+    // The newest run is loaded first, and goes on growing in memory.
     kept.sort(Comparator.comparingLong(entry -> entry[1]));
     for (var entry : kept) {
       active.add(entry[0], entry[1]);
@@ -167,11 +171,11 @@ public final class KeyIndex implements Closeable {
 
   public void add(long hash, long position) {
     synchronized (lock) {
-      active.add(hash, position);
-      if (active.count == RUN_ENTRIES) {
+      if (active.count >= runEntries && position != active.positions[active.count - 1]) {
         full.add(active);
         active = new Active();
       }
+      active.add(hash, position);
     }
   }
 

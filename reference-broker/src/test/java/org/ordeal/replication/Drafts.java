@@ -70,7 +70,14 @@ public final class Drafts {
   public static ReplicaConfig config(
       Path root, List<Member> members, String self, Flush flush, long segmentBytes) {
     var storage =
-        new Storage(flush, Duration.ofMillis(500), 16 << 10, segmentBytes, RETENTION, 2, 2);
+        new Storage(
+            flush,
+            Duration.ofMillis(500),
+            16 << 10,
+            new ReplicaConfig.FileSizes(segmentBytes, 500, 500),
+            RETENTION,
+            2,
+            2);
     return config(root, members, self, storage, ServerClock.SYSTEM);
   }
 
@@ -93,7 +100,14 @@ public final class Drafts {
   /** Under ASYNC_FLUSH, with nothing flushed before the power goes. */
   static ReplicaConfig unflushed(Path root, List<Member> members, String self) {
     var storage =
-        new Storage(Flush.ASYNC, Duration.ofHours(1), Integer.MAX_VALUE, 1 << 20, RETENTION, 2, 2);
+        new Storage(
+            Flush.ASYNC,
+            Duration.ofHours(1),
+            Integer.MAX_VALUE,
+            new ReplicaConfig.FileSizes(1 << 20, 500, 500),
+            RETENTION,
+            2,
+            2);
     return config(root, members, self, storage, ServerClock.SYSTEM);
   }
 

@@ -7,13 +7,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DerivedFilesTest {
+  private static final int PER_FILE = 256;
   private static final Path QUEUE = Path.of("/store/consumequeue/T/0@1");
   private static final Path INDEX = Path.of("/store/index");
 
   private static ConsumeQueue filled(Disk disk, int units) {
-    var queue = ConsumeQueue.create(disk, QUEUE);
+    var queue = ConsumeQueue.create(disk, QUEUE, PER_FILE);
     for (var i = 0; i < units; i++) {
       assertThat(queue.append(i * 100L, 90, i % 3)).isEqualTo(i);
     }
@@ -42,7 +45,8 @@ class DerivedFilesTest {
       queue.save(800);
       queue.save(1000);
     }
-    try (var queue = ConsumeQueue.open(disk.powerLoss(new Random(1), 0.5), QUEUE, 0, 700)) {
+    try (var queue =
+        ConsumeQueue.open(disk.powerLoss(new Random(1), 0.5), QUEUE, PER_FILE, 0, 700)) {
       assertThat(queue.maxOffset()).isEqualTo(700);
       assertThat(queue.append(70_000, 90, 0)).isEqualTo(700);
       queue.save(701);
@@ -56,9 +60,9 @@ class DerivedFilesTest {
     try (var queue = filled(disk, 100)) {
       queue.save(100);
     }
-    assertThatThrownBy(() -> ConsumeQueue.open(disk, QUEUE, 0, 101))
+    assertThatThrownBy(() -> ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, 101))
         .hasMessageContaining("should hold");
-    assertThatThrownBy(() -> ConsumeQueue.open(new SimulatedDisk(), QUEUE, 0, 1))
+    assertThatThrownBy(() -> ConsumeQueue.open(new SimulatedDisk(), QUEUE, PER_FILE, 0, 1))
         .hasMessageContaining("lacks");
   }
 
@@ -87,8 +91,8 @@ class DerivedFilesTest {
   @Test
   void shouldFindKeysAcrossRunsAndAfterARestart() throws IOException {
     var disk = new SimulatedDisk();
-    var many = KeyIndex.RUN_ENTRIES + 1000;
-    try (var index = KeyIndex.open(disk, INDEX, 0)) {
+    var many = 66_000;
+    try (var index = KeyIndex.open(disk, INDEX, PER_FILE, 0)) {
       for (var i = 0; i < many; i++) {
         index.add(KeyIndex.hash("T", "k" + i % 50_000), i * 100L);
       }
@@ -98,7 +102,7 @@ class DerivedFilesTest {
       index.add(KeyIndex.hash("T", "late"), many * 100L);
     }
     var checkpoint = many * 100L;
-    try (var index = KeyIndex.open(disk.powerLoss(new Random(1), 0), INDEX, checkpoint)) {
+    try (var index = KeyIndex.open(disk.powerLoss(new Random(1), 0), INDEX, PER_FILE, checkpoint)) {
       assertThat(index.find(KeyIndex.hash("T", "k7"), 10)).containsExactly(5_000_700L, 700L);
       assertThat(index.find(KeyIndex.hash("T", "late"), 10)).isEmpty();
       assertThat(index.find(KeyIndex.hash("T", "k" + (many - 1) % 50_000), 1))
@@ -110,16 +114,53 @@ class DerivedFilesTest {
   @Test
   void shouldMissARunOfKeysOnlyWhileTheLogHasItsMessages() throws IOException {
     var disk = new SimulatedDisk();
-    var end = 2L * KeyIndex.RUN_ENTRIES + 1;
-    try (var index = KeyIndex.open(disk, INDEX, 0)) {
+    var end = 2L * PER_FILE + 1;
+    try (var index = KeyIndex.open(disk, INDEX, PER_FILE, 0)) {
       for (var position = 0; position < end; position++) {
         index.add(position, position);
       }
       var named = index.extents();
       index.save();
-      index.deleteBefore(KeyIndex.RUN_ENTRIES);
-      assertThat(index.holds(named, KeyIndex.RUN_ENTRIES)).isTrue();
-      assertThat(index.holds(named, KeyIndex.RUN_ENTRIES - 1)).isFalse();
+      index.deleteBefore(PER_FILE);
+      assertThat(index.holds(named, PER_FILE)).isTrue();
+      assertThat(index.holds(named, PER_FILE - 1)).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {7, 10_000})
+  void shouldGoOnWithFilesOfAnotherSize(int units) throws IOException {
+    var disk = new SimulatedDisk();
+    try (var queue = filled(disk, 600)) {
+      queue.save(600);
+    }
+    try (var queue = ConsumeQueue.open(disk, QUEUE, units, 0, 600)) {
+      for (var i = 600; i < 900; i++) {
+        queue.append(i * 100L, 90, 0);
+      }
+      queue.save(900);
+    }
+    try (var queue = ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, 900)) {
+      for (var i = 0; i < 900; i++) {
+        assertThat(queue.read(i, 32).position()[0]).isEqualTo(i * 100L);
+      }
+    }
+
+    disk.delete(QUEUE.resolve("%020d".formatted(PER_FILE)));
+    assertThatThrownBy(() -> ConsumeQueue.open(disk, QUEUE, units, 0, 900))
+        .hasMessageContaining("should hold");
+  }
+
+  @Test
+  void shouldKeepAllKeysOfTheOldestMessage() throws IOException {
+    try (var index = KeyIndex.open(new SimulatedDisk(), INDEX, 3, 0)) {
+      for (var key = 0; key < 20; key++) {
+        index.add(key, key / 2);
+      }
+      index.save();
+      index.deleteBefore(1);
+
+      assertThat(index.find(2, 10)).containsExactly(1L);
     }
   }
 }

@@ -181,10 +181,18 @@ public record BrokerSettings(
             : ReplicaConfig.Flush.ASYNC,
         Duration.ofMillis(file.number("flushIntervalCommitLog", 500, 1, 60_000)),
         file.number("flushCommitLogLeastPages", 4, 0, 1_000_000) * PAGE_BYTES,
-        file.large("mappedFileSizeCommitLog", 1L << 30, 1 << 16, 1L << 30),
+        fileSizes(file),
         Duration.ofHours(file.number("fileReservedTime", 72, 1, 1_000_000)),
         forcedDeletionRatio(file),
         Math.clamp(file.number("diskSpaceWarningLevelRatio", 90, 1, 100), 35, 95) / 100.0);
+  }
+
+  /** Apache's unit of a queue has 20 bytes. Our newest file of keys is in memory: 1 MiB at most. */
+  private static ReplicaConfig.FileSizes fileSizes(PropertyFile file) {
+    return new ReplicaConfig.FileSizes(
+        file.large("mappedFileSizeCommitLog", 1L << 30, 1 << 16, 1L << 30),
+        file.number("mappedFileSizeConsumeQueue", 6_000_000, 20, Integer.MAX_VALUE) / 20,
+        Math.min(1 << 16, file.number("maxIndexNum", 20_000_000, 1, Integer.MAX_VALUE)));
   }
 
   /** Returns more than 1 where unexpired messages are never deleted for space. */

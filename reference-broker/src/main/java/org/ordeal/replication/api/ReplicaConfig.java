@@ -48,7 +48,7 @@ public record ReplicaConfig(
    *     flushIntervalCommitLog})
    * @param flushBytes for {@code ASYNC}: at an interval fewer unforced bytes than this may wait, at
    *     most 10 s
-   * @param segmentBytes size at which a segment is closed ({@code mappedFileSizeCommitLog})
+   * @param files sizes at which files are closed
    * @param retention segments older than this are deleted ({@code fileReservedTime})
    * @param forcedDeletionRatio above this share of the disk in use the oldest segments are deleted
    *     also before their time ({@code diskSpaceCleanForciblyRatio}), 0 to 1; more than 1 for never
@@ -58,10 +58,19 @@ public record ReplicaConfig(
       Flush flush,
       Duration flushInterval,
       long flushBytes,
-      long segmentBytes,
+      FileSizes files,
       Duration retention,
       double forcedDeletionRatio,
       double diskRefuseRatio) {}
+
+  /**
+   * Sizes at which files are closed. They may change between two starts.
+   *
+   * @param segmentBytes of the commit log ({@code mappedFileSizeCommitLog})
+   * @param queueUnits messages in a file of a queue ({@code mappedFileSizeConsumeQueue} / 20)
+   * @param indexEntries keys in a file of the index ({@code maxIndexNum})
+   */
+  public record FileSizes(long segmentBytes, int queueUnits, int indexEntries) {}
 
   public ReplicaConfig {
     members = List.copyOf(members);

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.ConsumeQueue;
 import org.ordeal.store.Disk;
 import org.ordeal.store.KeyIndex;
@@ -39,6 +40,7 @@ public final class AppliedStore implements Closeable {
 
   private final Disk disk;
   private final Path queueRoot;
+  private final int queueUnits;
   private final KeyIndex keys;
   private final ReplicatedTables tables = new ReplicatedTables();
   private final Map<QueueKey, ConsumeQueue> queues = new ConcurrentHashMap<>();
@@ -48,7 +50,12 @@ public final class AppliedStore implements Closeable {
   private volatile long appliedEnd;
 
   private AppliedStore(
-      Disk disk, Path queueRoot, KeyIndex keys, List<Replica.ArrivalListener> listeners) {
+      Disk disk,
+      Path queueRoot,
+      int queueUnits,
+      KeyIndex keys,
+      List<Replica.ArrivalListener> listeners) {
+    this.queueUnits = queueUnits;
     this.disk = disk;
     this.queueRoot = queueRoot;
     this.keys = keys;
@@ -63,20 +70,22 @@ public final class AppliedStore implements Closeable {
   static AppliedStore open(
       Disk disk,
       Path root,
+      ReplicaConfig.FileSizes sizes,
       StateImage image,
       boolean withQueueFiles,
       List<Replica.ArrivalListener> listeners)
       throws IOException {
     var indexFrom = withQueueFiles ? image.endPosition() : 0;
-    var keys = KeyIndex.open(disk, root.resolve("index"), indexFrom);
-    var store = new AppliedStore(disk, root.resolve("consumequeue"), keys, listeners);
+    var keys = KeyIndex.open(disk, root.resolve("index"), sizes.indexEntries(), indexFrom);
+    var store =
+        new AppliedStore(disk, root.resolve("consumequeue"), sizes.queueUnits(), keys, listeners);
     try {
       for (var queue : image.queues()) {
         var directory = store.queueRoot.resolve(queue.directory());
         var min = withQueueFiles ? queue.min() : queue.max();
         store.queues.put(
             new QueueKey(queue.topic(), queue.queueId()),
-            ConsumeQueue.open(disk, directory, min, queue.max()));
+            ConsumeQueue.open(disk, directory, sizes.queueUnits(), min, queue.max()));
       }
       if (image.index() > 0) {
         store.tables.read(new DataInputStream(new ByteArrayInputStream(image.tables())));
@@ -161,7 +170,9 @@ public final class AppliedStore implements Closeable {
     // The index in the name keeps a topic's files apart from those of a deleted one of the same
     // name.
     var name = URLEncoder.encode(topic, StandardCharsets.UTF_8).replace(".", "%2E");
-    var created = ConsumeQueue.create(disk, queueRoot.resolve(name).resolve(queueId + "@" + index));
+    var created =
+        ConsumeQueue.create(
+            disk, queueRoot.resolve(name).resolve(queueId + "@" + index), queueUnits);
     queues.put(key, created);
     return created;
   }

@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.Replica;
+import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.CommitLog;
 import org.ordeal.store.Disk;
 import org.slf4j.Logger;
@@ -33,12 +34,14 @@ public final class Checkpoints {
 
   private final Disk disk;
   private final Path directory;
+  private final ReplicaConfig.FileSizes sizes;
   private final NavigableMap<Long, StateImage> unsavedBases = new TreeMap<>();
   private volatile @Nullable StateImage newest;
   private volatile boolean failing;
   private volatile long onDisk;
 
-  Checkpoints(Disk disk, Path directory) {
+  Checkpoints(Disk disk, Path directory, ReplicaConfig.FileSizes sizes) {
+    this.sizes = sizes;
     this.disk = disk;
     this.directory = directory;
   }
@@ -87,7 +90,7 @@ public final class Checkpoints {
         continue;
       }
       try {
-        var opened = AppliedStore.open(disk, root, image, true, listeners);
+        var opened = AppliedStore.open(disk, root, sizes, image, true, listeners);
         if (!opened.keys().holds(image.keys(), log.minPosition())) {
           opened.close();
           throw new IOException("a run of its key index is missing or damaged");
@@ -121,7 +124,7 @@ public final class Checkpoints {
         disk.delete(directory.resolve(name));
       }
     }
-    return AppliedStore.open(disk, root, base, false, listeners);
+    return AppliedStore.open(disk, root, sizes, base, false, listeners);
   }
 
   /** The state with which the segment at a position begins; null where it is not there. */

@@ -56,7 +56,8 @@ public final class ReplicaStore implements Closeable {
     this.config = config;
     this.listeners = listeners;
     this.onFailure = onFailure;
-    this.checkpoints = new Checkpoints(disk, config.directory().resolve("state"));
+    this.checkpoints =
+        new Checkpoints(disk, config.directory().resolve("state"), config.storage().files());
     disk.createDirectories(config.directory());
     SnapshotInstall.finish(disk, config, logOptions());
     this.files = openFiles();
@@ -64,7 +65,7 @@ public final class ReplicaStore implements Closeable {
 
   private CommitLog.Options logOptions() {
     return new CommitLog.Options(
-        config.storage().segmentBytes(),
+        config.storage().files().segmentBytes(),
         config.members().size() > 1 ? CommitLog.OnDamage.REFUSE : CommitLog.OnDamage.SET_ASIDE,
         type -> type == RaftEntries.CONFIGURATION,
         config.clock()::millis);

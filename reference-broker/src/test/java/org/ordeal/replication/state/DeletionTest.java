@@ -13,7 +13,14 @@ class DeletionTest {
   private static final long NOW = Duration.ofDays(30).toMillis();
 
   private static final ReplicaConfig.Storage STORAGE =
-      new ReplicaConfig.Storage(Flush.SYNC, Duration.ZERO, 0, 1, Duration.ofDays(3), 0.85, 0.95);
+      new ReplicaConfig.Storage(
+          Flush.SYNC,
+          Duration.ZERO,
+          0,
+          new ReplicaConfig.FileSizes(1, 1, 1),
+          Duration.ofDays(3),
+          0.85,
+          0.95);
 
   /** A segment that was closed so many days ago; the messages live for three. */
   private static ClosedSegment closed(int number, int daysAgo) {
