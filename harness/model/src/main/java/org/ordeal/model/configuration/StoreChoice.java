@@ -29,13 +29,21 @@ public record StoreChoice(List<Topology> topologies, List<Map<String, String>> a
   }
 
   /** Returns the choices of every broker that takes RocketMQ's properties. */
-  static List<StoreChoice> common() {
+  private static List<StoreChoice> common() {
     HarnessSetting files = HarnessSetting.COMMIT_LOG_FILES;
     return List.of(
         // Messages of the longest kind need large files.
         among(files.key(), 1 << 20, 1 << 20, 2 << 20, files.value()),
         // Else a nearly full disk costs all files but the last, which may be seconds old.
         among("cleanFileForciblyEnable", false));
+  }
+
+  /** Returns the choices of the reference broker. */
+  static List<StoreChoice> reference() {
+    List<StoreChoice> choices = new ArrayList<>(common());
+    choices.add(among("mappedFileSizeConsumeQueue", 100 * 20, 300 * 20));
+    choices.add(among("maxIndexNum", 500, 2000));
+    return choices;
   }
 
   /** Returns the choices of a release of Apache RocketMQ, which may be empty. */

@@ -90,7 +90,7 @@ public record SystemTraits(
   /** Returns the traits of the reference broker or a mutant: it promises everything. */
   public static SystemTraits reference(String title) {
     return new SystemTraits(
-        title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), StoreChoice.common());
+        title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), StoreChoice.reference());
   }
 
   /**
