@@ -264,13 +264,7 @@ public final class Proofs {
                     + (!count.reason().isEmpty()
                         ? count.reason()
                         : count.kind().isMessage() ? stored : "kept"));
-        case WAIVED, BROKEN ->
-            parts.add(
-                some
-                    + (count.reason().equals(AnomalyKind.LOST.id())
-                        ? "lost"
-                        : "hit by " + count.reason())
-                    + (count.state() == State.WAIVED ? " (as permitted)" : ""));
+        case WAIVED, BROKEN -> parts.add(some + undone(count));
         case EXPIRED, UNTESTED -> {}
       }
     }
@@ -357,5 +351,15 @@ public final class Proofs {
                         ? ""
                         : " and %d change%s of master".formatted(changes, changes == 1 ? "" : "s"));
     return under + ", " + outcome(all, service.roles.sizes(service.roles.groups.values()));
+  }
+
+  /** The reason of a count is the id of an anomaly, or a clause. */
+  private static String undone(Count count) {
+    String reason = count.reason();
+    if (count.state() == State.WAIVED && reason.contains(" ")) {
+      return "excused (%s)".formatted(reason);
+    }
+    return (reason.equals(AnomalyKind.LOST.id()) ? "lost" : "hit by " + reason)
+        + (count.state() == State.WAIVED ? " (as permitted)" : "");
   }
 }
