@@ -274,10 +274,11 @@ final class JRaftReplica implements Replica {
       String topic, int queueId, long offset, int maxMessages, int maxBytes, TagFilter filter) {
     ensureOpen();
     var files = store.files();
+    var deletions = store.deletions();
     try {
       return files.reader().fetch(topic, queueId, offset, maxMessages, maxBytes, filter);
     } catch (MessageReader.DamageException e) {
-      if (store.replaced(files)) {
+      if (store.replaced(files) || store.deletions() != deletions) {
         return fetch(topic, queueId, offset, maxMessages, maxBytes, filter);
       }
       storeFailed(e);
@@ -322,10 +323,11 @@ final class JRaftReplica implements Replica {
   private <T> T reading(DiskRead<T> read) {
     ensureOpen();
     var files = store.files();
+    var deletions = store.deletions();
     try {
       return read.read(files.reader());
     } catch (IOException e) {
-      if (store.replaced(files)) {
+      if (store.replaced(files) || store.deletions() != deletions) {
         return reading(read);
       }
       if (e instanceof MessageReader.DamageException) {

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.AppendOutcome;
@@ -45,6 +46,10 @@ public final class AppliedStore implements Closeable {
   private final ReplicatedTables tables = new ReplicatedTables();
   private final Map<QueueKey, ConsumeQueue> queues = new ConcurrentHashMap<>();
   private final List<Replica.ArrivalListener> listeners;
+
+  /** Queues of deleted topics, whose files are still open. */
+  private final Set<ConsumeQueue> dropped = ConcurrentHashMap.newKeySet();
+
   private volatile long appliedIndex;
   private volatile long appliedTerm;
   private volatile long appliedEnd;
@@ -123,7 +128,13 @@ public final class AppliedStore implements Closeable {
       if (command instanceof TableChange.DeleteTopic deleted) {
         // The files go with the next checkpoint, since a restart from the last one still needs
         // them.
+        var gone =
+            queues.entrySet().stream()
+                .filter(each -> each.getKey().topic.equals(deleted.topic()))
+                .map(Map.Entry::getValue)
+                .toList();
         queues.keySet().removeIf(key -> key.topic.equals(deleted.topic()));
+        dropped.addAll(gone);
       }
     }
     appliedTerm = term;
@@ -282,6 +293,7 @@ public final class AppliedStore implements Closeable {
 
   /** Deletes queue files that no queue and no image needs any more; call after a checkpoint. */
   void deleteUnused(StateImage image) throws IOException {
+    closeDropped();
     var used = new HashSet<Path>();
     for (var queue : queues.values()) {
       used.add(queue.directory());
@@ -316,6 +328,14 @@ public final class AppliedStore implements Closeable {
     for (var queue : queues.values()) {
       queue.close();
     }
+    closeDropped();
     keys.close();
+  }
+
+  private void closeDropped() throws IOException {
+    for (var queue : dropped) {
+      dropped.remove(queue);
+      queue.close();
+    }
   }
 }

@@ -155,6 +155,7 @@ public final class Housekeeping implements AutoCloseable {
         }
         var deleted = log.deleteBefore(position);
         store.applied().forgetBefore(log.minPosition());
+        store.deleted();
         store.checkpoints().deleteBasesBefore(log.minPosition());
         LOG.info("Deleted {} segments; the log begins at {} now.", deleted, log.minPosition());
       }

@@ -30,6 +30,9 @@ public final class MessageReader {
 
   private static final int MAX_READ_BYTES = 1 << 20;
 
+  /** Messages with one key, from the newest on, that a search looks at. */
+  private static final int MAX_CANDIDATES = 100_000;
+
   private final CommitLog log;
   private final AppliedStore store;
 
@@ -73,6 +76,9 @@ public final class MessageReader {
     try {
       return fetchFrom(queue, offset, maxMessages, maxBytes, filter);
     } catch (IOException e) {
+      if (!queue.equals(store.queue(topic, queueId))) {
+        return empty(Fetch.Status.NO_SUCH_QUEUE, 0, 0, 0);
+      }
       if (offset < queue.minOffset()) { // Deleted while we read.
         return empty(Fetch.Status.OFFSET_TOO_SMALL, queue.minOffset(), queue.minOffset(), max);
       }
@@ -249,8 +255,8 @@ public final class MessageReader {
       String topic, String key, int maxMessages, long beginMillis, long endMillis)
       throws IOException {
     var messages = new ArrayList<byte[]>();
-    // More candidates than wanted: some lie outside the time, or share only the hash.
-    for (var position : store.keys().find(KeyIndex.hash(topic, key), maxMessages * 4 + 64)) {
+    // Any number of candidates may lie outside the time, or share only the hash.
+    for (var position : store.keys().find(KeyIndex.hash(topic, key), MAX_CANDIDATES)) {
       if (messages.size() >= maxMessages) {
         break;
       }

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.Replica;
@@ -32,6 +33,7 @@ public final class ReplicaStore implements Closeable {
   private final List<Replica.ArrivalListener> listeners;
   private final Consumer<IOException> onFailure;
   private final Checkpoints checkpoints;
+  private final AtomicLong deletions = new AtomicLong();
 
   /**
    * The open files; replaced as a whole when a snapshot is installed, or entries are given up. Who
@@ -122,6 +124,16 @@ public final class ReplicaStore implements Closeable {
 
   public Files files() {
     return files;
+  }
+
+  /** Returns how often old files were deleted. */
+  public long deletions() {
+    return deletions.get();
+  }
+
+  /** Counts a deletion that is complete; call it with the lock of the checkpoints. */
+  void deleted() {
+    deletions.incrementAndGet();
   }
 
   /**
