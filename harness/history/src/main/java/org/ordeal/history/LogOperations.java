@@ -77,6 +77,12 @@ public final class LogOperations {
   /** Pull from a follower beyond its end; ok value {@code [asked, offset to go on at]}. */
   public static final String PULL_AHEAD = "pull-ahead";
 
+  /**
+   * Consumption from an expired offset; ok value {@code [request, oldest offset, offset of the
+   * first message or -1]}.
+   */
+  public static final String READ_BEHIND = "read-behind";
+
   /** The error, also of an {@code ok}, of a poll that only compares a follower begins with this. */
   public static final String BESIDE_MASTER = "beside the master";
 

@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.constant.ConsumeInitMode;
 import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.common.message.MessageClientIDSetter;
 import org.apache.rocketmq.common.message.MessageDecoder;
@@ -24,6 +26,7 @@ import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LogOperations.Lookup;
+import org.ordeal.history.messaging.Feature;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Leadership;
 import org.ordeal.workloads.control.Reply;
@@ -41,6 +44,7 @@ final class Inspector {
 
   private static final long REQUEST_MILLIS = 3_000;
   private static final long RETRY_MILLIS = 200;
+  private static final int TRIES = 4;
 
   /** Time that a broker's index may lag behind its queues, which hold still. */
   private static final long INDEX_LAG_NANOS = 3_000_000_000L;
@@ -175,6 +179,8 @@ final class Inspector {
         if (!Boolean.parseBoolean(settings.getProperty("offsetCheckInSlave"))
             && !Leadership.claimedIn(settings)) {
           pullAhead(node, queues.getFirst());
+        } else if (Leadership.claimedIn(settings)) {
+          readBehind(node);
         }
       } catch (RemotingException | MQBrokerException unanswered) {
         process.invoke(LogOperations.LOOKUP, null, node.node(), null);
@@ -197,6 +203,80 @@ final class Inspector {
       process.invoke(LogOperations.PULL_AHEAD, queue.key(), node.node(), ahead);
       process.ok(node.node(), List.of(ahead, next));
     }
+  }
+
+  /** Acts as consumers that were away until the messages at their offset had expired. */
+  private void readBehind(ServingNode node)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    Layout.Queue past = new Layout.Queue(LogOperations.PAST, node.group(), 0);
+    if (!wire.topics(node.address(), REQUEST_MILLIS).contains(past.topic())) {
+      return;
+    }
+    long oldest = wire.minOffset(node.address(), past, REQUEST_MILLIS);
+    if (oldest <= 0) {
+      return;
+    }
+    Map<String, Long> got = new TreeMap<>();
+    got.put("pull", firstPulled(node, past));
+    if (wire.groups(node.address(), REQUEST_MILLIS).contains(Feature.POP.group())) {
+      got.put("pop", firstPopped(node, past));
+    }
+    // More may expire at any time.
+    if (at(node, past, oldest).isPresent()) {
+      got.forEach(
+          (request, offset) -> {
+            process.invoke(LogOperations.READ_BEHIND, null, node.node(), request);
+            process.ok(node.node(), List.of(request, oldest, offset));
+          });
+    }
+  }
+
+  private long firstPulled(ServingNode node, Layout.Queue queue)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    long offset = 0;
+    for (int tries = 0; tries < TRIES; tries++) {
+      BrokerWire.Pulled pulled = wire.pull(node.address(), queue, offset, 1, REQUEST_MILLIS);
+      if (!pulled.messages().isEmpty()) {
+        return pulled.messages().getFirst().getQueueOffset();
+      }
+      offset = pulled.next();
+    }
+    return -1;
+  }
+
+  private long firstPopped(ServingNode node, Layout.Queue queue)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    String group = Feature.POP.group();
+    wire.updateConsumerOffset(node.address(), group, queue, 1, REQUEST_MILLIS);
+    for (int tries = 0; tries < TRIES; tries++) {
+      Map<String, Object> pop =
+          Map.of(
+              "consumerGroup",
+              group,
+              "queueId",
+              queue.id(),
+              "maxMsgNums",
+              1,
+              "invisibleTime",
+              TimeUnit.HOURS.toMillis(1),
+              "pollTime",
+              1_000,
+              "bornTime",
+              System.currentTimeMillis(),
+              "initMode",
+              ConsumeInitMode.MIN);
+      try {
+        byte[] body = call(node, queue, RequestCode.POP_MESSAGE, pop).getBody();
+        if (body != null && body.length > 0) {
+          return MessageDecoder.decode(ByteBuffer.wrap(body)).getQueueOffset();
+        }
+      } catch (MQBrokerException refused) {
+        if (refused.getResponseCode() != ResponseCode.POLLING_TIMEOUT) {
+          throw refused;
+        }
+      }
+    }
+    return -1;
   }
 
   private void sample(ServingNode node, Layout.Queue queue, int steps, boolean indexed)

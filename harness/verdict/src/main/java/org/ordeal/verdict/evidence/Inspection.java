@@ -145,6 +145,7 @@ public final class Inspection {
       case LogOperations.ROUTES, LogOperations.LOOKUP -> answered(operation);
       case LogOperations.IDLE_STATE -> idleState(operation);
       case LogOperations.PULL_AHEAD -> pulledAhead(operation);
+      case LogOperations.READ_BEHIND -> readBehind(operation);
       case LogOperations.DRAIN, LogOperations.DRAIN_END -> {
         if (restarted) {
           drained.clear(); // a second drain, which the checks of the workload judge
@@ -218,6 +219,23 @@ public final class Inspection {
               .formatted(pull.node(), offsets.getFirst(), offsets.getLast()),
           Map.of(),
           pull);
+    }
+  }
+
+  private void readBehind(Operation read) {
+    counts.merge(read.f(), 1L, Long::sum);
+    if (read.value() instanceof List<?> got && !got.get(1).equals(got.getLast())) {
+      anomalies.add(
+          AnomalyKind.NEVER_DELIVERED,
+          null,
+          "After old messages have expired, a queue of %s begins at offset %s. A %s from before that gets %s."
+              .formatted(
+                  read.node(),
+                  got.get(1),
+                  got.getFirst(),
+                  got.getLast().equals(-1L) ? "nothing" : "offset " + got.getLast()),
+          Map.of(),
+          read);
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.checks.metadata.MetadataOperations;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -57,7 +58,8 @@ public final class Service {
           LogOperations.COMMIT,
           LogOperations.COMMITTED,
           DeliveryOperations.POP,
-          DeliveryOperations.ACKNOWLEDGE);
+          DeliveryOperations.ACKNOWLEDGE,
+          MetadataOperations.CREATE);
 
   /** Requests of one kind to one queue since its last success, with no fault in force. */
   private record Unserved(Operation first, Operation last, long count) {

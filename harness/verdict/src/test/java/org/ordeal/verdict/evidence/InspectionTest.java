@@ -63,6 +63,15 @@ class InspectionTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"640, PASS", "700, FAIL", "-1, FAIL"})
+  void shouldWantAConsumerToGoOnBehindWhatHasExpired(long first, Verdict verdict)
+      throws IOException {
+    add(LogOperations.READ_BEHIND, List.of("pop", 640L, first), null);
+
+    assertThat(result().verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
   @CsvSource({"30, PASS", "6, FAIL"})
   void shouldWantAFollowerToLeaveAConsumerWhereItIs(long next, Verdict verdict) throws IOException {
     add(LogOperations.ROUTES, null, null);
