@@ -377,7 +377,7 @@
   configuration: {topologies: [dledger]}
   signatures:
     runs:
-      - anomalies: [divergence, inconsistent-offset, unexpected]
+      - anomalies: [divergence, inconsistent-offset, unexpected, skipped-by-tag]
         examples: misplaced:|serves nothing|is up, and serves other messages
         fault: {effects: [ends-process], hits: LEADER}
   remedy:
