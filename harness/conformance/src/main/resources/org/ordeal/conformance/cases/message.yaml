@@ -235,3 +235,10 @@ cases:
     - queryMessage: {key: BB}
       only: []
       ignore: [messages]
+  by-frequent-key:
+    shows: A search by key and time finds an old message behind many with its key.
+    given: [topic, group, {send: {body: old, properties: {KEYS: k}}}]
+    steps:
+    - {pull: {}, as: old, repeatFor: 4000, only: [storeTimestamp]}
+    - {sendBatch: {body: {batch: [{body: x, times: 300, properties: {KEYS: k}}]}}, only: []}
+    - {queryMessage: {endTimestamp: "$old.message[0].storeTimestamp+1000"}, repeatFor: 1000, only: [body]}

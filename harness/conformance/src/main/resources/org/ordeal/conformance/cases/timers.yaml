@@ -163,3 +163,16 @@ cases:
     - pull: {}
       until: {messages: "1"}
       only: [body]
+  large-at-once:
+    shows: Large messages with the same time are each delivered once.
+    given: [topic, group, send]
+    steps:
+    - {pull: {}, as: clock, only: [storeTimestamp]}
+    - &large {send: {body: {size: 250000}, properties: {TIMER_DELIVER_MS: "$clock.message[0].storeTimestamp+6000"}}, only: []}
+    - *large
+    - *large
+    - *large
+    - *large
+    - *large
+    - {maxOffset: {}, until: {fields.offset: "7"}}
+    - {maxOffset: {}, repeatFor: 1500}
