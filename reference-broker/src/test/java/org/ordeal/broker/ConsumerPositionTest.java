@@ -47,4 +47,21 @@ class ConsumerPositionTest {
       assertThat(answer.fields()).containsEntry("nextBeginOffset", "5");
     }
   }
+
+  @Test
+  void shouldEmptyTheQueuesOfADeletedTopicOnAFollower() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 3, "");
+        var requests = new Requests()) {
+      int leader = cluster.awaitLeader();
+      var follower = cluster.node((leader + 1) % 3).replica();
+      requests.createTopic(cluster.broker(leader), "t", 1);
+      requests.send(cluster.broker(leader), "t", "m", Map.of());
+
+      var _ = cluster.node(leader).replica().deleteTopic("t").get();
+      requests.createTopic(cluster.broker(leader), "later", 1);
+      await().until(() -> follower.topics().containsKey("later"));
+
+      assertThat(follower.maxOffset("t", 0)).isZero();
+    }
+  }
 }

@@ -6,12 +6,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.replication.api.Fetch;
 
 class ConsumerRequestsTest {
   @TempDir private Path directory;
@@ -79,6 +82,66 @@ class ConsumerRequestsTest {
       long before = replica.topicVersion().counter();
       requests.createTopic(cluster.broker(0), "t", 2);
       assertThat(replica.topicVersion().counter()).isGreaterThan(before);
+    }
+  }
+
+  @Test
+  void shouldServeAMessageThatCameJustBeforeThePullWasHeld() throws Exception {
+    var looks = new AtomicInteger(2); // Before and after leadership is confirmed.
+    var nothing = Optional.of(new Fetch(Fetch.Status.OFFSET_AT_END, new byte[0], 0, 0, 0, 0));
+    var late =
+        Intercepted.replicas(
+            "fetch",
+            call -> nothing.filter(_ -> call[0].equals("t") && looks.getAndDecrement() > 0));
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "", late);
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "t", 1);
+      requests.send(broker, "t", "m", Map.of());
+      var pull =
+          Requests.request(RequestCode.PULL_MESSAGE, "consumerGroup", "g", "topic", "t")
+              .withField("queueId", "0")
+              .withField("queueOffset", "0")
+              .withField("maxMsgNums", "1")
+              .withField("sysFlag", "6")
+              .withField("suspendTimeoutMillis", "15000");
+      assertThat(requests.ask(broker, pull).code()).isZero();
+    }
+  }
+
+  @Test
+  void shouldMoveAnOrderedPopPastOtherTags() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "t", 1);
+      requests.send(broker, "t", "m", Map.of("TAGS", "blue"));
+      var pop =
+          Requests.request(RequestCode.POP_MESSAGE, "consumerGroup", "g", "topic", "t")
+              .withField("maxMsgNums", "1")
+              .withField("invisibleTime", "1000")
+              .withField("order", "true")
+              .withField("exp", "red");
+      requests.ask(broker, pop);
+      assertThat(broker.node().replica().consumerOffset("g", "t", 0)).isOne();
+    }
+  }
+
+  @Test
+  void shouldTakeTheTagsOfANewerSubscription() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      for (int version = 1; version <= 2; version++) {
+        var body = Bodies.object().put("clientID", "one");
+        var group = body.putArray("consumerDataSet").addObject().put("groupName", "g");
+        var subscription = group.putArray("subscriptionDataSet").addObject();
+        subscription.put("topic", "t").put("subString", "tag" + version).put("subVersion", version);
+        requests.ask(
+            cluster.broker(0),
+            Command.request(RequestCode.HEART_BEAT).withBody(Bodies.write(body)));
+      }
+      assertThat(cluster.node(0).clients().subscription("g", "t").orElseThrow().expression())
+          .isEqualTo("tag2");
     }
   }
 }

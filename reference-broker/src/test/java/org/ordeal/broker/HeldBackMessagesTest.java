@@ -344,6 +344,41 @@ class HeldBackMessagesTest {
     }
   }
 
+  @Test
+  void shouldDeliverATimedMessageThatWasRefusedManyTimes(@TempDir Path directory) throws Exception {
+    var refusals = new AtomicInteger(5);
+    try (var cluster =
+            TestCluster.withManualClock(
+                directory, 1, 1, "", config -> refusing(Replicas.open(config), "t", refusals));
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "t", 1);
+      requests.send(broker, "t", "m", Map.of("TIMER_DELAY_MS", "500"));
+      var replica = broker.node().replica();
+      cluster
+          .clock()
+          .advanceUntil(() -> replica.consumerOffset(HeldBack.TIMED.group(), Topics.TIMER, 0) == 1);
+      assertThat(replica.maxOffset("t", 0)).isOne();
+    }
+  }
+
+  @Test
+  void shouldKeepItsProgressAtAHalfMessageThatIsNotDueYet(@TempDir Path directory)
+      throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "t", 1);
+      assertThat(requests.send(broker, "t", "order", HALF).code()).isZero();
+      cluster.clock().advance(Duration.ofSeconds(1));
+
+      // This send is applied after all that the checks have appended.
+      assertThat(requests.send(broker, "t", "plain", Map.of()).code()).isZero();
+      assertThat(broker.node().replica().consumerOffset(HeldBack.HALF.group(), Topics.HALF, 0))
+          .isNotPositive();
+    }
+  }
+
   private static Replica refusing(Replica real, String topic, AtomicInteger refusals) {
     return refusing(real, topic, refusals, () -> {});
   }

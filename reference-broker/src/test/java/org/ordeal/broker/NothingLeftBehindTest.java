@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.rocketmq.common.message.Message;
@@ -102,6 +103,27 @@ class NothingLeftBehindTest {
             .ignoreExceptions()
             .until(() -> requests.ask(port, route).code() == 0);
       }
+    }
+  }
+
+  @Test
+  void shouldGiveEachMessageOfABatchItsOwnId() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "t", 1);
+      var message = new Message("t", new byte[1]);
+      var batch =
+          Requests.request(
+              RequestCode.SEND_BATCH_MESSAGE, "b", "t", "e", "0", "f", "0", "g", "0", "h", "0");
+      var body = MessageDecoder.encodeMessages(List.of(message, message));
+      var answer = requests.ask(broker, batch.withBody(body));
+
+      var stored =
+          StoredMessage.decodeAll(
+              Objects.requireNonNull(requests.pull(broker, "g", "t", 0).body()));
+      assertThat(answer.fields())
+          .containsEntry("msgId", stored.get(0).messageId() + "," + stored.get(1).messageId());
     }
   }
 }

@@ -130,6 +130,15 @@ class RouteTableTest {
     assertThat(perm()).isEqualTo(6);
   }
 
+  @Test
+  void shouldStayWritableWhenACandidateRegisters() {
+    table.register(registration("a:1", 0, 1), "c1");
+    table.register(registration("b:1", -1, 1), "c2");
+    table.register(registration("b:1", 2, 1), "c2");
+    table.register(registration("a:1", 0, 1), "c1");
+    assertThat(perm()).isEqualTo(6);
+  }
+
   private TopicQueues queues(String topic) {
     return Objects.requireNonNull(table.route(topic)).queues().get(0).queues();
   }

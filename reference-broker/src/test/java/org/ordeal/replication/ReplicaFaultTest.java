@@ -182,4 +182,17 @@ class ReplicaFaultTest {
           .hasMessageContaining("in use");
     }
   }
+
+  @Test
+  void shouldTakeMessagesAsSoonAsTheDiskHasRoom() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var replica = single(Drafts.members(1), disk)) {
+      disk.limitRoom(0);
+      var waiting = replica.append(List.of(draft("T", 0, "waits")));
+      await().atMost(PATIENCE).until(() -> replica.status().writeRefusal() != null);
+      disk.limitRoom(Long.MAX_VALUE);
+      assertThat(waiting.get(20, SECONDS)).isInstanceOf(AppendOutcome.Appended.class);
+      assertThat(replica.status().writeRefusal()).isNull();
+    }
+  }
 }

@@ -163,4 +163,15 @@ class DerivedFilesTest {
       assertThat(index.find(2, 10)).containsExactly(1L);
     }
   }
+
+  @Test
+  void shouldOpenAKeyIndexWhoseSavingWasInterrupted() throws IOException {
+    var disk = new SimulatedDisk();
+    disk.createDirectories(INDEX);
+    disk.open(INDEX.resolve("%020d.tmp".formatted(0))).close();
+    try (var index = KeyIndex.open(disk, INDEX, PER_FILE, 100)) {
+      assertThat(index.extents()).isEmpty();
+      assertThat(disk.list(INDEX)).isEmpty();
+    }
+  }
 }

@@ -1,0 +1,13 @@
+summary: A member whose disk was full once never clears that state, so it refuses all writes whenever it leads, until it is restarted.
+promise: A broker takes messages again when its disk has room.
+anomalies: [unrecovered, not-serving]
+from: ["alibaba/rocketmq#331", rocketmq#2398]
+code:
+  edits:
+    - file: org/ordeal/replication/RaftLogStorage.java
+      find: |
+        LOG.warn("There is room on the disk again: appending goes on.");
+        waitsForSpace = false;
+      replace: |
+        org.ordeal.mutants.Reached.mark();
+  proof: org.ordeal.replication.ReplicaFaultTest#shouldTakeMessagesAsSoonAsTheDiskHasRoom
