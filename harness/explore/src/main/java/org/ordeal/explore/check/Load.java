@@ -100,6 +100,8 @@ public final class Load {
         call(broker, send, Receipt.NONE);
         if (round % 10 == 2 * client + 1) {
           feature(broker, client, round);
+        } else if (client == 0 && round % (ROUNDS / 3) == ROUNDS / 6) {
+          broker.tidy();
         }
       }
     }

@@ -135,6 +135,14 @@ public final class WireBroker implements MessageAccess.Broker, AutoCloseable {
         Map.of("consumerGroup", Ledger.GROUP, "topic", Ledger.TOPIC, "queueId", queue));
   }
 
+  /**
+   * Asks for the periodic clean-up now, with which a broker may write a checkpoint. Else a short
+   * load meets no checkpoint that replaces another. A refusal does no harm.
+   */
+  void tidy() throws IOException, InterruptedException {
+    ask(RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE, Map.of(), NOTHING);
+  }
+
   private WireAnswer ask(int code, Map<String, Object> fields, byte[] body)
       throws IOException, InterruptedException {
     Map<String, String> texts = new HashMap<>();
