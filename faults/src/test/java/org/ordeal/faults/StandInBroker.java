@@ -53,12 +53,12 @@ public abstract class StandInBroker implements TargetNode {
   }
 
   @Override
-  public final void pause() {
+  public void pause() {
     throw unexpected();
   }
 
   @Override
-  public final void resume() {
+  public void resume() {
     throw unexpected();
   }
 

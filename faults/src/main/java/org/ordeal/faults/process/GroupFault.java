@@ -3,6 +3,7 @@ package org.ordeal.faults.process;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
@@ -16,8 +17,8 @@ import org.ordeal.history.FaultTraits;
 /** Common part of changes that an operator orders and a group carries out itself. */
 abstract class GroupFault extends ProcessFault {
 
-  GroupFault(String name, String description, FaultTraits traits) {
-    super(name, description, traits);
+  GroupFault(String name, String description, FaultTraits traits, Attribute... attributes) {
+    super(name, description, traits, attributes);
   }
 
   @Override

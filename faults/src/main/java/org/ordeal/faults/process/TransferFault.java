@@ -2,6 +2,8 @@ package org.ordeal.faults.process;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
@@ -18,6 +20,7 @@ import org.ordeal.history.FaultTraits.Trait;
  */
 public final class TransferFault extends GroupFault {
 
+  private static final String STALL = "stall_ms";
   private static final Duration BOUND = Duration.ofSeconds(20);
 
   /** Time after a command until the group has a leader again, whoever that is. */
@@ -29,7 +32,13 @@ public final class TransferFault extends GroupFault {
     super(
         "transfer",
         "makes the leader of a group hand over to a follower",
-        FaultTraits.of(Trait.DEPOSES_LEADER).worded("The leadership was handed to {nodes} {at}."));
+        FaultTraits.of(Trait.DEPOSES_LEADER).worded("The leadership was handed to {nodes} {at}."),
+        Attribute.number(
+            STALL,
+            "for so long the follower is frozen, so that the first attempt fails",
+            0,
+            0,
+            10_000));
   }
 
   @Override
@@ -62,8 +71,31 @@ public final class TransferFault extends GroupFault {
       if (leader.equals(successor)) {
         log.add(successor.name(), "leads already: there is nothing to hand over");
       } else {
-        took(handOver(successor));
+        long stallMillis = Attribute.longValue(attributes(), STALL);
+        boolean tried = stallMillis > 0 && tryInVain(leader, successor, stallMillis);
+        took(handOver(successor) || tried);
       }
+    }
+
+    /** The group must have a leader again while the successor is still frozen. */
+    private boolean tryInVain(PlannedNode leader, PlannedNode successor, long millis)
+        throws FaultException, InterruptedException {
+      Injection frozen = new PauseFault().inject(environment, order.with(Map.of(), nodes()));
+      try {
+        long end = environment.nanos() + millis * 1_000_000;
+        try {
+          commands(environment).transferLeadership(leader, successor);
+        } catch (FaultException refused) {
+          log.add(leader.name(), String.valueOf(refused.getMessage()));
+        }
+        environment.sleep(Duration.ofNanos(Math.max(0, end - environment.nanos())));
+        log.add(
+            successor.name(),
+            "is frozen, and %s leads".formatted(recoveredLeaderOf(environment, successor).name()));
+      } finally {
+        frozen.heal();
+      }
+      return frozen.took();
     }
 
     /** The node that it is aimed at is the successor. */

@@ -23,6 +23,7 @@ import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
@@ -70,6 +71,20 @@ class GroupFaultsTest {
     group.refusals = 1;
     assertThat(inject(new TransferFault()).took()).isFalse();
     assertThat(group.leader).isEqualTo("n2");
+  }
+
+  @Test
+  void shouldWantALeaderAfterAHandOverToAFrozenFollower() throws Exception {
+    Order stalled =
+        new Order("f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of("stall_ms", 3_000L), 1);
+    assertThat(new TransferFault().inject(group, stalled).took()).isTrue();
+    assertThat(group.leader).isEqualTo("n2");
+
+    group.leader = "n0";
+    group.stuckAfterVainHandOver = true;
+    assertThatThrownBy(() -> new TransferFault().inject(group, stalled))
+        .isInstanceOf(NotRecoveredException.class);
+    assertThat(group.nodes).noneMatch(node -> node.frozen);
   }
 
   /** While the member is out, the fault itself may keep a majority away. */
@@ -148,6 +163,8 @@ class GroupFaultsTest {
     private final Map<String, String> members =
         new TreeMap<>(Map.of("n0", "n0:40911", "n1", "n1:40911", "n2", "n2:40911"));
     private String leader = "n0";
+    private final NodeHolds holds = new NodeHolds();
+    private boolean stuckAfterVainHandOver;
     private boolean fixed;
     private boolean leaderless;
     private boolean leaderlessAfterAdding;
@@ -156,6 +173,10 @@ class GroupFaultsTest {
 
     @Override
     public void transferLeadership(PlannedNode from, PlannedNode successor) throws FaultException {
+      if (nodes.getLast().frozen) {
+        leaderless = stuckAfterVainHandOver;
+        return;
+      }
       leader = successor.name();
       if (refusals-- > 0) {
         throw new FaultException("Not leader.");
@@ -216,7 +237,7 @@ class GroupFaultsTest {
 
     @Override
     public NodeHolds holds() {
-      return new NodeHolds();
+      return holds;
     }
 
     @Override
@@ -233,9 +254,25 @@ class GroupFaultsTest {
   private static final class Node extends StandInBroker implements Throttle {
     private long waits;
     private boolean throttled;
+    private boolean frozen;
 
     Node(String name) {
       super(name);
+    }
+
+    @Override
+    public void pause() {
+      frozen = true;
+    }
+
+    @Override
+    public void resume() {
+      frozen = false;
+    }
+
+    @Override
+    public NodeState state() {
+      return frozen ? NodeState.PAUSED : NodeState.RUNNING;
     }
 
     @Override
