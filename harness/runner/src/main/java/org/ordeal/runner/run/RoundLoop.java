@@ -146,7 +146,9 @@ record RoundLoop(
       return "its replicas did not come to agree";
     }
     // A later election would mend the routes, and hide that they were missing.
-    if (faults.stream().anyMatch(fault -> fault.target().kind() == NodeKind.NAMESERVER)
+    boolean thorough = !plan.workload().features().isEmpty();
+    if ((thorough
+            || faults.stream().anyMatch(fault -> fault.target().kind() == NodeKind.NAMESERVER))
         && !reader.routes()) {
       return "a NameServer lacks routes";
     }
