@@ -14,8 +14,12 @@ import org.ordeal.model.run.FaultRequest;
 enum FaultPattern {
   /** The leader is cut off until the others have elected. */
   ISOLATED_LEADER(2),
-  /** A member is rebuilt from the others; then it leads, follows, and leads again. */
+  /**
+   * A member is rebuilt from the others. It leads, hands over to a stalled member, and leads again.
+   */
   REBUILT_LEADER(3),
+  /** All disks run out of space, and no broker is restarted afterwards. */
+  FULL_DISKS(1),
   /** All brokers lose power, and parts of unsynced pages survive. */
   TORN_WRITES(1),
   /** All brokers restart while the old leader has entries that were never committed. */
@@ -39,7 +43,9 @@ enum FaultPattern {
   /** The leadership is handed on until a process leads for a second time. */
   RETURNING_LEADER(3),
   /** The leader dies. */
-  KILLED_LEADER(1);
+  KILLED_LEADER(1),
+  /** The leader refuses writes for a while, also its own. */
+  GUARDED_DISK(1);
 
   /**
    * One fault of a pattern.
@@ -95,6 +101,9 @@ enum FaultPattern {
               new Step("kill:leader", 3_500, away),
               new Step("pause:others", 0, 1_000 + down));
       case FAILED_SYNC -> round(new Step("disk-error:leader", 0, 1_000 + down));
+      // Until a periodic write: a broker may see the lack of space before a message needs any.
+      case FULL_DISKS -> round(new Step("disk-full:all", 0, 11_000));
+      case GUARDED_DISK -> round(new Step("disk-nearly-full:leader", 0, away));
       case TORN_WRITES -> round(new Step("power-loss:all@keep=0.5@torn=1", 0, down));
       case CUT_IN_FLIGHT ->
           round(
@@ -110,7 +119,7 @@ enum FaultPattern {
             List.of(new Step("disk-loss:one", 0, 500, false, one)),
             List.of(
                 new Step("transfer:follower", 0, 0, false, one),
-                new Step("transfer:follower", 900, 0, true, next),
+                new Step("transfer:follower@stall_ms=3000", 900, 0, true, next),
                 new Step("transfer:follower", 900, 0, true, one)));
       }
       case RETURNING_LEADER -> {

@@ -2,6 +2,7 @@ package org.ordeal.runner.plan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +32,7 @@ import org.ordeal.verdict.promise.Promises;
 final class MixedSchedule {
 
   /** Planned time of a round and its recovery; the load lasts longer where they take longer. */
-  private static final long ROUND_MILLIS = 10_000;
+  private static final long ROUND_MILLIS = 8_500;
 
   /** Operations that must succeed after a round before the next one. */
   private static final long OPERATIONS_BETWEEN_FAULTS = 20;
@@ -46,6 +47,7 @@ final class MixedSchedule {
   private final Configuration configuration;
   private final List<List<String>> groups;
   private final Predicate<FaultRequest> possible;
+  private final Set<Trait> spared;
   private final List<Schedule.Entry> entries = new ArrayList<>();
   private long nextMillis;
   private long diskLostMillis = Long.MIN_VALUE / 2;
@@ -56,12 +58,15 @@ final class MixedSchedule {
    *
    * @param groups the names of the brokers, by group
    * @param possible tells whether a fault can be injected into the cluster
+   * @param spared effects that no pattern may have
    */
   MixedSchedule(
       FaultCatalogue catalogue,
       Configuration configuration,
       List<List<String>> groups,
-      Predicate<FaultRequest> possible) {
+      Predicate<FaultRequest> possible,
+      Set<Trait> spared) {
+    this.spared = spared;
     this.catalogue = catalogue;
     this.configuration = configuration;
     this.groups = groups;
@@ -76,11 +81,11 @@ final class MixedSchedule {
     long rounds = Math.max(2, durationMillis / ROUND_MILLIS);
     nextMillis = firstMillis;
     for (long i = 0; i < rounds; i++) {
-      if (i % 2 == 0) {
-        add(steps(free.round((seed - 1) * ((rounds + 1) / 2) + i / 2, random), random), random);
+      if (i % 2 == 0 && i + 1 < rounds) {
+        add(steps(free.round((seed - 1) * (rounds / 2) + i / 2, random), random), random);
       } else {
         patterns
-            .get(Math.floorMod((seed - 1) * (rounds / 2) + i / 2, patterns.size()))
+            .get(Math.floorMod((seed - 1) * ((rounds + 1) / 2) + i / 2, patterns.size()))
             .rounds(random, groups.get(Math.floorMod(seed, groups.size())))
             .forEach(round -> add(round, random));
       }
@@ -92,12 +97,15 @@ final class MixedSchedule {
     return pattern.fits(groups.getFirst().size())
         && pattern.rounds(new SeededRandom(0), groups.getFirst()).stream()
             .flatMap(List::stream)
-            .allMatch(step -> possible.test(step.request()));
+            .allMatch(
+                step ->
+                    possible.test(step.request())
+                        && Collections.disjoint(spared, traits(step.request()).effects()));
   }
 
   /**
-   * Returns whether a sound system must survive a fault; any other would excuse a broken one. On a
-   * full disk a broker may delete messages, and a link to the storage would slow down every round.
+   * Returns whether a sound system must survive a fault; any other would excuse a broken one. Full
+   * disks are left to the patterns, and a link to the storage would slow down every round.
    */
   private boolean fair(FaultRequest fault) {
     FaultTraits traits = traits(fault);

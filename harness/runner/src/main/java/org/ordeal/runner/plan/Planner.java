@@ -110,14 +110,15 @@ public final class Planner {
    *
    * @throws UsageException for a time too short for any
    */
-  public Schedule mixed(long seed, long durationMillis, Configuration configuration) {
+  public Schedule mixed(
+      long seed, long durationMillis, Configuration configuration, Set<FaultTraits.Trait> spared) {
     requireRoom(durationMillis);
     List<List<String>> groups =
         Selection.groups(members).values().stream()
             .map(group -> group.stream().map(PlannedNode::name).toList())
             .toList();
     return declare(
-        new MixedSchedule(catalogue, configuration, groups, this::possible)
+        new MixedSchedule(catalogue, configuration, groups, this::possible, spared)
             .draw(seed, before(durationMillis, List.of()), durationMillis));
   }
 

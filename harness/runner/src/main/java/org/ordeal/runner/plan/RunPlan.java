@@ -68,6 +68,7 @@ public record RunPlan(
   /** Load before the first fault, in which replicas copy the settings of gRPC clients' groups. */
   private static final long PROXIES_CALM_MILLIS = 15_000;
 
+  private static final String DELETES_FOR_ROOM = "cleanFileForciblyEnable";
   private static final Duration LONGEST = Duration.ofDays(7);
   private static final Duration LEAST_RECOVERY = Duration.ofSeconds(1);
 
@@ -141,9 +142,12 @@ public record RunPlan(
     }
     checkControllers(spec, schedule);
     Map<String, String> store = new LinkedHashMap<>(OldStore.of(request, schedule).properties());
-    if (schedule.faults().stream().anyMatch(entry -> entry.traits().has(Trait.STOPS_WRITES))) {
-      store.put(
-          "cleanFileForciblyEnable", "false"); // deletions to make room would look like losses
+    if (schedule.faults().stream()
+        .anyMatch(
+            entry ->
+                entry.traits().has(Trait.STOPS_WRITES)
+                    || (request.faults().mixed() && entry.traits().has(Trait.FILLS_DISK)))) {
+      store.put(DELETES_FOR_ROOM, "false"); // deletions to make room would look like losses
     }
     Promise documented = Promises.documented(configuration, schedule, groups(spec));
     return new RunPlan(
@@ -184,7 +188,8 @@ public record RunPlan(
   private static Schedule draw(
       Planner planner, RunSpec request, Configuration configuration, List<List<String>> groups) {
     if (request.faults().mixed()) {
-      return planner.mixed(request.seed(), request.load().time().toMillis(), configuration);
+      return planner.mixed(
+          request.seed(), request.load().time().toMillis(), configuration, spared(request));
     }
     Schedule drawn =
         planner.plan(request.seed(), request.load().time().toMillis(), request.faults().requests());
@@ -198,6 +203,22 @@ public record RunPlan(
                     .losesTo()
                     .equals(Promises.documented(configuration, drawn, groups).losesTo()))
         .orElse(drawn);
+  }
+
+  /**
+   * Returns the effects that mixed faults must not have. A broker that deletes messages to make
+   * room would seem to lose them, and the fault disk cannot fail a write to a memory map as a full
+   * disk does.
+   */
+  private static Set<Trait> spared(RunSpec request) {
+    SystemTraits system = Systems.traits(request.system());
+    boolean obeys =
+        system.lineage() == SystemTraits.Lineage.REFERENCE
+            || system.lineage() == SystemTraits.Lineage.APACHE;
+    if (!obeys || Boolean.parseBoolean(request.cluster().properties().get(DELETES_FOR_ROOM))) {
+      return Set.of(Trait.FILLS_DISK, Trait.STOPS_WRITES);
+    }
+    return system.has(SystemTraits.Behaviour.MAPPED_LOG) ? Set.of(Trait.FILLS_DISK) : Set.of();
   }
 
   /** Returns the rounds of the faults; there are none where they keep their exact times. */

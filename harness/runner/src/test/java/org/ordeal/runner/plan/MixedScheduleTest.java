@@ -45,8 +45,8 @@ class MixedScheduleTest {
     Planner planner = planner(brokers, ALL);
     for (long seed = -1; seed < 1; seed++) {
       for (long millis : new long[] {6_000, 600_000}) {
-        Schedule schedule = planner.mixed(seed, millis, SAFE);
-        assertThat(schedule).isEqualTo(planner.mixed(seed, millis, SAFE));
+        Schedule schedule = planner.mixed(seed, millis, SAFE, Set.of());
+        assertThat(schedule).isEqualTo(planner.mixed(seed, millis, SAFE, Set.of()));
         assertThat(schedule.faults())
             .filteredOn(entry -> entry.when() == null)
             .containsExactly(schedule.faults().getFirst());
@@ -62,7 +62,7 @@ class MixedScheduleTest {
     for (long seed = 1; seed <= 3; seed++) {
       Promise promise =
           Promises.documented(
-              SAFE, planner(brokers, ALL).mixed(seed, 600_000, SAFE), List.of(group));
+              SAFE, planner(brokers, ALL).mixed(seed, 600_000, SAFE, Set.of()), List.of(group));
       assertThat(promise.keeps()).as(promise.sentence()).isTrue();
     }
   }
@@ -74,14 +74,8 @@ class MixedScheduleTest {
     assertThat(FaultCatalogue.ofClassPath().faults().stream().map(Fault::name))
         .filteredOn(name -> drawn.stream().noneMatch(entry -> entry.fault().equals(name)))
         .containsExactlyInAnyOrder(
-            "bit-flip",
-            "truncate",
-            "stale-restore",
-            "disk-full",
-            "disk-nearly-full",
-            "disk-link",
-            "new-address",
-            "upgrade");
+            "bit-flip", "truncate", "stale-restore", "disk-link", "new-address", "upgrade");
+
     assertThat(drawn.stream().map(entry -> entry.target().kind()))
         .contains(NodeKind.BROKER, NodeKind.NAMESERVER, NodeKind.CLIENT);
     assertThat(drawn).anyMatch(entry -> "start".equals(entry.attributes().get("during")));
@@ -90,7 +84,7 @@ class MixedScheduleTest {
   @Test
   void shouldStopBrokersCleanlyAndHitARecoveryInEveryRunAndStillHaveRounds() {
     for (long seed = 1; seed < 9; seed++) {
-      Schedule schedule = planner(3, ALL).mixed(seed, 60_000, SAFE);
+      Schedule schedule = planner(3, ALL).mixed(seed, 60_000, SAFE, Set.of());
       RunSpec.Faults planned =
           new RunSpec.Faults(List.of(), null, Duration.ZERO, RunSpec.Pace.PLANNED, List.of());
 
@@ -132,6 +126,17 @@ class MixedScheduleTest {
         .isEqualTo(round.get(3).nodes());
   }
 
+  @Test
+  void shouldFillNoDiskOfASystemThatIsSparedIt() {
+    Schedule schedule =
+        planner(3, ALL).mixed(1, 600_000, SAFE, Set.of(FaultTraits.Trait.FILLS_DISK));
+
+    assertThat(schedule.faults())
+        .extracting(Schedule.Entry::fault)
+        .contains("disk-nearly-full")
+        .doesNotContain("disk-full");
+  }
+
   private static final class PlugIn extends DescribedFault {
     PlugIn(String name, FaultTraits traits) {
       super(name, "does nothing", traits);
@@ -156,7 +161,7 @@ class MixedScheduleTest {
         .forEach(i -> members.add(new PlannedNode("n" + i, NodeKind.BROKER, "g1")));
     FaultCatalogue catalogue = FaultCatalogue.ofClassPath();
 
-    Schedule schedule = new Planner(catalogue, members, offers).mixed(1, 600_000, SAFE);
+    Schedule schedule = new Planner(catalogue, members, offers).mixed(1, 600_000, SAFE, Set.of());
 
     assertThat(FaultNeeds.of(schedule, catalogue).requirements()).containsOnlyKeys(offers);
   }
@@ -172,7 +177,7 @@ class MixedScheduleTest {
 
   private static List<Schedule.Entry> faults(Planner planner, long firstSeed, long lastSeed) {
     return LongStream.rangeClosed(firstSeed, lastSeed)
-        .mapToObj(seed -> planner.mixed(seed, 60_000, SAFE))
+        .mapToObj(seed -> planner.mixed(seed, 60_000, SAFE, Set.of()))
         .flatMap(schedule -> schedule.faults().stream())
         .toList();
   }
