@@ -450,3 +450,20 @@ cases:
     - pop: {consumerGroup: $group-2, topic: $topic-2}
       until: {messages: "1"}
       only: [body]
+  retries-of-late-group:
+    shows: A group that begins at the end of its topic still gets all of its retries.
+    given: [topic, group, send, commit, sendBatch, {pop: {queue: 0, initMode: 1, invisibleTime: 2000}}]
+    steps:
+    - maxOffset: {topic: $retry_$topic}
+      until: {fields.offset: "3"}
+    - pop: {initMode: 1}
+      until: {code: "0"}
+      only: []
+  beyond-one-scan:
+    shows: Pops with `order` @value find a tag behind 17,000 other messages.
+    each: [false, true]
+    given: [topic, group, send, commit, &run {sendBatch: {body: {batch: [{body: x, times: 1000}]}}}, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, *run, {send: {body: wanted, properties: {TAGS: a}}}]
+    steps:
+    - pop: {queue: 0, exp: a, order: "@value"}
+      until: {messages: "1"}
+      only: [body]
