@@ -135,6 +135,8 @@ record RoundLoop(
     Set<String> stalled =
         last || !plan.workload().holdsMessages() ? Set.of() : awaitWork(round, backNanos);
     if (!stalled.isEmpty()) {
+      findings.recovered(recovery.await(bound())); // a node may have ended meanwhile
+
       return "these stood still: " + String.join(", ", stalled);
     }
     fleet.hold(true);
