@@ -333,7 +333,7 @@ public final class AppliedStore implements Closeable {
   }
 
   private void closeDropped() throws IOException {
-    for (var queue : dropped) {
+    for (var queue : List.copyOf(dropped)) {
       dropped.remove(queue);
       queue.close();
     }
