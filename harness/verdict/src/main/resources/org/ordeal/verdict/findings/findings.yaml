@@ -349,6 +349,11 @@
         beside: gone-after-restart
         most: 2000
         examples: serves none there|is up, and serves other messages
+      # The cut grows with the log.
+      - anomalies: [gone-after-restart]
+        most: 20000
+        examples: serves none there
+        trace: dledger maxPhyOffsetOfConsumeQueue
   remedy:
     text: Set recheckReputOffsetFromCq=true.
     properties: {recheckReputOffsetFromCq: "true"}
