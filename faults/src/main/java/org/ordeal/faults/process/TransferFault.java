@@ -73,7 +73,7 @@ public final class TransferFault extends GroupFault {
       } else {
         long stallMillis = Attribute.longValue(attributes(), STALL);
         boolean tried = stallMillis > 0 && tryInVain(leader, successor, stallMillis);
-        took(handOver(successor) || tried);
+        took(handOver(successor) || (tried && leaderOf(environment, successor).equals(successor)));
       }
     }
 
