@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The words for operations on queues seen as logs; see the package description for their values.
@@ -83,6 +84,9 @@ public final class LogOperations {
    */
   public static final String READ_BEHIND = "read-behind";
 
+  private static final Set<String> INSPECTIONS =
+      Set.of(ROUTES, LOOKUP, IDLE_STATE, PULL_AHEAD, READ_BEHIND);
+
   /** The error, also of an {@code ok}, of a poll that only compares a follower begins with this. */
   public static final String BESIDE_MASTER = "beside the master";
 
@@ -139,11 +143,7 @@ public final class LogOperations {
 
   /** Returns whether an operation of this name belongs to a review or to an inspection. */
   public static boolean inspects(String f) {
-    return reviews(f)
-        || f.equals(ROUTES)
-        || f.equals(LOOKUP)
-        || f.equals(IDLE_STATE)
-        || f.equals(PULL_AHEAD);
+    return reviews(f) || INSPECTIONS.contains(f);
   }
 
   /** Returns whether an operation of this name appends. */
