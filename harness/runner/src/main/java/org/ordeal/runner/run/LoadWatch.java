@@ -87,7 +87,7 @@ final class LoadWatch {
     long before = ended;
     ended = now.ok() + now.failed() + now.indeterminate();
     long nanos = clock.nanos();
-    double total = (endNanos - startNanos) / 1e9;
+    double total = (Math.max(endNanos, nanos) - startNanos) / 1e9; // a load may outlast its plan
     progress.tick(
         Math.clamp((nanos - startNanos) / 1e9, 0, total),
         total,
