@@ -180,6 +180,9 @@ public final class Judge {
     }
     List<String> unrecovered = new ArrayList<>(evidence.nodes().unrecovered());
     List<Doubt> doubts = new ArrayList<>(evidence.doubts());
+    // A stall is the cluster's doing: unlike the other doubts, it must excuse no failure.
+    List<Doubt> stalls = doubts.stream().filter(d -> d.kind() == Doubt.Kind.NOT_SERVING).toList();
+    doubts.removeAll(stalls);
     Map<String, String> unrouted = doubts.isEmpty() ? inspection.unrouted() : Map.of();
     unrecovered.addAll(unrouted.keySet());
     List<String> needNoDrain = new ArrayList<>(evidence.nodes().withoutMessages());
@@ -200,6 +203,7 @@ public final class Judge {
     if (doubts.isEmpty() && !unseen) {
       doubts.addAll(service.doubts(floor, checks.names().contains(CONSUMPTION)));
     }
+    doubts.addAll(stalls);
     List<Doubt> ofFaults = List.of();
     if (doubts.isEmpty()
         && found.values().stream().noneMatch(one -> one.verdict() == Verdict.UNKNOWN)) {

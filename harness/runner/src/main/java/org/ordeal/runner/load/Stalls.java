@@ -19,7 +19,7 @@ import org.ordeal.history.messaging.MessageType;
 /**
  * The work that clients have given the brokers since some moment, and of whose kind none was done.
  * The next restart would cure a broker that takes sends but whose timers stand still, so the next
- * fault waits. This judges nothing: a stall that lasts shows in the checks. For one thread.
+ * fault waits. A stall that lasts makes the run unknown, unless a check fails it. For one thread.
  */
 public final class Stalls {
   /** Requests that clients repeat until they are served. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
@@ -137,7 +138,9 @@ record RoundLoop(
     if (!stalled.isEmpty()) {
       findings.recovered(recovery.await(bound())); // a node may have ended meanwhile
 
-      return "these stood still: " + String.join(", ", stalled);
+      String why = "these stood still: " + String.join(", ", stalled);
+      findings.doubt(Doubt.Kind.NOT_SERVING, "With no fault in force, %s.".formatted(why));
+      return why;
     }
     fleet.hold(true);
     Reply.Progress held = clock.poll(ANSWER_BOUND, fleet::progress, p -> p.outstanding() == 0);

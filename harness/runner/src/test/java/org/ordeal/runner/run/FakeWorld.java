@@ -103,10 +103,14 @@ public final class FakeWorld {
   }
 
   static Workload workload(List<String> checks) {
-    return new FakeWorkload(checks);
+    return workload(checks, false);
   }
 
-  private record FakeWorkload(List<String> checks) implements Workload {
+  static Workload workload(List<String> checks, boolean holdsMessages) {
+    return new FakeWorkload(checks, holdsMessages);
+  }
+
+  private record FakeWorkload(List<String> checks, boolean holdsMessages) implements Workload {
     @Override
     public String name() {
       return "durability";

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
@@ -44,6 +45,9 @@ final class OneLogFleet implements Fleet {
   Runnable atEnd = () -> {};
   Runnable atProbe = () -> {};
   boolean routed = true;
+
+  /** Records further operations whenever the load is looked at. */
+  Consumer<RecordedProcess> besideSends = _ -> {};
 
   private final RunningCluster cluster;
   private final Recorder recorder;
@@ -82,6 +86,7 @@ final class OneLogFleet implements Fleet {
 
   @Override
   public Reply.Progress progress() {
+    besideSends.accept(process);
     for (int i = 0; i < 10 && running; i++) {
       String value = "v" + attempted++;
       process.due(cluster.nanos());

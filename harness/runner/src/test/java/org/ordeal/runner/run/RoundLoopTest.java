@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
+import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
@@ -56,6 +57,7 @@ class RoundLoopTest {
   private FaultTarget target = FaultTarget.ALL;
   private int stopAfterVerdicts = -1;
   private Duration cold = Duration.ZERO;
+  private boolean holdsMessages;
   private List<String> checks = List.of("durability");
 
   @Test
@@ -244,6 +246,56 @@ class RoundLoopTest {
     assertThat(run.results().verdict()).isEqualTo(UNKNOWN);
   }
 
+  @Test
+  void shouldNotPassAStallThatNoCheckFails() {
+    harm.put(0, log -> stallQuestions(log, Duration.ofHours(1)));
+    holdsMessages = true;
+
+    Results results = run("kill", "kill").results();
+
+    assertThat(results.verdict()).isEqualTo(UNKNOWN);
+    assertThat(results.reason()).contains("stood still: questions about open transactions");
+    assertThat(results.proven()).noneMatch(proof -> proof.verdict() == PASS);
+  }
+
+  @Test
+  void shouldLetAStallExcuseNoFailure() {
+    harm.put(
+        0,
+        log -> {
+          stallQuestions(log, Duration.ofHours(1));
+          log.routed = false;
+        });
+    holdsMessages = true;
+
+    assertThat(run("kill", "kill").results().verdict()).isEqualTo(FAIL);
+  }
+
+  @Test
+  void shouldLetTheNextFaultWaitForAStallThatEnds() {
+    Duration stall = Duration.ofSeconds(20);
+    harm.put(0, log -> stallQuestions(log, stall));
+    holdsMessages = true;
+
+    Results results = run("kill", "kill").results();
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(PASS);
+    assertThat(results.faults().getLast().startNanos()).isGreaterThan(stall.toNanos());
+  }
+
+  /** Leaves transactions open, about which the broker asks only after some time. */
+  private void stallQuestions(OneLogFleet log, Duration stall) {
+    long until = world.clock.nanos() + stall.toNanos();
+    List<String> open = List.of("half", DeliveryOperations.LATER);
+    log.besideSends =
+        process -> {
+          String f =
+              world.clock.nanos() < until ? DeliveryOperations.END : DeliveryOperations.ANSWER;
+          process.invoke(f, "t", null, open);
+          process.ok(null, open);
+        };
+  }
+
   private OneLogFleet fleet() {
     return Objects.requireNonNull(fleet.get());
   }
@@ -303,7 +355,7 @@ class RoundLoopTest {
     RunPlan plan =
         RunPlan.of(
             Series.join(single, rounds),
-            List.of(FakeWorld.workload(checks)),
+            List.of(FakeWorld.workload(checks, holdsMessages)),
             catalogue,
             world.runtime());
     RunContext context =
