@@ -257,6 +257,10 @@ public final class Nemesis {
       if (before.endNanos == null && when.followsRecovery()) {
         return !events.stopped();
       }
+      if (before.finished && before.endNanos == null && !events.stopped()) {
+        action.trouble = "%s did not happen.".formatted(when.words());
+        return false;
+      }
     }
     if (when != null) {
       long longest =

@@ -193,6 +193,22 @@ class NemesisTest {
   @CsvSource({"TAKES, 0", "CANNOT_BE_INJECTED, 20"})
   void shouldGoOnAfterAFaultThatTookMinutesOrFailed(Conduct conduct, long acknowledgements)
       throws Exception {
+    restartThenKill(conduct, acknowledgements);
+
+    assertThat(injected).containsExactly("kill");
+  }
+
+  @Test
+  void shouldNotWaitForTheHealingOfAFaultThatWasNotInjected() throws Exception {
+    long begun = clock.nanos();
+
+    restartThenKill(Conduct.CANNOT_BE_INJECTED, 0);
+
+    assertThat(injected).isEmpty();
+    assertThat(clock.nanos() - begun).isLessThan(Overtime.LEAST_MILLIS * 1_000_000);
+  }
+
+  private void restartThenKill(Conduct conduct, long acknowledgements) throws Exception {
     Schedule.Entry slow =
         new Schedule.Entry(0, 300_000, "restart", FaultTarget.ONE, List.of("n0"), Map.of());
     Schedule.Trigger healed =
@@ -215,8 +231,6 @@ class NemesisTest {
       nemesis.startRound(0, 2);
       nemesis.await();
     }
-
-    assertThat(injected).containsExactly("kill");
   }
 
   private Schedule executed(Fault fault, Schedule.Entry entry) throws Exception {
