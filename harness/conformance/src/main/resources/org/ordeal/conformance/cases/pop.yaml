@@ -467,3 +467,33 @@ cases:
     - pop: {queue: 0, exp: a, order: "@value"}
       until: {messages: "1"}
       only: [body]
+  order-ack-several-queues:
+    shows: One request acknowledges messages of several queues.
+    given: [{topic: {read: 2, write: 2}}, group, send, {send: {queue: 1}}, {send: {queue: 1}}]
+    steps:
+    - pop: {order: true}
+      as: popped
+      only: [popTime, reviveQid]
+    - ackSeveral: {body: {brokerName: $broker, acks: [{c: $group, t: $topic, r: "0", so: 0, q: 0, rq: $popped.fields.reviveQid, pt: $popped.fields.popTime, it: 30000, b: AQ==}, {c: $group, t: $topic, r: "0", so: 0, q: 1, rq: $popped.fields.reviveQid, pt: $popped.fields.popTime, it: 30000, b: Aw==}]}}
+    - offset
+    - offset: {queue: 1}
+  order-invisible-after-ack:
+    shows: An ordered message stays acknowledged when its time is changed.
+    given: [topic, group, sendBatch]
+    steps:
+    - pop: {queue: 0, most: 2, order: true}
+      as: popped
+      only: [popTime, invisibleTime, reviveQid]
+    - ack: {offset: 1, extraInfo: $popped.receipt}
+    - changeInvisible: {offset: 1, extraInfo: $popped.receipt}
+      only: []
+    - ack: {offset: 0, extraInfo: $popped.receipt}
+    - offset
+  reduced-topic:
+    shows: A queue that can no longer be written is still popped and acknowledged.
+    given: [{topic: {read: 2, write: 2}}, group, {send: {queue: 1}}, {topic: {read: 2, write: 1}}]
+    steps:
+    - pop: {}
+      as: popped
+      only: [popTime, reviveQid, body]
+    - ack: {queue: 1, extraInfo: "0 $popped.fields.popTime 30000 $popped.fields.reviveQid 0 $broker 1 0"}

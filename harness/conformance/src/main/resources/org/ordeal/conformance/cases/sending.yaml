@@ -240,3 +240,12 @@ cases:
     given: [topic]
     steps:
     - statistics
+  retry-too-often-delayed:
+    shows: A retry that becomes a dead letter does not wait for its delay.
+    given: [group, {topic: {name: $dlq}}]
+    steps:
+    - send: {topic: $retry, again: 17, most: 16, properties: {DELAY: 18}}
+      only: []
+    - pull: {topic: $dlq}
+      until: {messages: "1"}
+      only: [body, reconsumeTimes]

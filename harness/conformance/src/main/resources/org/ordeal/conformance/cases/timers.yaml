@@ -176,3 +176,12 @@ cases:
     - *large
     - {maxOffset: {}, until: {fields.offset: "7"}}
     - {maxOffset: {}, repeatFor: 1500}
+  sent-again:
+    shows: A message that has waited for its timer does not wait a second time when it is sent again.
+    given: [topic, group]
+    steps:
+    - send: {properties: {TIMER_DELAY_SEC: 3600, TIMER_OUT_MS: $born}}
+      only: []
+    - pull: {}
+      until: {messages: "1"}
+      only: [body]
