@@ -33,6 +33,14 @@ final class ContainerAddresses implements Addresses {
     this.members = spec.members();
   }
 
+  /** Returns whether one of some numeric addresses lies in a block. */
+  static boolean isTaken(int block, List<String> addresses) {
+    return addresses.stream()
+        .filter(address -> address.startsWith("172.28."))
+        .map(address -> Integer.parseInt(address.split("\\.", -1)[2]) << 8)
+        .anyMatch(offset -> offset / (NETWORKS_PER_BLOCK * NETWORK_SIZE) == block);
+  }
+
   /** Returns the subnet that a node is alone on. */
   String subnet(PlannedNode node) {
     return address(node, 0) + "/28";
