@@ -5,12 +5,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.runtime.Disks;
@@ -29,13 +30,22 @@ final class Slot implements AutoCloseable {
   /** Port of the address 127.N.0.1, which nothing else of a cluster uses. */
   private static final int MARK = 10_000;
 
+  /**
+   * Lock files that this JVM has open. Closing a second channel would release the lock of the
+   * first.
+   */
+  private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
+
   private final int number;
+  private final Path lockFile;
   private final FileChannel channel;
   private final ProcessRegister register;
   private final ServerSocket mark = new ServerSocket();
 
-  private Slot(int number, FileChannel channel, ProcessRegister register) throws IOException {
+  private Slot(int number, Path lockFile, FileChannel channel, ProcessRegister register)
+      throws IOException {
     this.number = number;
+    this.lockFile = lockFile;
     this.channel = channel;
     this.register = register;
   }
@@ -77,30 +87,33 @@ final class Slot implements AutoCloseable {
   }
 
   private static Optional<Slot> tryReserve(Path directory, int number) {
+    Path lockFile = directory.resolve(number + ".lock").toAbsolutePath();
+    if (!OPEN.add(lockFile)) {
+      return Optional.empty();
+    }
+    Slot slot = null;
     @Nullable FileChannel channel = null;
     try {
       Files.createDirectories(directory);
-      channel =
-          FileChannel.open(
-              directory.resolve(number + ".lock"),
-              StandardOpenOption.CREATE,
-              StandardOpenOption.WRITE);
-      @Nullable FileLock lock = channel.tryLock();
-      if (lock != null) {
-        return Optional.of(
-            new Slot(number, channel, new ProcessRegister(registerFile(directory, number))));
+      channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      if (channel.tryLock() != null) {
+        slot =
+            new Slot(
+                number, lockFile, channel, new ProcessRegister(registerFile(directory, number)));
       }
-      channel.close();
-      return Optional.empty();
-    } catch (OverlappingFileLockException e) {
-      closeQuietly(channel); // held by another cluster of this JVM
+      return Optional.ofNullable(slot);
+    } catch (OverlappingFileLockException ofAnotherClassLoader) {
       return Optional.empty();
     } catch (IOException e) {
-      closeQuietly(channel);
       throw new EnvironmentException(
           "The locks of slots could not be kept in %s: %s. Set XDG_CACHE_HOME to a folder that you can write to."
               .formatted(directory, e),
           e);
+    } finally {
+      if (slot == null) {
+        closeQuietly(channel);
+        OPEN.remove(lockFile);
+      }
     }
   }
 
@@ -140,8 +153,11 @@ final class Slot implements AutoCloseable {
   /** Gives the slot back; its register must be empty of living processes by then. */
   @Override
   public void close() {
-    register.forget();
-    closeQuietly(mark);
-    closeQuietly(channel);
+    if (channel.isOpen()) {
+      register.forget();
+      closeQuietly(mark);
+      closeQuietly(channel);
+      OPEN.remove(lockFile);
+    }
   }
 }

@@ -2,10 +2,12 @@ package org.ordeal.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -61,5 +63,16 @@ class SlotTest {
     assertThatThrownBy(() -> Capacity.memory(THREE, Optional.of(989L)))
         .isInstanceOf(EnvironmentException.class)
         .hasMessageContaining("990 MiB");
+  }
+
+  @Test
+  void shouldKeepItsLockWhenThisProcessTakesAnotherSlot(@TempDir Path locks) throws Exception {
+    try (Slot first = Slot.reserve(locks, _ -> {});
+        Slot second = Slot.reserve(locks, _ -> {})) {
+      Object inode = Files.getAttribute(locks.resolve(first.number() + ".lock"), "unix:ino");
+
+      assertThat(second.number()).isNotEqualTo(first.number());
+      await().until(() -> Files.readString(Path.of("/proc/locks")).contains(":" + inode + " "));
+    }
   }
 }
