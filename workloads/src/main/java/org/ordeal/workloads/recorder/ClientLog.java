@@ -26,8 +26,8 @@ final class ClientLog implements Iterator<ClientLog.Event> {
 
   private final HistoryReader reader;
 
-  ClientLog(Path file) throws IOException {
-    this.reader = HistoryReader.open(file);
+  ClientLog(HistoryReader reader) {
+    this.reader = reader;
   }
 
   /** Returns the log of a life, counted from 0. */

@@ -1,17 +1,21 @@
 package org.ordeal.workloads.recorder;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
 import java.util.Spliterators;
 import java.util.stream.StreamSupport;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistoryReader;
 import org.ordeal.workloads.recorder.ClientLog.Event;
 
 /**
@@ -52,16 +56,38 @@ public final class HistoryMerge implements Iterator<Operation> {
   public static HistoryMerge open(List<Path> clientDirectories, Iterator<Operation> others)
       throws IOException {
     List<Iterator<Event>> sources = new ArrayList<>();
-    for (Path directory : clientDirectories) {
-      for (Path file : ClientLog.files(directory)) {
-        sources.add(new ClientLog(file));
-      }
+    for (Path file : files(clientDirectories)) {
+      sources.add(new ClientLog(HistoryReader.open(file)));
     }
     sources.add(
         StreamSupport.stream(Spliterators.spliteratorUnknownSize(others, 0), false)
             .map(other -> new Event(other, -1))
             .iterator());
     return new HistoryMerge(sources);
+  }
+
+  /** The operations that clients have recorded since a moment. */
+  public interface Tail {
+    Iterator<Operation> read() throws IOException;
+  }
+
+  /** Marks the present ends of the logs, so that reading costs only what was added since. */
+  public static Tail fromNow(List<Path> clientDirectories) throws IOException {
+    Map<Path, Long> ends = new HashMap<>();
+    for (Path file : files(clientDirectories)) {
+      ends.put(file, Files.size(file));
+    }
+    return () -> {
+      List<Iterator<Event>> sources = new ArrayList<>();
+      for (Path file : files(clientDirectories)) {
+        sources.add(new ClientLog(HistoryReader.tail(file, ends.getOrDefault(file, 0L))));
+      }
+      return new HistoryMerge(sources);
+    };
+  }
+
+  private static List<Path> files(List<Path> clientDirectories) {
+    return clientDirectories.stream().flatMap(each -> ClientLog.files(each).stream()).toList();
   }
 
   private void advance(Iterator<Event> source, int number) {

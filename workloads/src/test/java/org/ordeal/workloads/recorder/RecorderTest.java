@@ -242,4 +242,24 @@ class RecorderTest {
           .hasMessageContaining("still open");
     }
   }
+
+  @Test
+  void shouldReadOnlyWhatCameAfterAMark() throws IOException {
+    HistoryMerge.Tail tail;
+    try (Recorder recorder = open()) {
+      RecordedProcess process = recorder.newProcess();
+      process.invoke("send", "k", null, "before");
+      tail = HistoryMerge.fromNow(List.of(directory));
+      assertThat(tail.read()).isExhausted();
+      process.ok("n0", "after");
+    }
+    try (Recorder recorder = open()) {
+      recorder.newProcess().invoke("send", "k", null, "next life");
+    }
+
+    assertThat(tail.read())
+        .toIterable()
+        .extracting(Operation::value)
+        .containsExactly("after", "next life");
+  }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.history.format;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -35,7 +36,7 @@ public final class HistoryReader implements OperationStream {
 
   private final Decoder decoder;
   private final InputStream in;
-  private final WellFormedness rules;
+  private final @Nullable WellFormedness rules;
   private @Nullable Operation next;
   private boolean ended;
   private long nextIndex;
@@ -51,10 +52,10 @@ public final class HistoryReader implements OperationStream {
     @Nullable String truncated();
   }
 
-  private HistoryReader(Decoder decoder, InputStream in, String name) {
+  private HistoryReader(Decoder decoder, InputStream in, @Nullable WellFormedness rules) {
     this.decoder = decoder;
     this.in = in;
-    this.rules = new WellFormedness(name);
+    this.rules = rules;
   }
 
   /**
@@ -68,6 +69,29 @@ public final class HistoryReader implements OperationStream {
     InputStream in = Files.newInputStream(file);
     try {
       return read(in, file.toString());
+    } catch (IOException | RuntimeException e) {
+      in.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Opens the lines of a plain JSON file that begin at a byte or later. They are held to no rules,
+   * since an invocation may lie before them.
+   *
+   * @throws IOException if the file cannot be opened, or is shorter
+   */
+  public static HistoryReader tail(Path file, long fromByte) throws IOException {
+    InputStream in = new BufferedInputStream(Files.newInputStream(file));
+    try {
+      in.skipNBytes(Math.max(0, fromByte - 1));
+      int last = fromByte == 0 ? '\n' : 0;
+      while (last != '\n' && last != -1) {
+        last = in.read();
+      }
+      // The rest of an unfinished line may be written at any moment.
+      InputStream lines = last == -1 ? InputStream.nullInputStream() : in;
+      return new HistoryReader(new JsonLines(lines, file.toString()), in, null);
     } catch (IOException | RuntimeException e) {
       in.close();
       throw e;
@@ -106,7 +130,7 @@ public final class HistoryReader implements OperationStream {
                     + " history.txt should begin");
           }
         };
-    return new HistoryReader(decoder, unpacked, name);
+    return new HistoryReader(decoder, unpacked, new WellFormedness(name));
   }
 
   /** The first byte that is no blank, left unread; a byte order mark is dropped. */
@@ -173,7 +197,9 @@ public final class HistoryReader implements OperationStream {
       if (next == null) {
         ended = true;
       } else {
-        rules.check(next, decoder.line());
+        if (rules != null) {
+          rules.check(next, decoder.line());
+        }
         nextIndex = next.index() + 1;
         lastTime = next.time();
         operations++;

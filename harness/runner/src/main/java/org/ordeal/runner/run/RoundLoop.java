@@ -2,7 +2,6 @@ package org.ordeal.runner.run;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -125,6 +124,7 @@ record RoundLoop(
     }
     Recovery.Outcome back = recovery.await(bound());
     findings.recovered(back);
+    HistoryMerge.Tail sinceBack = HistoryMerge.fromNow(fleet.directories());
     long backNanos = clock.nanos();
     // A queue that the last fault has put out of service shows only after some seconds.
     boolean last = round + 1 == Math.min(series.size(), Series.MOST_ROUNDS);
@@ -134,7 +134,9 @@ record RoundLoop(
     }
     // No fault follows the last round, and the drain waits for everything.
     Set<String> stalled =
-        last || !plan.workload().holdsMessages() ? Set.of() : awaitWork(round, backNanos);
+        last || !plan.workload().holdsMessages()
+            ? Set.of()
+            : awaitWork(round, backNanos, sinceBack);
     if (!stalled.isEmpty()) {
       findings.recovered(recovery.await(bound())); // a node may have ended meanwhile
 
@@ -237,18 +239,16 @@ record RoundLoop(
   }
 
   /** Waits until brokers have done work of each kind; returns the kinds that stand still. */
-  private Set<String> awaitWork(int round, long sinceNanos)
+  private Set<String> awaitWork(int round, long sinceNanos, HistoryMerge.Tail history)
       throws IOException, InterruptedException {
     while (true) {
       long lookedNanos = clock.nanos();
-      Set<String> stalled =
-          Stalls.since(
-              sinceNanos, HistoryMerge.open(fleet.directories(), Collections.emptyIterator()));
+      Set<String> stalled = Stalls.since(sinceNanos, history.read());
       if (stalled.isEmpty() || lookedNanos > sinceNanos + bound().plus(LONGEST_DELAY).toNanos()) {
         return stalled;
       }
       // Reading the logs must leave processor time to the cluster.
-      long next = clock.nanos() + Math.max(FLOW_NANOS, 3 * (clock.nanos() - lookedNanos));
+      long next = clock.nanos() + Math.max(FLOW_NANOS / 2, 3 * (clock.nanos() - lookedNanos));
       while (clock.nanos() < next) {
         watch.look(LOOK_MILLIS, expectedEnd(round));
       }
