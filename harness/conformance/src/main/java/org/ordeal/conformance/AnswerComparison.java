@@ -18,13 +18,20 @@ import org.ordeal.reports.ConformanceReport.Outcome;
 
 /**
  * Compares what a system answered with the recorded answers of Apache RocketMQ. Where two versions
- * differ, a system must be like one of them throughout the case. A chosen difference passes only if
- * the system answers exactly as recorded for it. Immutable.
+ * differ, a system must be like one of them throughout the case. The reference broker has no such
+ * choice: it must keep its chosen differences exactly as recorded, and must not fall back to the
+ * oldest version. Immutable.
  */
 final class AnswerComparison {
 
   /** Version under which the reference broker's own answers are recorded. */
   static final String REFERENCE = "reference";
+
+  static final String OLDEST = "5.1.0";
+
+  /** Cases in which the reference broker is like the oldest version alone. */
+  private static final List<?> OLDER =
+      (List<?>) CaseFiles.document("differences.yaml").getOrDefault("older", List.of());
 
   private final Map<String, RecordedAnswers> recorded;
   private final Map<String, String> chosen;
@@ -68,27 +75,32 @@ final class AnswerComparison {
     Answers answers = transcript.answers();
     List<String> like = new ArrayList<>();
     List<Difference> nearest = null;
+    boolean newerOnly =
+        !chosen.isEmpty() && OLDER.stream().noneMatch(pattern -> fits(pattern.toString(), of.id()));
     for (Map.Entry<String, Answers> version : versions.entrySet()) {
       if (!version.getKey().equals(REFERENCE)) {
         List<Difference> differences = version.getValue().differences(answers);
         if (differences.isEmpty()) {
           like.add(version.getKey());
         }
-        nearest = nearest == null || differences.size() <= nearest.size() ? differences : nearest;
+        if (!newerOnly || !version.getKey().equals(OLDEST)) {
+          nearest = nearest == null || differences.size() <= nearest.size() ? differences : nearest;
+        }
       }
     }
     if (nearest == null) {
       return result(transcript, Outcome.UNRECORDED, like, List.of(), "No answers are recorded.");
     }
-    if (!like.isEmpty()) {
-      return result(transcript, Outcome.SAME, like, List.of(), "");
-    }
     Optional<String> reason = reason(chosen, of.id());
     Answers own = versions.get(REFERENCE);
-    if (reason.isPresent() && own != null && own.differences(answers).isEmpty()) {
-      return result(transcript, Outcome.CHOSEN, like, nearest, reason.get());
+    if (reason.isPresent() && own != null) {
+      List<Difference> changed = own.differences(answers);
+      return changed.isEmpty()
+          ? result(transcript, Outcome.CHOSEN, like, nearest, reason.get())
+          : result(transcript, Outcome.DIFFERENT, like, changed, reason.get());
     }
-    return result(transcript, Outcome.DIFFERENT, like, nearest, "");
+    return result(
+        transcript, nearest.isEmpty() ? Outcome.SAME : Outcome.DIFFERENT, like, nearest, "");
   }
 
   /**
@@ -98,9 +110,13 @@ final class AnswerComparison {
    */
   static Optional<String> reason(Map<String, String> chosen, String id) {
     return chosen.entrySet().stream()
-        .filter(entry -> id.matches(Pattern.quote(entry.getKey()).replace("*", "\\E.*\\Q")))
+        .filter(entry -> fits(entry.getKey(), id))
         .map(Map.Entry::getValue)
         .findFirst();
+  }
+
+  private static boolean fits(String pattern, String id) {
+    return id.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q"));
   }
 
   private static Case result(
@@ -109,12 +125,21 @@ final class AnswerComparison {
       List<String> like,
       List<Difference> differences,
       String note) {
+    String after =
+        transcript.restart() == Restart.STOP ? "" : " after " + transcript.restart().words();
+    List<Difference> placed =
+        differences.stream()
+            .map(
+                each ->
+                    new Difference(
+                        each.answer(), each.value() + after, each.expected(), each.actual()))
+            .toList();
     ConformanceCase of = transcript.conformanceCase();
     return new Case(
         of.area(),
         of.name(),
         of.shows(),
-        new Comparison(outcome, like, differences, note, 1, outcome == Outcome.DIFFERENT ? 1 : 0),
+        new Comparison(outcome, like, placed, note, 1, outcome == Outcome.DIFFERENT ? 1 : 0),
         transcript.seconds());
   }
 }

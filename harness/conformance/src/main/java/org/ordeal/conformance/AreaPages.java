@@ -20,7 +20,7 @@ import org.ordeal.conformance.CaseFiles.Entry;
 final class AreaPages {
 
   private static final String INDEX = "README.md";
-  private static final String OLD = "5.1.0";
+  private static final String OLD = AnswerComparison.OLDEST;
   private static final String NEW = "5.5.0";
   private static final String ABSENT = "absent";
   private static final int MOST_LETTERS = 60;
@@ -48,6 +48,8 @@ final class AreaPages {
             + ", "
             + NEW
             + " and the [reference broker](../reference-broker.md) differ.\n\n");
+    page.append(
+        "The column *codes* has 0 where all requests succeed. Otherwise it has the code of each answer, for each release that differs, and in brackets the number of messages.\n\n");
     page.append("| area | cases |\n|---|---|\n");
     for (Area area : areas) {
       page.append(
@@ -68,8 +70,8 @@ final class AreaPages {
     page.append("<!-- Written by 'ordeal dev protocol'. -->\n\n");
     page.append(area.demands()).append("\n\n## Cases\n\n");
     page.append(
-        "`ordeal conformance --area %s` runs these %d cases. The last column has the code of each answer, for %s and %s where they differ, and in brackets the number of messages in it.\n\n"
-            .formatted(area.name(), area.cases().size(), OLD, NEW));
+        "`ordeal conformance --area %s` runs these %d cases.\n\n"
+            .formatted(area.name(), area.cases().size()));
     page.append("| case | shows | codes |\n|---|---|---|\n");
     Set<String> seen = new TreeSet<>();
     for (Entry entry : area.entries()) {
@@ -121,7 +123,7 @@ final class AreaPages {
         codes.add(messages == null ? code : "%s (%s)".formatted(code, messages));
       }
     }
-    return String.join(", ", codes);
+    return codes.stream().allMatch(code -> code.startsWith("0")) ? "0" : String.join(", ", codes);
   }
 
   private static String meanings(Set<String> seen) {

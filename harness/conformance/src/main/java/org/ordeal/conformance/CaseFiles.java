@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -29,8 +30,21 @@ public final class CaseFiles {
    * @param title for people
    * @param demands what the protocol demands, as Markdown
    * @param entries in order
+   * @param properties of the broker, beside the usual ones
+   * @param restarts the ways in which its cases are run, each in a cluster of its own; empty where
+   *     they share the broker of the other areas
    */
-  public record Area(String name, String title, String demands, List<Entry> entries) {
+  public record Area(
+      String name,
+      String title,
+      String demands,
+      List<Entry> entries,
+      Map<String, String> properties,
+      List<Restart> restarts) {
+
+    boolean expires() {
+      return cases().stream().anyMatch(each -> each.events().contains(Brokers.Event.EXPIRE));
+    }
 
     /** Returns the cases of all entries. */
     public List<ConformanceCase> cases() {
@@ -50,7 +64,9 @@ public final class CaseFiles {
                           entry.name(),
                           entry.shows(),
                           entry.cases().stream().filter(each -> ids.contains(each.id())).toList()))
-              .toList());
+              .toList(),
+          properties,
+          restarts);
     }
   }
 
@@ -75,7 +91,9 @@ public final class CaseFiles {
    * @throws IllegalStateException where it is not on the class path or is no YAML
    */
   static Map<String, Object> document(String name) {
-    return Tree.map(new Yaml(new SafeConstructor(new LoaderOptions())).load(resource(name)));
+    LoaderOptions options = new LoaderOptions();
+    options.setMaxAliasesForCollections(Integer.MAX_VALUE); // the files are our own
+    return Tree.map(new Yaml(new SafeConstructor(options)).load(resource(name)));
   }
 
   /** Returns the text of a file of this package. */
@@ -96,11 +114,18 @@ public final class CaseFiles {
     List<Entry> entries = new ArrayList<>();
     Tree.map(document.get("cases"))
         .forEach((title, body) -> entries.add(entry(name, title, Tree.map(body))));
+    Map<String, String> properties = new TreeMap<>();
+    Tree.map(document.get("properties"))
+        .forEach((key, value) -> properties.put(key, value.toString()));
     return new Area(
         name,
         String.valueOf(document.get("title")),
         String.valueOf(document.get("demands")).strip(),
-        List.copyOf(entries));
+        List.copyOf(entries),
+        properties,
+        document.get("restarts") instanceof List<?> ways
+            ? ways.stream().map(Restart::named).toList()
+            : List.of());
   }
 
   private static Entry entry(String area, String title, Map<String, Object> source) {

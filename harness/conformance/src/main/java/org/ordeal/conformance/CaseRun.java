@@ -1,14 +1,19 @@
 package org.ordeal.conformance;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -18,6 +23,7 @@ import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.RequestTemplates.Receiver;
 import org.ordeal.conformance.RequestTemplates.Template;
+import org.ordeal.faults.FaultException;
 
 /**
  * Runs one case: sends its requests in order and keeps what came back. Not thread-safe; several
@@ -26,19 +32,37 @@ import org.ordeal.conformance.RequestTemplates.Template;
  * <p>Beside the request templates, a step can be
  *
  * <ul>
- *   <li>{@code answer}: the answer to an earlier step with {@code begin}
+ *   <li>{@code answer}: the answer to an earlier step with {@code begin}; of several, the longest
+ *       that is left
  *   <li>{@code request}: a request that the broker sends to this client: the next one, or the next
  *       with a {@code code}
  *   <li>{@code disconnect}: closes the client's connection to the broker, or {@code to} the
  *       NameServer
  *   <li>{@code frame}: any bytes in place of a request
  *   <li>{@code mqadmin}: a command line of Apache's tool
+ *   <li>{@code restart}, {@code expire}: a {@link Brokers.Event}, which closes all connections
+ *   <li>{@code race}: repeats the steps after it {@code for} some milliseconds, or until their
+ *       answers change. They count {@code $round}; the first and the last round are compared
  * </ul>
+ *
+ * <p>The client {@code follower} asks a follower, if there is one.
  */
 final class CaseRun implements AutoCloseable {
 
   /** Steps that do not use a request template. */
-  static final Set<String> CALLS = Set.of("answer", "request", "disconnect", "frame", "mqadmin");
+  static final Set<String> CALLS =
+      Set.of("answer", "request", "disconnect", "frame", "mqadmin", "restart", "expire", "race");
+
+  private static final Seen DONE =
+      new Seen(
+          new Observation(Observation.Outcome.ANSWERED, WireAnswer.success(new byte[0])),
+          BodyKind.NONE);
+
+  /** Time for which a slow client reads nothing. */
+  private static final Duration UNREAD = Duration.ofSeconds(8);
+
+  /** Longest head start of a request in a race: about the time in which a broker serves it. */
+  private static final long HEAD_START_NANOS = 400_000;
 
   /** An unsupported request code: every server answers it at once. */
   private static final int UNSERVED = 9_999;
@@ -66,7 +90,7 @@ final class CaseRun implements AutoCloseable {
 
   private final ConformanceCase conformanceCase;
   private final RequestTemplates templates;
-  private final Target target;
+  private final Brokers brokers;
   private final PassNames names;
   private final Tools tools;
   private final Duration patience;
@@ -75,9 +99,16 @@ final class CaseRun implements AutoCloseable {
   private final Map<String, Pending> pending = new HashMap<>();
   private final AtomicInteger opaque = new AtomicInteger();
 
+  private final Map<String, Seen> arrived = new HashMap<>();
+  private boolean racing;
+
   private record Pending(WireConnection connection, int opaque, BodyKind kind) {}
 
-  private record Seen(Observation observation, BodyKind kind) {}
+  private record Seen(Observation observation, BodyKind kind) {
+    int bodyBytes() {
+      return observation.command().map(answer -> answer.body().length).orElse(-1);
+    }
+  }
 
   /** Runs command lines of {@code mqadmin}. */
   interface Tools {
@@ -93,13 +124,13 @@ final class CaseRun implements AutoCloseable {
   CaseRun(
       ConformanceCase conformanceCase,
       RequestTemplates templates,
-      Target target,
+      Brokers brokers,
       PassNames names,
       Tools tools,
       Duration patience) {
     this.conformanceCase = conformanceCase;
     this.templates = templates;
-    this.target = target;
+    this.brokers = brokers;
     this.names = names;
     this.tools = tools;
     this.patience = patience;
@@ -112,30 +143,77 @@ final class CaseRun implements AutoCloseable {
     String problem = "";
     try {
       for (Step step : conformanceCase.given()) {
-        Transcript.Entry entry = take(step, entries.size());
-        if (!"0".equals(entry.values(UnaryOperator.identity()).get("code"))) {
+        Transcript.Entry entry = timed(step, entries.size(), begun);
+        if (!entry.succeeded()) {
           problem =
               "The set-up failed: %s was answered %s."
                   .formatted(step.call(), entry.values(UnaryOperator.identity()));
           break;
         }
       }
-      long first = System.nanoTime();
-      for (Step step : problem.isEmpty() ? conformanceCase.steps() : List.<Step>of()) {
-        entries.add(timed(step, entries.size(), first));
+      if (problem.isEmpty()) {
+        takeAll(conformanceCase.steps(), entries);
       }
     } catch (IOException e) {
-      problem = "%s cannot be reached: %s.".formatted(target.broker(), e);
+      problem = "%s cannot be reached: %s.".formatted(brokers.target().broker(), e);
+    } catch (FaultException e) {
+      problem = String.valueOf(e.getMessage());
     }
     return new Transcript(
         conformanceCase, names, entries, problem, (System.nanoTime() - begun) / 1e9);
   }
 
+  private void takeAll(List<Step> steps, List<Transcript.Entry> entries)
+      throws FaultException, IOException, InterruptedException {
+    long first = System.nanoTime();
+    for (int i = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      if (step.call().equals("race")) {
+        race(
+            steps.subList(i + 1, steps.size()),
+            Long.parseLong(text(step.arguments(), "for")),
+            entries);
+        return;
+      }
+      entries.add(timed(step, entries.size(), first));
+    }
+  }
+
+  private void race(List<Step> steps, long millis, List<Transcript.Entry> entries)
+      throws FaultException, IOException, InterruptedException {
+    racing = true;
+    List<Transcript.Entry> first = round(steps, 0);
+    long deadline = System.nanoTime() + millis * 1_000_000;
+    List<Transcript.Entry> last = first;
+    for (int round = 1;
+        System.nanoTime() < deadline && values(last).equals(values(first));
+        round++) {
+      last = round(steps, round);
+    }
+    entries.addAll(first);
+    entries.addAll(last);
+  }
+
+  private List<Transcript.Entry> round(List<Step> steps, int round)
+      throws FaultException, IOException, InterruptedException {
+    List<Transcript.Entry> entries = new ArrayList<>();
+    names.set("round", Integer.toString(round));
+    takeAll(steps, entries);
+    return entries;
+  }
+
+  private static List<Map<String, String>> values(List<Transcript.Entry> entries) {
+    return entries.stream().map(entry -> entry.values(UnaryOperator.identity())).toList();
+  }
+
   private Transcript.Entry timed(Step step, int number, long firstStepNanos)
-      throws IOException, InterruptedException {
+      throws FaultException, IOException, InterruptedException {
     long begun = System.nanoTime();
     Transcript.Entry entry = take(step, number);
     Step.Window window = step.options().window();
+    for (int i = 1; i < window.times() && entry.succeeded(); i++) {
+      entry = take(step, number);
+    }
     while (System.nanoTime() - begun < window.repeatMillis() * 1_000_000L) {
       Thread.sleep(RENEW_MILLIS);
       entry = take(step, number);
@@ -150,7 +228,8 @@ final class CaseRun implements AutoCloseable {
         : entry;
   }
 
-  private Transcript.Entry take(Step step, int number) throws IOException, InterruptedException {
+  private Transcript.Entry take(Step step, int number)
+      throws FaultException, IOException, InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
     while (true) {
       names.begin(number);
@@ -163,13 +242,15 @@ final class CaseRun implements AutoCloseable {
               names.resolve(step.options().about()),
               Transcript.Timing.IN_TIME);
       Map<String, String> values = entry.values(UnaryOperator.identity());
+      Map<String, String> all =
+          AnswerView.of(seen.observation(), seen.kind(), entry.about(), UnaryOperator.identity());
       boolean held =
           step.options().until().entrySet().stream()
               .allMatch(
                   wanted ->
                       names
                           .resolve(wanted.getValue())
-                          .equals(values.getOrDefault(wanted.getKey(), ABSENT)));
+                          .equals(all.getOrDefault(wanted.getKey(), ABSENT)));
       // A held request cannot be sent again from here: the whole case is tried again.
       boolean repeatable = !step.call().equals("answer");
       if (repeatable && BUSY.equals(values.get("code")) && System.nanoTime() < deadline) {
@@ -178,9 +259,9 @@ final class CaseRun implements AutoCloseable {
         continue;
       }
       // A request that is repeated may refer to its own last answer.
-      names.remember(step.options().label(), values);
+      names.remember(step.options().label(), all);
       if (held || !repeatable || System.nanoTime() > deadline) {
-        awaitVisible(step, values, deadline);
+        awaitVisible(step, all, deadline);
         return held ? entry : entry.came(Transcript.Timing.NEVER);
       }
       Thread.sleep(REPEAT_MILLIS);
@@ -192,7 +273,7 @@ final class CaseRun implements AutoCloseable {
    * Messages that come later, or perhaps never, are not awaited.
    */
   private void awaitVisible(Step step, Map<String, String> answer, long deadline)
-      throws IOException, InterruptedException {
+      throws FaultException, IOException, InterruptedException {
     long offset = number(answer, "fields.queueOffset");
     boolean sent =
         SENDS.contains(step.call())
@@ -225,24 +306,24 @@ final class CaseRun implements AutoCloseable {
     return value.matches("\\d{1,18}") ? Long.parseLong(value) : -1;
   }
 
-  private Seen once(Step step) throws IOException, InterruptedException {
+  private Seen once(Step step) throws FaultException, IOException, InterruptedException {
     Map<String, Object> arguments = step.arguments();
     return switch (step.call()) {
-      case "answer" -> {
-        Pending begun = pending.remove(text(arguments, "of"));
-        if (begun == null) {
-          throw new IllegalArgumentException("No step began " + arguments.get("of") + ".");
-        }
-        yield new Seen(
-            Observation.of(begun.connection().answer(begun.opaque(), patience)), begun.kind());
+      case "answer" ->
+          answer(
+              arguments.get("of") instanceof List<?> labels
+                  ? labels
+                  : List.of(text(arguments, "of")));
+      case "restart", "expire" -> {
+        close();
+        brokers.await(Brokers.Event.of(step).orElseThrow());
+        yield DONE;
       }
       case "request" -> pushed(step);
       case "disconnect" -> {
         connection(step, receiver(step)).close();
         connections.remove(step.options().client() + "/" + receiver(step));
-        yield new Seen(
-            new Observation(Observation.Outcome.ANSWERED, WireAnswer.success(new byte[0])),
-            BodyKind.NONE);
+        yield DONE;
       }
       case "frame" -> frame(step);
       case "mqadmin" -> {
@@ -263,7 +344,29 @@ final class CaseRun implements AutoCloseable {
     };
   }
 
+  /** Any of several requests may win a race, so their answers are taken by length. */
+  private Seen answer(List<?> labels) throws InterruptedException {
+    for (Object label : labels) {
+      Pending begun = pending.remove(label.toString());
+      if (begun != null) {
+        arrived.put(
+            label.toString(),
+            new Seen(
+                Observation.of(begun.connection().answer(begun.opaque(), patience)), begun.kind()));
+      }
+    }
+    var longest =
+        arrived.entrySet().stream()
+            .filter(each -> labels.contains(each.getKey()))
+            .max(Comparator.comparingInt(each -> each.getValue().bodyBytes()))
+            .orElseThrow(() -> new IllegalArgumentException("No step began " + labels + "."));
+    return Objects.requireNonNull(arrived.remove(longest.getKey()));
+  }
+
   private Seen ask(Step step, Template template) throws IOException, InterruptedException {
+    if (step.options().window().unread() > 0) {
+      return askUnread(step, template);
+    }
     int number = opaque.incrementAndGet();
     RequestWriter.Request request = writer.request(template, step.arguments(), number);
     WireConnection connection = connection(step, template.to());
@@ -272,11 +375,29 @@ final class CaseRun implements AutoCloseable {
       return new Seen(fenced(connection, number), template.answer());
     }
     if (step.options().begin()) {
-      Thread.sleep(HOLD_MILLIS);
+      Thread.sleep(
+          racing
+              ? Duration.ofNanos(
+                  Math.max(
+                      0, ThreadLocalRandom.current().nextLong(-HEAD_START_NANOS, HEAD_START_NANOS)))
+              : Duration.ofMillis(HOLD_MILLIS));
       pending.put(step.options().label(), new Pending(connection, number, template.answer()));
       return new Seen(new Observation(Observation.Outcome.BEGUN, null), template.answer());
     }
     return new Seen(Observation.of(connection.answer(number, patience)), template.answer());
+  }
+
+  private Seen askUnread(Step step, Template template) throws IOException {
+    WireConnection connection = connection(step, template.to());
+
+    ByteArrayOutputStream frames = new ByteArrayOutputStream();
+    for (int i = 0; i < step.options().window().unread(); i++) {
+      frames.writeBytes(
+          writer.request(template, step.arguments(), opaque.incrementAndGet()).frame());
+    }
+    connection.pauseReading(UNREAD);
+    connection.send(frames.toByteArray());
+    return DONE;
   }
 
   /** Sends a second request as a fence: its answer shows that the first request gets no answer. */
@@ -332,6 +453,10 @@ final class CaseRun implements AutoCloseable {
     int headerLength = (Integer) arguments.getOrDefault("headerLength", header.length);
     WireConnection connection = connection(step, receiver(step));
     connection.send(WireFormat.frame(length, format << 24 | headerLength, header, body));
+    if (step.options().begin()) {
+      Thread.sleep(HOLD_MILLIS);
+      return DONE;
+    }
     return new Seen(fenced(connection, number), BodyKind.NONE);
   }
 
@@ -343,9 +468,11 @@ final class CaseRun implements AutoCloseable {
     String name = step.options().client() + "/" + to;
     WireConnection connection = connections.get(name);
     if (connection == null) {
+      Target target = brokers.target();
+      InetSocketAddress broker =
+          step.options().client().equals("follower") ? brokers.follower() : target.broker();
       connection =
-          new WireConnection(
-              to == Receiver.BROKER ? target.broker() : target.nameServer(), patience);
+          new WireConnection(to == Receiver.BROKER ? broker : target.nameServer(), patience);
       connections.put(name, connection);
     }
     return connection;
@@ -358,5 +485,6 @@ final class CaseRun implements AutoCloseable {
   @Override
   public void close() {
     connections.values().forEach(WireConnection::close);
+    connections.clear();
   }
 }

@@ -1,6 +1,7 @@
 package org.ordeal.conformance;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One case: what it shows, and the requests that show it.
@@ -22,5 +23,16 @@ public record ConformanceCase(
   /** Returns its area and name, such as {@code sending/first-message}. */
   public String id() {
     return area + "/" + name;
+  }
+
+  List<Brokers.Event> events() {
+    return Stream.concat(given.stream(), steps.stream())
+        .flatMap(step -> Brokers.Event.of(step).stream())
+        .toList();
+  }
+
+  /** Returns the time for which it repeats requests: a lower bound of its duration. */
+  int repeatMillis() {
+    return steps.stream().mapToInt(step -> step.options().window().repeatMillis()).sum();
   }
 }

@@ -4,16 +4,26 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
+import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.reports.ConformanceReport.Case;
 
@@ -24,7 +34,10 @@ import org.ordeal.reports.ConformanceReport.Case;
 public final class ConformanceSuite {
 
   /** Cases that run at once: most of them wait. */
-  private static final int AT_ONCE = 32;
+  private static final int AT_ONCE = 40;
+
+  /** Cases that last so long begin first. */
+  private static final int LONG_MILLIS = 15_000;
 
   private static final int PASS_LETTERS = 6;
 
@@ -83,6 +96,20 @@ public final class ConformanceSuite {
     return new ConformanceSuite(suite.areas.stream().map(area -> area.only(ids)).toList());
   }
 
+  /**
+   * Returns the cases that can be run against a system. Files are made to expire only in a store
+   * that Ordeal knows.
+   *
+   * @param started whether Ordeal starts the broker; another is never restarted or reconfigured
+   */
+  public ConformanceSuite possibleFor(String system, boolean started) {
+    boolean knownStore = started && !Systems.traits(system).storeChoices().isEmpty();
+    return new ConformanceSuite(
+        areas.stream()
+            .filter(area -> area.expires() ? knownStore : started || area.restarts().isEmpty())
+            .toList());
+  }
+
   /** Returns all cases, in order. */
   public List<ConformanceCase> cases() {
     return areas.stream().flatMap(area -> area.cases().stream()).toList();
@@ -94,8 +121,8 @@ public final class ConformanceSuite {
   }
 
   /**
-   * Runs all cases against a broker and compares the answers with Apache's. A case that differs is
-   * run again, see {@link CaseRetries}.
+   * Runs all cases, which must be {@link #possibleFor} the broker, and compares the answers with
+   * Apache's. A case that differs is run again, see {@link CaseRetries}.
    *
    * @param progress takes each result as soon as it is known, from one thread at a time
    * @return one result per case, those that were run again last
@@ -141,34 +168,85 @@ public final class ConformanceSuite {
                 RandomGenerator.getDefault().nextInt(1 << 30, Integer.MAX_VALUE),
                 Character.MAX_RADIX)
             .substring(0, PASS_LETTERS);
-    Semaphore permits = new Semaphore(AT_ONCE);
+    List<Area> apart = areas.stream().filter(area -> !area.restarts().isEmpty()).toList();
+    List<ConformanceCase> shared = new ArrayList<>(cases);
+    apart.forEach(area -> shared.removeAll(area.cases()));
+    shared.sort(Comparator.comparing(each -> each.repeatMillis() < LONG_MILLIS));
     try (AdminTool tool = new AdminTool(target);
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<Transcript>> running = new ArrayList<>();
-      for (int i = 0; i < cases.size(); i++) {
-        ConformanceCase each = cases.get(i);
-        PassNames names = new PassNames(target, pass, i);
-        running.add(
-            threads.submit(
-                () -> {
-                  permits.acquire();
-                  try (CaseRun run = new CaseRun(each, templates, target, names, tool, patience)) {
-                    return run.run();
-                  } finally {
-                    permits.release();
-                  }
-                }));
-      }
+        ExecutorService threads =
+            Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
+      AreaCluster.Runner runner =
+          (each, brokers) -> {
+            PassNames names = new PassNames(brokers.target(), pass, cases.indexOf(each));
+            try (CaseRun run = new CaseRun(each, templates, brokers, names, tool, patience)) {
+              return run.run();
+            }
+          };
+      Map<String, Future<Transcript>> running = new HashMap<>();
+      shared.forEach(
+          each -> running.put(each.id(), threads.submit(() -> runner.run(each, () -> target))));
       try {
-        for (Future<Transcript> transcript : running) {
-          progress.accept(transcript.get());
+        for (String name : cases.stream().map(ConformanceCase::area).distinct().toList()) {
+          List<ConformanceCase> some =
+              cases.stream().filter(each -> each.area().equals(name)).toList();
+          Optional<Area> own = apart.stream().filter(area -> area.name().equals(name)).findAny();
+          if (own.isPresent()) {
+            runApart(target, own.get(), some, runner, threads).forEach(progress);
+            continue;
+          }
+          for (ConformanceCase each : some) {
+            progress.accept(Objects.requireNonNull(running.get(each.id())).get());
+          }
         }
       } finally {
         threads.shutdownNow(); // after a failure, the others need not go on
       }
     } catch (ExecutionException e) {
+      if (e.getCause() instanceof EnvironmentException cause) {
+        throw cause;
+      }
       throw new IllegalStateException("A case cannot be run: " + e.getCause(), e);
     }
+  }
+
+  /** Runs cases in a new cluster for each way to restart, and keeps the first that differs. */
+  private List<Transcript> runApart(
+      Target target,
+      Area area,
+      List<ConformanceCase> cases,
+      AreaCluster.Runner runner,
+      ExecutorService threads)
+      throws InterruptedException, ExecutionException {
+    RunningCluster model =
+        Objects.requireNonNull(target.cluster(), "a broker that Ordeal has started");
+    boolean reference = Systems.traits(target.system()).lineage() == Lineage.REFERENCE;
+    List<Callable<List<Transcript>>> ways = new ArrayList<>();
+    for (Restart restart : reference ? area.restarts() : List.of(Restart.STOP)) {
+      ways.add(
+          () -> {
+            try (RunningCluster cluster = Targets.launchLike(model, area, restart)) {
+              return new AreaCluster(cluster, restart).run(cases, runner);
+            } catch (ClusterException unserved) {
+              PassNames none = new PassNames(target, "", 0);
+              String problem = String.valueOf(unserved.getMessage());
+              return cases.stream()
+                  .map(each -> new Transcript(each, none, List.of(), problem, 0))
+                  .toList();
+            }
+          });
+    }
+    AnswerComparison judge = AnswerComparison.of(List.of(area), target.system());
+    Map<String, Transcript> kept = new LinkedHashMap<>();
+    for (Future<List<Transcript>> way : threads.invokeAll(ways)) {
+      for (Transcript each : way.get()) {
+        kept.merge(
+            each.conformanceCase().id(),
+            each,
+            (first, next) ->
+                judge.judge(first).passed() && !judge.judge(next).passed() ? next : first);
+      }
+    }
+    return List.copyOf(kept.values());
   }
 
   /**

@@ -38,19 +38,24 @@ final class Recording {
     String id = transcript.conformanceCase().id();
     if (!transcript.problem().isEmpty()) {
       problems.add(id + ": " + transcript.problem());
-    } else if (transcript.entries().stream().anyMatch(Recording::mistimed)) {
-      problems.add(id + ": an answer came too early or not at all.");
+    } else if (transcript.entries().stream().anyMatch(Transcript.Entry::mistimed)) {
+      Transcript.Entry entry =
+          transcript.entries().stream()
+              .filter(Transcript.Entry::mistimed)
+              .findFirst()
+              .orElseThrow();
+      problems.add(
+          "%s: answer %d came at the wrong time or not at all: %s"
+              .formatted(
+                  id,
+                  transcript.entries().indexOf(entry) + 1,
+                  entry.values(transcript.names()::hide)));
     } else if (version.equals(AnswerComparison.REFERENCE)
         && apache.judge(transcript).comparison().outcome() == Outcome.UNRECORDED) {
       problems.add(id + ": record the answers of Apache RocketMQ into this directory first.");
     } else if (!version.equals(AnswerComparison.REFERENCE) || !apache.judge(transcript).passed()) {
       passes.computeIfAbsent(id, each -> new ArrayList<>()).add(transcript.answers());
     }
-  }
-
-  private static boolean mistimed(Transcript.Entry entry) {
-    return entry.timing() != Transcript.Timing.IN_TIME
-        || entry.observation().outcome() == Observation.Outcome.SILENT;
   }
 
   /**

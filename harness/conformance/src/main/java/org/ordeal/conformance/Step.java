@@ -25,6 +25,8 @@ record Step(String call, Map<String, Object> arguments, Options options) {
           "ignore",
           "only",
           "repeatFor",
+          "times",
+          "unread",
           "notBefore",
           "within",
           "raceCode");
@@ -62,13 +64,16 @@ record Step(String call, Map<String, Object> arguments, Options options) {
   }
 
   /**
-   * Bounds on the time of an answer.
+   * Bounds on the time of an answer, and repetitions of its request.
    *
    * @param notBeforeMillis least time from the first step of the case
    * @param withinMillis most time from the start of the step itself
    * @param repeatMillis time for which the request is repeated; the last answer counts
+   * @param times how often it is sent, each time after the answer; the last answer counts
+   * @param unread how often it is sent by a client that then reads nothing for seconds; no answer
+   *     counts
    */
-  record Window(int notBeforeMillis, int withinMillis, int repeatMillis) {}
+  record Window(int notBeforeMillis, int withinMillis, int repeatMillis, int times, int unread) {}
 
   /** Reads a step: a name, or a map of a name to arguments beside options. */
   static Step read(Object source) {
@@ -100,7 +105,9 @@ record Step(String call, Map<String, Object> arguments, Options options) {
         new Window(
             (Integer) given.getOrDefault("notBefore", 0),
             (Integer) given.getOrDefault("within", Integer.MAX_VALUE),
-            (Integer) given.getOrDefault("repeatFor", 0)),
+            (Integer) given.getOrDefault("repeatFor", 0),
+            (Integer) given.getOrDefault("times", 1),
+            (Integer) given.getOrDefault("unread", 0)),
         String.valueOf(given.getOrDefault("raceCode", "")));
   }
 

@@ -1,6 +1,8 @@
 package org.ordeal.conformance;
 
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.RunningCluster;
 
 /**
  * A broker and its NameServer.
@@ -11,6 +13,7 @@ import java.net.InetSocketAddress;
  * @param announced the broker's address as the NameServer tells it
  * @param brokerName name of the broker
  * @param clusterName name of its cluster
+ * @param cluster null where Ordeal has not started the broker, and so cannot start others like it
  */
 public record Target(
     String system,
@@ -18,7 +21,8 @@ public record Target(
     InetSocketAddress broker,
     String announced,
     String brokerName,
-    String clusterName) {
+    String clusterName,
+    @Nullable RunningCluster cluster) {
 
   /** Returns the NameServer's address as tools take it. */
   String nameServerText() {

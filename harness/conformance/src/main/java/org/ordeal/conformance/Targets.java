@@ -3,21 +3,26 @@ package org.ordeal.conformance;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.conformance.CaseFiles.Area;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
@@ -58,13 +63,49 @@ public final class Targets {
       Path directory,
       Consumer<String> progress)
       throws ClusterException, InterruptedException {
+    return launch(system, properties, 1, directory, progress);
+  }
+
+  /** Starts another cluster like one that runs, with its files below those of that one. */
+  static RunningCluster launchLike(RunningCluster model, Area area, Restart restart)
+      throws ClusterException, InterruptedException {
+    Map<String, String> properties = new TreeMap<>(model.spec().brokerProperties());
+    if (area.expires()) {
+      properties.putAll(AreaCluster.smallFiles(Systems.traits(model.system().name())));
+    }
+    properties.putAll(area.properties());
+    try {
+      Path directory =
+          Files.createTempDirectory(
+              model.node("n0").directory().resolve("../..").normalize(),
+              "%s-%s-".formatted(area.name(), restart).toLowerCase(Locale.ROOT));
+      return launch(model.system(), properties, restart.brokers(), directory, _ -> {});
+    } catch (IOException e) {
+      throw new EnvironmentException(
+          "The area %s has no cluster: %s".formatted(area.name(), e.getMessage()), e);
+    }
+  }
+
+  private static RunningCluster launch(
+      SystemUnderTest system,
+      Map<String, String> properties,
+      int brokers,
+      Path directory,
+      Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    Topology topology = brokers == 1 ? Topology.SINGLE : Topology.DLEDGER;
     Map<String, String> settings = new TreeMap<>(SETTINGS);
+    if (brokers > 1) {
+      // On a busy machine, an election that no case expects would look like a difference.
+      settings.put("ordealElectionTimeoutMillis", "3000");
+    }
     settings.putAll(properties);
     return Runtimes.named("process")
         .launch(
             new Launch(
                 system,
-                new ClusterSpec(Topology.SINGLE, Flush.ASYNC, 1, 1, 1, 0, settings, Map.of()),
+                new ClusterSpec(
+                    topology, Flush.ASYNC, 1, brokers, 1, 0, 0, settings, Map.of(), true),
                 (client, addresses) -> {
                   throw new IllegalStateException("There are no client nodes.");
                 },
@@ -74,12 +115,25 @@ public final class Targets {
                 progress));
   }
 
-  /** Returns the broker of a cluster that {@link #launch} started. */
+  /** Returns the leader of a cluster that {@link #launch} started. */
   public static Target of(RunningCluster cluster) {
-    return discover(
-        cluster.system().name(),
-        cluster.node("ns0").address().orElseThrow(),
-        cluster.node("n0").address().orElseThrow());
+    InetSocketAddress first = cluster.node("n0").address().orElseThrow();
+    Target told =
+        discover(cluster.system().name(), cluster.node("ns0").address().orElseThrow(), first);
+    InetSocketAddress leader =
+        cluster.nodes().stream()
+            .filter(node -> told.announced().startsWith(node.name() + ":"))
+            .findAny()
+            .flatMap(ClusterNode::address)
+            .orElse(first);
+    return new Target(
+        told.system(),
+        told.nameServer(),
+        leader,
+        told.announced(),
+        told.brokerName(),
+        told.clusterName(),
+        cluster);
   }
 
   /**
@@ -112,7 +166,8 @@ public final class Targets {
               broker == null ? told : broker,
               announced,
               found.path("brokerName").asText(),
-              found.path("cluster").asText());
+              found.path("cluster").asText(),
+              null);
         }
       }
       throw new EnvironmentException(

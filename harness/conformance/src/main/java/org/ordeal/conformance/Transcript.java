@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 
 /**
@@ -14,16 +15,31 @@ import org.ordeal.conformance.RequestTemplates.BodyKind;
  * @param entries one per step, fewer where a problem ended the case
  * @param problem why the case could not be run, or empty
  * @param seconds how long it took
+ * @param restart how the step {@code restart} was taken, if the case has one
  */
 record Transcript(
     ConformanceCase conformanceCase,
     PassNames names,
     List<Entry> entries,
     String problem,
-    double seconds) {
+    double seconds,
+    Restart restart) {
 
   Transcript {
     entries = List.copyOf(entries);
+  }
+
+  Transcript(
+      ConformanceCase conformanceCase,
+      PassNames names,
+      List<Entry> entries,
+      String problem,
+      double seconds) {
+    this(conformanceCase, names, entries, problem, seconds, Restart.STOP);
+  }
+
+  Transcript after(Restart other) {
+    return new Transcript(conformanceCase, names, entries, problem, seconds, other);
   }
 
   /** Time of an answer, compared with what its step expects. */
@@ -53,6 +69,14 @@ record Transcript(
     /** Returns the same result with another timing. */
     Entry came(Timing other) {
       return new Entry(step, observation, kind, about, other);
+    }
+
+    boolean succeeded() {
+      return !mistimed() && observation.command().filter(WireAnswer::succeeded).isPresent();
+    }
+
+    boolean mistimed() {
+      return timing != Timing.IN_TIME || observation.outcome() == Observation.Outcome.SILENT;
     }
 
     /** Returns the names and values that are compared. */

@@ -62,3 +62,33 @@ differences:
   "transactions/asked*": The producer is asked with the message as it was sent. Apache's broker stores it anew for each question, so there a committed message keeps `TRANSACTION_CHECK_TIMES`.
   "pop/pop-most-0": A pop for no messages returns one.
   "pop/ack-receipt*": A receipt that names no pop is refused with a sentence, or has no effect.
+  "offsets/reset-forward-false": Without `isForce`, a reset only goes back.
+  "clients/connected-twice": A client is listed once. Apache RocketMQ lists each of its connections.
+  "leases/member-silent": The other members are told at once.
+  "races/slow-reader": A client that does not read is told to ask again.
+  "restarts/lock-of-another": Locks outlive a restart.
+  "restarts/committed-again": A second commit delivers nothing.
+# Cases in which the reference broker answers like 5.1.0 alone. In any other, that would bring back a
+# bug that Apache RocketMQ has mended since.
+older:
+- message/batch
+- message/transaction
+- sending/queue-beyond
+- sending/topic-name-*
+- sending/batch
+- sending/batch-long-topic
+- offsets/commit-unknown-group
+- topics/all
+- topics/group-name-*
+- retry/order-of-a-queue
+- clients/heartbeat*
+- clients/joined
+- clients/not-told
+- clients/subscription-*
+- transactions/commit
+- transactions/rollback
+- transactions/half-tagged
+- pop/comes-again
+- pop/ack
+- pop/invisible
+- pop/invisible-shorter

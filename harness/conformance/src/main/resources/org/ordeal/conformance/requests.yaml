@@ -205,6 +205,9 @@ heartbeat:
       subscriptionDataSet:
       - {topic: $topic, subString: "*", subVersion: 1, expressionType: TAG, classFilterMode: false, tagsSet: [], codeSet: []}
     producerDataSet: []
+producerHeartbeat:
+  code: 34
+  body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}
 unregister:
   code: 35
   fields: {clientID: $client, consumerGroup: $group}
@@ -214,6 +217,9 @@ members:
 lock:
   code: 41
   body: {consumerGroup: $group, clientId: $client, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}
+lockByOther:
+  code: 41
+  body: {consumerGroup: $group, clientId: other, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}
 unlock:
   code: 42
   body: {consumerGroup: $group, clientId: $client, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}

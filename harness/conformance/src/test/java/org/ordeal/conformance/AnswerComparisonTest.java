@@ -49,7 +49,7 @@ class AnswerComparisonTest {
               Transcript.Timing.IN_TIME));
     }
     PassNames names =
-        new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c"), "abcdef", 0);
+        new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c", null), "abcdef", 0);
     return new AnswerComparison(RECORDED, chosen)
         .judge(new Transcript(CASE, names, entries, "", 0))
         .comparison()
@@ -77,5 +77,12 @@ class AnswerComparisonTest {
     assertThat(AnswerView.mentions("brokerName=g0,", "g0")).isTrue();
     assertThat(AnswerView.mentions("Topic:a", ":")).isTrue();
     assertThat(AnswerView.mentions("any", "")).isTrue();
+  }
+
+  @Test
+  void shouldNotLetTheReferenceBrokerTakeUpABugOfApache() {
+    assertThat(judged(Map.of("area/*", "A reason."), 1, 17)).isEqualTo(Outcome.DIFFERENT);
+    assertThat(judged(Map.of("other/*", "A reason."), 0, 0)).isEqualTo(Outcome.DIFFERENT);
+    assertThat(judged(Map.of("other/*", "A reason."), 1, 17)).isEqualTo(Outcome.SAME);
   }
 }

@@ -28,10 +28,11 @@ class CaseFilesTest {
     RequestTemplates templates = new RequestTemplates();
     for (ConformanceCase each : cases) {
       PassNames names =
-          new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c"), "abcdef", 0);
+          new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c", null), "abcdef", 0);
       RequestWriter writer = new RequestWriter(names);
       for (Step step : Stream.concat(each.given().stream(), each.steps().stream()).toList()) {
         names.begin(0);
+        names.set("round", "0");
         if (!CaseRun.CALLS.contains(step.call())) {
           assertThat(templates.find(step.call()))
               .as("request %s of %s", step.call(), each.id())
@@ -56,5 +57,31 @@ class CaseFilesTest {
       }
     }
     assertThat(chosen.values()).allMatch(used::contains);
+  }
+
+  @Test
+  void shouldTakeTheSameEventsInAllCasesOfACluster() {
+    for (String name : ConformanceSuite.areaNames()) {
+      CaseFiles.Area area = CaseFiles.area(name);
+      List<Brokers.Event> events =
+          area.restarts().isEmpty() ? List.of() : area.cases().getFirst().events();
+
+      assertThat(area.cases())
+          .allSatisfy(each -> assertThat(each.events()).as(each.id()).isEqualTo(events));
+      assertThat(area.properties().isEmpty() || !area.restarts().isEmpty()).as(name).isTrue();
+    }
+  }
+
+  @Test
+  void shouldLeaveOutWhatCannotBeDoneToABroker() {
+    ConformanceSuite suite = ConformanceSuite.of(List.of("reply", "restarts", "retention"));
+
+    assertThat(suite.possibleFor("", false).cases())
+        .extracting(ConformanceCase::area)
+        .containsOnly("reply");
+    assertThat(suite.possibleFor("exec:./mine", true).cases())
+        .extracting(ConformanceCase::area)
+        .containsOnly("reply", "restarts");
+    assertThat(suite.possibleFor("rocketmq:5.5.1", true).cases()).isEqualTo(suite.cases());
   }
 }

@@ -19,7 +19,7 @@ import org.ordeal.reports.ConformanceReport.Outcome;
 class CaseRetriesTest {
 
   private static final InetSocketAddress NOWHERE = InetSocketAddress.createUnresolved("none", 1);
-  private static final Target TARGET = new Target("", NOWHERE, NOWHERE, "none:1", "b", "c");
+  private static final Target TARGET = new Target("", NOWHERE, NOWHERE, "none:1", "b", "c", null);
   private static final AnswerComparison JUDGE =
       new AnswerComparison(
           Map.of(

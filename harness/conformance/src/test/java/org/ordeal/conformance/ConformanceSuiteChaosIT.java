@@ -24,8 +24,8 @@ import org.ordeal.reports.ConformanceReport.Outcome;
 
 /**
  * The suite against the reference broker, once. The same answers are then judged again with one of
- * them changed: each change must be seen. The output of mqadmin, which takes longer than all other
- * areas together, is compared by {@code ConformanceChaosIT}.
+ * them changed: each change must be seen. The output of mqadmin and the leases, which take long,
+ * are compared by {@code ConformanceChaosIT}.
  */
 @SuppressWarnings("NullAway.Init") // set before all
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -44,7 +44,9 @@ class ConformanceSuiteChaosIT {
         .isDirectory();
     ConformanceSuite suite =
         ConformanceSuite.of(
-            ConformanceSuite.areaNames().stream().filter(area -> !area.equals("mqadmin")).toList());
+            ConformanceSuite.areaNames().stream()
+                .filter(area -> !area.matches("mqadmin|leases"))
+                .toList());
     try (RunningCluster cluster =
         Targets.launch(Systems.resolve("reference", line -> {}), Map.of(), directory, line -> {})) {
       Target target = Targets.of(cluster);
@@ -108,6 +110,9 @@ class ConformanceSuiteChaosIT {
       }
     }
     for (String pattern : AnswerComparison.chosen().keySet()) {
+      if (pattern.startsWith("leases/")) {
+        continue;
+      }
       assertThat(
               chosen.removeIf(id -> AnswerComparison.reason(Map.of(pattern, ""), id).isPresent()))
           .as("a case is left for %s", pattern)

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.cli.Main;
 import org.ordeal.faults.disk.FuseSupport;
 
@@ -42,5 +46,35 @@ class DetectionChaosIT {
             directory.toString());
 
     assertThat(code).as(said.toString()).isZero();
+  }
+
+  /** One mutant for every build, and one for each other kind of case every night. */
+  static Stream<Arguments> mutantsAndCases() {
+    return Stream.of(
+            Arguments.of("followers-keep-deleted-queues", "restarts/created-again"),
+            Arguments.of("expired-queue-forgotten", "retention/whole-queue"),
+            Arguments.of("held-pull-misses-arrival", "races/pull-and-send"),
+            Arguments.of("lease-not-renewed", "leases/lock-renewed"),
+            Arguments.of("reconnected-consumer-listed-twice", "clients/connected-twice"))
+        .limit("full".equals(System.getProperty("ordeal.scenarios")) ? Long.MAX_VALUE : 1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("mutantsAndCases")
+  void shouldCatchAMutantByACaseOfConformance(String mutant, String id) {
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+
+    int code =
+        Main.execute(
+            out,
+            out,
+            "conformance",
+            "--system=mutant:" + mutant,
+            "--case=" + id,
+            "--store=" + directory);
+
+    assertThat(code).as(said.toString()).isOne();
+    assertThat(said.toString()).containsPattern("answer \\d+, ");
   }
 }

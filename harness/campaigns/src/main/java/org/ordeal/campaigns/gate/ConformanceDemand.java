@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.ordeal.campaigns.gate.Gate.Finding;
+import org.ordeal.conformance.CaseFiles;
 import org.ordeal.conformance.ConformanceCase;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.reports.ConformanceReport;
@@ -28,7 +29,8 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
   @Override
   public List<Finding> review(Tested release, Tested baseline) {
     List<Finding> findings = new ArrayList<>();
-    List<ConformanceCase> cases = ConformanceSuite.of(areas).cases();
+    List<ConformanceCase> cases = cases(release);
+    int impossible = ConformanceSuite.of(areas).cases().size() - cases.size();
     int old = 0;
     int alike = 0;
     for (ConformanceCase each : cases) {
@@ -47,13 +49,22 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
         new Finding(
             scope.entry().line(),
             alike + old < cases.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK,
-            "conformance: %d of %d cases pass%s."
+            "conformance: %d of %d cases pass%s.%s"
                 .formatted(
                     alike,
                     cases.size(),
-                    old == 0 ? "" : ", and %d differ as in the baseline".formatted(old)),
+                    old == 0 ? "" : ", and %d differ as in the baseline".formatted(old),
+                    impossible == 0
+                        ? ""
+                        : " %d more cannot be run on this system.".formatted(impossible)),
             null));
     return findings;
+  }
+
+  /** An area that the policy names is demanded even where it cannot be run. */
+  private List<ConformanceCase> cases(Tested build) {
+    ConformanceSuite suite = ConformanceSuite.of(areas);
+    return (areas.isEmpty() ? suite.possibleFor(build.build().system(), true) : suite).cases();
   }
 
   private static List<Case> results(Tested build, ConformanceCase of) {
@@ -63,13 +74,16 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
         .toList();
   }
 
-  /** Returns the results that stand against a case. An unsteady one yields to one that passed. */
+  /**
+   * Returns the results that stand against a case. One that may come from a slow machine yields to
+   * one that passed.
+   */
   private static List<Case> refused(Tested release, Tested baseline, ConformanceCase of) {
     List<Case> results = results(release, of);
     boolean passed = results.stream().anyMatch(Case::passed);
     List<Case> before = release.differsFrom(baseline) ? results(baseline, of) : List.of();
     return results.stream()
-        .filter(result -> !passed || result.outcome() == ConformanceReport.Outcome.DIFFERENT)
+        .filter(result -> !passed || !(result.passed() || mayBeSlowness(result)))
         .filter(result -> before.stream().noneMatch(result::differsAs))
         .toList();
   }
@@ -96,18 +110,23 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
   /** Returns whether the only result of a case is unsteady, as it may be on a busy machine. */
   private static boolean retries(Tested release, Tested baseline, ConformanceCase of) {
     return results(release, of).size() == 1
-        && refused(release, baseline, of).stream()
-            .anyMatch(result -> result.outcome() == ConformanceReport.Outcome.UNSTEADY);
+        && refused(release, baseline, of).stream().anyMatch(ConformanceDemand::mayBeSlowness);
+  }
+
+  /** A race or a restart goes wrong only now and then: there, one wrong value in time is enough. */
+  private static boolean mayBeSlowness(Case result) {
+    List<ConformanceReport.Difference> differences = result.comparison().differences();
+    return result.outcome() == ConformanceReport.Outcome.UNSTEADY
+        && (CaseFiles.area(result.area()).restarts().isEmpty()
+            || differences.isEmpty()
+            || differences.stream()
+                .anyMatch(each -> each.value().matches("(awaited|outcome)\\b.*")));
   }
 
   /** Returns the command for the areas in which a case is lacking. */
   private Optional<Work> ask(Tested build, int number, Predicate<ConformanceCase> lacks) {
     List<String> open =
-        ConformanceSuite.of(areas).cases().stream()
-            .filter(lacks)
-            .map(ConformanceCase::area)
-            .distinct()
-            .toList();
+        cases(build).stream().filter(lacks).map(ConformanceCase::area).distinct().toList();
     List<String> words =
         open.equals(ConformanceSuite.areaNames())
             ? List.of("conformance")

@@ -238,4 +238,32 @@ class LackingWorkTest {
 
     assertThat(Pruning.plan(store, 0)).extracting(Pruning::verdict).containsExactly(Verdict.PASS);
   }
+
+  @ParameterizedTest
+  @CsvSource({"reply, code, true", "races, awaited, true", "races, code, false"})
+  void shouldNotForgiveALostRaceBecauseTheNextTryPassed(String area, String value, boolean open)
+      throws IOException {
+    new FakeRun().writeTo(store);
+    for (var outcome :
+        List.of(ConformanceReport.Outcome.UNSTEADY, ConformanceReport.Outcome.SAME)) {
+      var comparison =
+          new ConformanceReport.Comparison(
+              outcome,
+              List.of(),
+              List.of(new ConformanceReport.Difference(1, value, "0", "1")),
+              "",
+              4,
+              1);
+      List<Case> cases =
+          ConformanceSuite.of(List.of(area)).cases().stream()
+              .map(each -> new Case(area, each.name(), "", comparison, 0))
+              .toList();
+      Documents.save(
+          store.resolve(outcome.word()).resolve(ConformanceReport.FILE),
+          new ConformanceReport("s", "aa11", "", 0, cases));
+    }
+
+    assertThat(decide("promises: [{}]\nconformance: [{areas: [%s]}]".formatted(area), OLD).open())
+        .isEqualTo(open);
+  }
 }

@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.gate.Gate;
@@ -105,6 +107,9 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
 
   @Mixin private StoreOption store;
 
+  /** A sentence about the areas that are left out, if any. */
+  private String untested = "";
+
   /** An action on a broker. */
   interface Work<T> {
     T with(Target target) throws InterruptedException;
@@ -155,7 +160,11 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       throws InterruptedException {
     Instant begun = Instant.now();
     String build = build(name);
-    List<Case> results = on(name, directory, target -> suite.run(target, progress));
+    List<Case> results =
+        on(
+            name,
+            directory,
+            target -> suite.possibleFor(name, nameServer == null).run(target, progress));
     ConformanceReport report =
         new ConformanceReport(
             name.isEmpty() ? String.valueOf(nameServer) : name,
@@ -184,7 +193,27 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
     if (!areas.isEmpty() && !cases.isEmpty()) {
       throw new UsageException("--area and --case cannot be combined.");
     }
-    return cases.isEmpty() ? ConformanceSuite.of(areas) : ConformanceSuite.ofCases(cases);
+    ConformanceSuite wanted =
+        cases.isEmpty() ? ConformanceSuite.of(areas) : ConformanceSuite.ofCases(cases);
+    ConformanceSuite possible =
+        wanted.possibleFor(system == null ? "reference" : system, nameServer == null);
+    Set<String> left = new TreeSet<>();
+    wanted.cases().forEach(each -> left.add(each.area()));
+    possible.cases().forEach(each -> left.remove(each.area()));
+    if (!left.isEmpty()) {
+      String why =
+          "Not tested, since Ordeal %s: %s."
+              .formatted(
+                  nameServer == null
+                      ? "does not know this broker's store"
+                      : "has not started this broker",
+                  String.join(", ", left));
+      if (!areas.isEmpty() || !cases.isEmpty()) {
+        throw new UsageException(why);
+      }
+      untested = " " + why;
+    }
+    return possible;
   }
 
   /** Applies an action to the broker behind {@code --namesrv}, or to a newly started broker. */
@@ -229,7 +258,7 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       Path page = report.write(directory);
       PrintWriter summary = json ? err() : out();
       summary.println();
-      summary.println(report.headline() + " " + report.versions());
+      summary.println(report.headline() + " " + report.versions() + untested);
       summary.println("report " + page);
     } catch (IOException e) {
       throw new EnvironmentException(

@@ -35,7 +35,10 @@ import org.ordeal.conformance.Targets;
 import org.ordeal.conformance.Tree;
 import org.ordeal.model.failure.ExitCode;
 
-/** All cases, by the command, against the reference broker and the versions that were recorded. */
+/**
+ * The command against the reference broker and the versions that were recorded. The areas that take
+ * minutes need {@code -Dordeal.scenarios=full}.
+ */
 public class ConformanceChaosIT {
 
   @TempDir private Path directory;
@@ -46,7 +49,11 @@ public class ConformanceChaosIT {
     assumeThat(ReferenceProvider.home().resolve("reference-broker/target/lib"))
         .as("the reference broker must be packaged: mvn package -pl reference-broker")
         .isDirectory();
-    CommandRun run = conformance(system);
+    boolean full = "full".equals(System.getProperty("ordeal.scenarios"));
+    List<String> quick =
+        ConformanceSuite.areaNames().stream().takeWhile(area -> !area.equals("races")).toList();
+    CommandRun run =
+        full ? conformance(system) : conformance(system, "--area=" + String.join(",", quick));
 
     if (run.code() == ExitCode.INCONCLUSIVE.number()) {
       // On a busy machine, a case may have been too slow beside the others. Alone it must pass.

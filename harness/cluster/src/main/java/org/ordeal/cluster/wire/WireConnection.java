@@ -12,6 +12,8 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -28,21 +30,24 @@ public final class WireConnection implements AutoCloseable {
   private static final int CLIENT_VERSION = 433;
 
   private final Socket socket;
+  private final Duration atMost;
   private final Object writing = new Object();
   private final Map<Integer, WireAnswer> answers = new HashMap<>();
   private final Deque<WireAnswer> requests = new ArrayDeque<>();
   private boolean closed;
+  private volatile long readAtNanos = System.nanoTime();
 
   /** Result of waiting: what came, or why nothing did. */
   public record Arrival(Optional<WireAnswer> command, boolean closed) {}
 
   /**
-   * Connects to a server.
+   * Connects to a server. The bound holds for the dial and for each write.
    *
    * @throws IOException where nobody listens
    */
   public WireConnection(InetSocketAddress server, Duration atMost) throws IOException {
     this.socket = dial(server, atMost);
+    this.atMost = atMost;
     socket.setSoTimeout(0);
     Thread.ofVirtual().name("wire-reader").start(this::read);
   }
@@ -91,13 +96,22 @@ public final class WireConnection implements AutoCloseable {
 
   /** Sends bytes; a connection that the server has closed is seen when the answer is awaited. */
   public void send(byte[] frame) {
+    Future<?> watchdog =
+        ForkJoinPool.commonPool().schedule(this::close, atMost.toNanos(), TimeUnit.NANOSECONDS);
     try {
       synchronized (writing) {
         socket.getOutputStream().write(frame);
       }
     } catch (IOException e) {
       end();
+    } finally {
+      watchdog.cancel(false);
     }
+  }
+
+  /** Reads at most one more frame for some time, as a client that is overloaded. */
+  public void pauseReading(Duration time) {
+    readAtNanos = System.nanoTime() + time.toNanos();
   }
 
   private synchronized void end() {
@@ -147,8 +161,9 @@ public final class WireConnection implements AutoCloseable {
     try (InputStream in = socket.getInputStream()) {
       while (true) {
         keep(WireFormat.read(in));
+        TimeUnit.NANOSECONDS.sleep(readAtNanos - System.nanoTime());
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       // The server has closed the connection, or sends an invalid frame: both end the connection.
       end();
     }

@@ -122,7 +122,7 @@ cases:
     - consumers
   producers:
     shows: The connections of a group of producers are told.
-    given: [{heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}}]
+    given: [producerHeartbeat]
     steps:
     - producers
   producers-unknown:
@@ -131,7 +131,7 @@ cases:
     - producers
   all-producers:
     shows: All producers are told.
-    given: [{heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}}]
+    given: [producerHeartbeat]
     steps:
     - ask: {header: {code: 328}}
       about: $group
@@ -254,7 +254,7 @@ cases:
     - assignment: {body: {clientId: $client, consumerGroup: $group, messageModel: BROADCASTING, strategyName: AVG, topic: $topic}}
   producer-left:
     shows: A producer that leaves has no connection in its group.
-    given: [{heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}}]
+    given: [producerHeartbeat]
     steps:
     - unregister: {consumerGroup: null, producerGroup: $group}
     - producers
@@ -296,7 +296,7 @@ cases:
       client: other
     - heartbeat: {body: {clientID: $client-2, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
       client: other
-    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+    - producerHeartbeat: {}
     steps:
     - request: {code: 40}
     - request: {code: 40}
@@ -314,7 +314,7 @@ cases:
     given:
     - topic
     - heartbeat
-    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+    - producerHeartbeat: {}
     - heartbeat: {body: {clientID: $client-2, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
       client: other
     steps:
@@ -337,3 +337,31 @@ cases:
       only: [body]
     - pull: {sysFlag: 0, subVersion: 1, consumerGroup: $group-2}
       only: [body]
+  connected-twice:
+    shows: A client with an old and a new connection is listed.
+    given: [topic, group, heartbeat, {heartbeat: {}, client: new}]
+    steps: [members]
+  assignment-of-three:
+    shows: Three clients share the readable queues, with the mode @name.
+    each:
+    - {name: pull, mode: PULL, queues: 11}
+    - {name: pull-few, mode: PULL, queues: 2}
+    - {name: pop, mode: POP, queues: 5}
+    - {name: pop-few, mode: POP, queues: 2}
+    given:
+    - topic: {read: "@queues", write: 1}
+    - group
+    - requestMode: {body: {consumerGroup: $group, topic: $topic, mode: "@mode", popShareQueueNum: 1}}
+    - {heartbeat: {body: &third {clientID: c, producerDataSet: [], consumerDataSet: [{groupName: $group, consumeType: CONSUME_PASSIVELY, messageModel: CLUSTERING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: []}]}}, client: c}
+    - {heartbeat: {body: {<<: *third, clientID: a}}, client: a}
+    - {heartbeat: {body: {<<: *third, clientID: b}}, client: b}
+    - {route: {}, until: {code: "0"}}
+    steps:
+    - {assignment: {body: &asks {clientId: a, consumerGroup: $group, messageModel: CLUSTERING, strategyName: AVG, topic: $topic}}, only: [queueId]}
+    - {assignment: {body: {<<: *asks, clientId: b}}, only: [queueId]}
+    - {assignment: {body: {<<: *asks, clientId: c}}, only: [queueId]}
+  assignment-enlarged:
+    shows: New queues are assigned too.
+    given: [topic, group, heartbeat, assignment, {topic: {read: 2, write: 2}}]
+    steps:
+    - {assignment: {}, until: {"body.messageQueueAssignments[1].messageQueue.queueId": "1"}, only: [queueId]}

@@ -89,7 +89,7 @@ cases:
       about: CODE
   producerConnection:
     shows: The clients of a group of producers are printed.
-    given: [topic, {heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}}]
+    given: [topic, producerHeartbeat]
     steps:
     - mqadmin: producerConnection -n $nameserver -g $group -t $topic
       about: $client
@@ -209,7 +209,7 @@ cases:
       about: maxMessageSize
   producer:
     shows: All producers of a broker are printed.
-    given: [{heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}}]
+    given: [producerHeartbeat]
     steps:
     - mqadmin: producer -b $address
       about: $group

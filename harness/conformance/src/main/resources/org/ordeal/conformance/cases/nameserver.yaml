@@ -283,3 +283,19 @@ cases:
     - deleteValue
     - listValues
     - getValue: {namespace: $topic-2}
+  register-compressed:
+    shows: A registration may be compressed.
+    # OrdealPacked1 has 3 queues to read and 2 to write; OrdealPacked2 has 1 and 5, and is read-only.
+    given: [{registerTopics: {compressed: true, body: {hex: "78da636060d0a9564ace2fcd2b492d52b232d4512a2e492c490d4b2d2acecccf53b232d0512ac9cc4d050ae61600a56b191818988058d1bf28253531272031393b35c550c158c148c14c21d8d3cfddc7353ec4d15da1ba165d919182a182a982098622a6e85820c900005d1e2462"}}}]
+    steps:
+    - {route: {topic: OrdealPacked1}, about: $group, only: &queues [readQueueNums, writeQueueNums, perm]}
+    - {route: {topic: OrdealPacked2}, about: $group, only: *queues}
+  acting-master:
+    shows: The route of a slave that acts as master is read-only until the master is back.
+    given: [{registerTopics: {enableActingMaster: true}, client: master}, {registerTopics: {enableActingMaster: true, brokerId: 1, brokerAddr: "10.0.0.2:10911"}}]
+    steps:
+    - {route: {}, only: *queues}
+    - {disconnect: {to: nameserver}, client: master}
+    - {route: {}, until: {"body.queueDatas[0].perm": "4"}, only: *queues}
+    - {registerTopics: {enableActingMaster: true}, client: master}
+    - {route: {}, only: *queues}

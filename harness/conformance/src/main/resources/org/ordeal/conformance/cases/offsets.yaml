@@ -284,3 +284,18 @@ cases:
     - offset: {consumerGroup: $group-2}
     - offset: {consumerGroup: $group-2, queue: 1}
     - offset: {consumerGroup: $group-2, topic: $topic-2, setZeroIfNotFound: false}
+  reset-forward:
+    shows: A reset to the end with `isForce` @value concerns every queue.
+    each: [true, false]
+    given: [{topic: {read: 2, write: 2}}, group, sendBatch, {sendBatch: {queue: 1}}, commit]
+    steps:
+    - {reset: {timestamp: -1, isForce: "@value"}, only: []}
+    - offset
+    - offset: {queue: 1}
+  reset-one-of-two:
+    shows: A reset of one queue to 0 leaves the other.
+    given: [{topic: {read: 2, write: 2}}, group, sendBatch, {sendBatch: {queue: 1}}, commit, {commit: {queue: 1}}]
+    steps:
+    - {reset: {queueId: 0, offset: 0, timestamp: -1}, only: []}
+    - offset
+    - offset: {queue: 1}

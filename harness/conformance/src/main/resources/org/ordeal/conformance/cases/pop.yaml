@@ -497,3 +497,46 @@ cases:
       as: popped
       only: [popTime, reviveQid, body]
     - ack: {queue: 1, extraInfo: "0 $popped.fields.popTime 30000 $popped.fields.reviveQid 0 $broker 1 0"}
+  retries-of-similar-topic:
+    shows: Retries stay when topics with a part of their name are deleted.
+    given: [topic, {topic: {name: a_$topic}}, {topic: {name: a_$topic_b}}, {topic: {name: $topic_b}}, group, {send: {topic: a_$topic_b}}, commit, {pop: {topic: a_$topic_b, invisibleTime: 1000}}]
+    steps:
+    - {maxOffset: {topic: $retry_a_$topic_b}, until: {fields.offset: "1"}}
+    - deleteTopic
+    - deleteTopic: {topic: a_$topic}
+    - deleteTopic: {topic: $topic_b}
+    - {pop: {topic: a_$topic_b}, until: {code: "0"}, only: [body, topic]}
+  retries-beside-backlog:
+    shows: A retry comes before a long backlog has ended.
+    given: [topic, group, {send: {body: again}}, {pop: {invisibleTime: 1000}}, *run, *run]
+    steps:
+    - {maxOffset: {topic: $retry_$topic}, until: {fields.offset: "1"}}
+    - {pop: {most: 1, invisibleTime: 3600000}, until: {"message[0].body": again}, only: [body]}
+  queue-beside-backlog:
+    shows: A backlog in one queue does not starve another.
+    given: [{topic: {read: 2, write: 2}}, group, *run, *run, {send: {queue: 1}}]
+    steps:
+    - {pop: {most: 1, invisibleTime: 3600000}, until: {"message[0].queueId": "1"}, only: [queueId]}
+  retry-acknowledged:
+    shows: A retry that is ended by @name does not come a third time.
+    each:
+    - {name: ack, arguments: {topic: $retry_$topic, extraInfo: "$again.message[0].properties.POP_CK"}}
+    - {name: changeInvisible, arguments: {topic: $retry_$topic, extraInfo: "$again.message[0].properties.POP_CK", invisibleTime: 3600000}}
+    - {name: ackSeveral, arguments: {body: {brokerName: $broker, acks: [{c: $group, t: $topic, r: "1", so: 0, q: 0, rq: $again.fields.reviveQid, pt: $again.fields.popTime, it: 4000, b: AQ==}]}}}
+    given: [topic, group, send, {send: {body: left}}, {pop: {invisibleTime: 1000}}]
+    steps:
+    - {maxOffset: {topic: $retry_$topic}, until: {fields.offset: "2"}}
+    - {pop: {invisibleTime: 4000}, as: again, until: {code: "0"}, only: []}
+    - {"@name": "@arguments", only: []}
+    - {pull: {topic: $retry_$topic, offset: 2, most: 1}, until: {code: "0"}, only: []}
+    - {maxOffset: {topic: $retry_$topic}, repeatFor: 1500}
+  delayed-comes-again:
+    shows: A message that had a @name comes again like any other.
+    each:
+    - {name: level, properties: {DELAY: 1}}
+    - {name: timer, properties: {TIMER_DELAY_SEC: 2}}
+    given: [topic, group, {send: {properties: "@properties"}}]
+    steps:
+    - {pop: {invisibleTime: 1000}, until: {code: "0"}, only: []}
+    - {pop: {}, until: {code: "0"}, only: [body, reconsumeTimes]}
+    - maxOffset

@@ -128,7 +128,7 @@ cases:
     given: [topic, group]
     steps:
     - lock
-    - lock: {body: {consumerGroup: $group, clientId: other, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
+    - lockByOther: {}
     - lock
   lock-last-attempt:
     shows: A message that an ordered consumer sends to the retry topic after its last attempt becomes a dead letter.
@@ -143,13 +143,13 @@ cases:
     given: [topic, group, lock]
     steps:
     - unlock
-    - lock: {body: {consumerGroup: $group, clientId: other, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
+    - lockByOther: {}
   lock-released-by-another:
     shows: A client cannot unlock what another has locked.
     given: [topic, group, lock]
     steps:
     - unlock: {body: {consumerGroup: $group, clientId: other, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
-    - lock: {body: {consumerGroup: $group, clientId: other, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
+    - lockByOther: {}
   lock-two:
     shows: Of two queues, only those are locked that are free.
     given: [{topic: {read: 2, write: 2}}, group, lock]
@@ -160,7 +160,7 @@ cases:
     given: [topic, group, heartbeat, lock]
     steps:
     - disconnect
-    - lock: {body: {consumerGroup: $group, clientId: other, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
+    - lockByOther: {}
       client: other
   lock-groups:
     shows: Two groups lock the same queue independently.
@@ -243,3 +243,12 @@ cases:
     - lock: {body: {consumerGroup: $group, clientId: host@BB, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
       repeatFor: 7000
     - lock: {body: {consumerGroup: $group, clientId: host@Aa, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
+  back-timed:
+    shows: A message that had a timer becomes a retry and a dead letter like any other.
+    given: [topic, group, {send: {properties: {TIMER_DELAY_SEC: 2}}}, {pull: {}, as: got, until: {code: "0"}}]
+    steps:
+    - sendBack: {offset: "$got.message[0].commitLogOffset"}
+    - sendBack: {offset: "$got.message[0].commitLogOffset", delayLevel: -1}
+    - {pull: {topic: $retry}, until: {code: "0"}, only: [body, RETRY_TOPIC]}
+    - {maxOffset: {topic: $dlq}, until: {fields.offset: "1"}}
+    - maxOffset

@@ -121,7 +121,7 @@ cases:
     given:
     - topic
     - group
-    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+    - producerHeartbeat: {}
     steps:
     - send: {properties: {TRAN_MSG: "true", PGROUP: $group, TAGS: a}}
     - request: {code: 39, body: messages}
@@ -130,7 +130,7 @@ cases:
     given:
     - topic
     - group
-    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+    - producerHeartbeat: {}
     steps:
     - send: {properties: {TRAN_MSG: "true", PGROUP: $group}}
     - request: {code: 39, body: messages}
@@ -140,7 +140,7 @@ cases:
     given:
     - topic
     - group
-    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+    - producerHeartbeat: {}
     steps:
     - send: {properties: {TRAN_MSG: "true", PGROUP: $group}}
     - request: {code: 39, body: messages}
@@ -152,7 +152,7 @@ cases:
     given:
     - topic
     - group
-    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+    - producerHeartbeat: {}
     steps:
     - send: {properties: {TRAN_MSG: "true", PGROUP: $group}}
     - request: {code: 39, body: messages}
@@ -213,7 +213,7 @@ cases:
     - endTransaction: {decision: 12, producerGroup: $group-2, tranStateTableOffset: $ended.fields.queueOffset, commitLogOffset: $ended.position}
     - maxOffset: {}
       repeatFor: 2500
-    - heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}
+    - producerHeartbeat: {}
       only: []
     - request: {code: 39, body: messages}
       only: [body]
@@ -221,9 +221,15 @@ cases:
       only: [body]
   immunity:
     shows: The producer is not asked before `CHECK_IMMUNITY_TIME_IN_SECONDS`.
-    given: [topic, {heartbeat: {body: {clientID: $client, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}}]
+    given: [topic, producerHeartbeat]
     steps:
     - send: {born: $now, properties: {TRAN_MSG: "true", PGROUP: $group, CHECK_IMMUNITY_TIME_IN_SECONDS: 6}}
     - request: {code: 39, body: messages}
       notBefore: 4000
       only: [body]
+  producers-in-turn:
+    shows: Each producer of the group is asked in turn.
+    given: [topic, producerHeartbeat, {heartbeat: {body: {clientID: other, consumerDataSet: [], producerDataSet: [{groupName: $group}]}}, client: other}, &open {send: {properties: {TRAN_MSG: "true", PGROUP: $group}}}, *open]
+    steps:
+    - {request: {code: 39, body: messages}, only: []}
+    - {request: {code: 39, body: messages}, client: other, only: []}

@@ -1,0 +1,287 @@
+package org.ordeal.conformance;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.NodeActions;
+import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.Schedule.Event;
+import org.ordeal.model.configuration.HarnessSetting;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.failure.EnvironmentException;
+
+/** The cluster of an area whose cases would disturb others. For one call of {@link #run}. */
+final class AreaCluster implements Brokers {
+
+  /** Size of the files of a log that is to expire. */
+  private static final int FILE_BYTES = 1 << 20;
+
+  private static final int DELETE_EXPIRED_COMMITLOG = 329;
+
+  /** Apache's broker deletes nothing in its first minute. */
+  private static final Duration EXPIRY_BOUND = Duration.ofMinutes(2);
+
+  private static final Duration BOUND = Duration.ofMinutes(1);
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
+  /** Runs a case. */
+  interface Runner {
+    Transcript run(ConformanceCase conformanceCase, Brokers brokers) throws InterruptedException;
+  }
+
+  /** An action that fails until the cluster is ready for it. */
+  private interface Attempt {
+    void run() throws FaultException, IOException, InterruptedException;
+  }
+
+  private record Arrival(Event event, CompletableFuture<Void> over) {}
+
+  /** Has an empty element for a case that has ended. */
+  private final BlockingQueue<Optional<Arrival>> arrivals = new LinkedBlockingQueue<>();
+
+  private final RunningCluster cluster;
+  private final Restart restart;
+
+  /** The leader first, then the member that leads next. */
+  private final List<ClusterNode> members;
+
+  private volatile Target target;
+
+  AreaCluster(RunningCluster cluster, Restart restart) {
+    this.cluster = cluster;
+    this.restart = restart;
+    this.target = Targets.of(cluster);
+    this.members = new CopyOnWriteArrayList<>(cluster.nodes().subList(0, restart.brokers()));
+    members.sort(Comparator.comparing(member -> !leads(member)));
+  }
+
+  /** Returns the properties under which the files of a system expire. */
+  static Map<String, String> smallFiles(SystemTraits system) {
+    Map<String, String> properties = new TreeMap<>();
+    system.storeChoices().forEach(choice -> properties.putAll(choice.alternatives().getFirst()));
+    properties.put(HarnessSetting.COMMIT_LOG_FILES.key(), Integer.toString(FILE_BYTES));
+    return properties;
+  }
+
+  @Override
+  public Target target() {
+    return target;
+  }
+
+  @Override
+  public InetSocketAddress follower() {
+    return members.getLast().address().orElseThrow();
+  }
+
+  /** Runs cases at once, which must have the same events in the same order. */
+  List<Transcript> run(List<ConformanceCase> cases, Runner runner)
+      throws InterruptedException, ExecutionException {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        List<Future<Transcript>> running =
+            cases.stream().map(each -> threads.submit(() -> runAndLeave(each, runner))).toList();
+        for (int left = cases.size(); left > 0; ) {
+          left = nextEvent(left);
+        }
+        List<Transcript> transcripts = new ArrayList<>();
+        for (Future<Transcript> each : running) {
+          transcripts.add(each.get().after(restart));
+        }
+        return transcripts;
+      } finally {
+        threads.shutdownNow();
+      }
+    }
+  }
+
+  private Transcript runAndLeave(ConformanceCase each, Runner runner) throws InterruptedException {
+    try {
+      return runner.run(each, this);
+    } finally {
+      arrivals.add(Optional.empty());
+    }
+  }
+
+  @Override
+  public void await(Event event) throws FaultException, InterruptedException {
+    Arrival arrival = new Arrival(event, new CompletableFuture<>());
+    arrivals.add(Optional.of(arrival));
+    try {
+      arrival.over().get();
+    } catch (ExecutionException e) {
+      String step = event == Event.RESTART ? restart.words() : "the expiry of files";
+      throw new FaultException(
+          "During %s: %s".formatted(step, Objects.requireNonNull(e.getCause()).getMessage()), e);
+    }
+  }
+
+  /** Waits for so many cases, makes their event happen, and returns how many have not ended. */
+  private int nextEvent(int cases) throws InterruptedException {
+    List<Arrival> waiting = new ArrayList<>();
+    for (int i = 0; i < cases; i++) {
+      arrivals.take().ifPresent(waiting::add);
+    }
+    if (waiting.isEmpty()) {
+      return 0;
+    }
+    try {
+      switch (waiting.getFirst().event()) {
+        case RESTART -> restart();
+        case EXPIRE -> expire();
+      }
+      waiting.forEach(each -> each.over().complete(null));
+    } catch (FaultException | IOException e) {
+      waiting.forEach(each -> each.over().completeExceptionally(e));
+    }
+    return waiting.size();
+  }
+
+  private void restart() throws FaultException, InterruptedException {
+    switch (restart) {
+      case STOP -> restart(cluster.nodes(), ClusterNode::stop);
+      case KILL -> restart(cluster.nodes(), ClusterNode::kill);
+      case HAND_OVER -> {
+        handOver();
+        restart(List.of(members.getLast()), ClusterNode::stop);
+      }
+      case REPLACE -> {
+        emptyNext();
+        handOver();
+      }
+      case REJOIN -> {
+        rejoin();
+        restart(cluster.nodes(), ClusterNode::kill);
+        handOver();
+      }
+    }
+    repeat(
+        BOUND,
+        () -> {
+          target = Targets.of(cluster);
+          require(leads(members.getFirst()), "The NameServer names another leader.");
+        });
+  }
+
+  /** Starts the nodes in reverse order, so that a broker finds its NameServer. */
+  private static void restart(List<ClusterNode> nodes, NodeActions.Action<ClusterNode> end)
+      throws FaultException, InterruptedException {
+    for (ClusterNode node : nodes) {
+      end.on(node);
+    }
+    for (ClusterNode node : nodes.reversed()) {
+      node.start();
+      require(node.awaitServing(BOUND), node.name() + " does not serve again.");
+    }
+  }
+
+  private void emptyNext() throws FaultException, InterruptedException {
+    members.get(1).kill();
+    restart(List.of(members.get(1)), ClusterNode::emptyStore);
+  }
+
+  private void rejoin() throws FaultException, InterruptedException {
+    GroupCommands commands = cluster.commands().orElseThrow();
+    PlannedNode leader = members.getFirst().member();
+    PlannedNode next = members.get(1).member();
+    String address = commands.members(leader).getOrDefault(next.name(), "");
+    commands.remove(leader, next);
+    emptyNext();
+    repeat(BOUND, () -> commands.add(leader, next, address));
+  }
+
+  private void handOver() throws FaultException, InterruptedException {
+    ClusterNode next = members.get(1);
+    repeat(
+        BOUND,
+        () -> {
+          ClusterNode leader =
+              cluster.node(
+                  cluster
+                      .leader(next.member().group())
+                      .orElseThrow(() -> new FaultException("The group has no leader.")));
+          if (!leader.equals(next)) {
+            cluster.commands().orElseThrow().transferLeadership(leader.member(), next.member());
+          }
+          // The command only begins a hand-over, which fails while the member catches up.
+          require(leader.equals(next), next.name() + " does not take the lead.");
+        });
+    Collections.swap(members, 0, 1);
+  }
+
+  private boolean leads(ClusterNode member) {
+    return member.address().orElseThrow().equals(target.broker());
+  }
+
+  /** Fills the files that each log has now, one of which may be made in advance, and ages them. */
+  private void expire() throws FaultException, IOException, InterruptedException {
+    require(cluster.fillLogs(FILE_BYTES), "The broker takes no more messages.");
+    List<Path> files = new ArrayList<>();
+    for (ClusterNode member : members) {
+      try (Stream<Path> log = Files.list(member.store().resolve("commitlog"))) {
+        log.filter(file -> String.valueOf(file.getFileName()).matches("\\d+.*"))
+            .forEach(files::add);
+      }
+    }
+    require(!files.isEmpty(), "The broker has no files in the directory commitlog.");
+    require(cluster.fillLogs(3L * FILE_BYTES), "The broker takes no more messages.");
+    repeat(
+        EXPIRY_BOUND,
+        () -> {
+          files.removeIf(Files::notExists);
+          for (Path file : files) {
+            Files.setLastModifiedTime(
+                file, FileTime.from(Instant.now().minus(Duration.ofDays(365))));
+          }
+          for (ClusterNode member : members) {
+            WireConnection.call(member.address().orElseThrow(), DELETE_EXPIRED_COMMITLOG, BOUND);
+          }
+          require(files.isEmpty(), "The broker does not delete expired files.");
+        });
+  }
+
+  private static void repeat(Duration bound, Attempt attempt)
+      throws FaultException, InterruptedException {
+    for (long deadline = System.nanoTime() + bound.toNanos(); ; Thread.sleep(PAUSE)) {
+      try {
+        attempt.run();
+        return;
+      } catch (FaultException | IOException | EnvironmentException e) {
+        if (System.nanoTime() > deadline) {
+          throw new FaultException(String.valueOf(e.getMessage()), e);
+        }
+      }
+    }
+  }
+
+  private static void require(boolean holds, String otherwise) throws FaultException {
+    if (!holds) {
+      throw new FaultException(otherwise);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package org.ordeal.conformance;
+
+import java.util.Locale;
+
+/**
+ * A way to take the step {@code restart}. Answers are recorded with {@link #STOP}. The reference
+ * broker promises the same answers after each of the others.
+ */
+enum Restart {
+  /** The broker and its NameServer are stopped in an orderly way, and started. */
+  STOP("a clean restart", 1),
+  /** The broker and its NameServer are killed, and started. */
+  KILL("kill -9", 1),
+  /** Two members lead in turn, and the third is restarted. */
+  HAND_OVER("a change of leader", 3),
+  /** A member loses its store, gets the state from the leader, and then leads. */
+  REPLACE("a change to a leader that had lost its store", 3),
+  /** A member leaves, joins with an empty store, and leads after all were killed. */
+  REJOIN("kill -9 of a group with a new member", 3);
+
+  private final String words;
+  private final int brokers;
+
+  Restart(String words, int brokers) {
+    this.words = words;
+    this.brokers = brokers;
+  }
+
+  static Restart named(Object name) {
+    return valueOf(name.toString().toUpperCase(Locale.ROOT).replace('-', '_'));
+  }
+
+  String words() {
+    return words;
+  }
+
+  int brokers() {
+    return brokers;
+  }
+}
