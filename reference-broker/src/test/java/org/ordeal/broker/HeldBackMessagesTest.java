@@ -62,6 +62,36 @@ class HeldBackMessagesTest {
   }
 
   @Test
+  void shouldDeliverADelayedMessageOfTheLargestSize(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "maxMessageSize=65536\n");
+        var requests = new Requests()) {
+      var sent = requests.send(cluster.broker(0), "late", "x".repeat(65_536), Map.of("DELAY", "1"));
+      assertThat(sent.code()).isZero();
+      cluster.clock().advance(Duration.ofSeconds(2));
+      assertThat(cluster.node(0).replica().maxOffset("late", 0)).isOne();
+    }
+  }
+
+  @Test
+  void shouldCommitAHalfMessageThatHasADelayLevel(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var properties = new HashMap<>(HALF);
+      properties.put("DELAY", "1");
+      var half = requests.send(cluster.broker(0), "paid", "m", properties);
+      var offset = StoredMessage.offsetOf(half.fields().getOrDefault("msgId", ""));
+      var commit =
+          Requests.request(RequestCode.END_TRANSACTION, "producerGroup", "producers")
+              .withField("commitOrRollback", "8")
+              .withField("commitLogOffset", Long.toString(offset))
+              .withField("tranStateTableOffset", "0");
+      requests.ask(cluster.broker(0), commit);
+      cluster.clock().advance(Duration.ofSeconds(2));
+      assertThat(cluster.node(0).replica().maxOffset("paid", 0)).isOne();
+    }
+  }
+
+  @Test
   void shouldDeliverMessagesOfARemovedLevel(@TempDir Path directory) throws Exception {
     try (var cluster =
             TestCluster.withManualClock(directory, 1, 1, "messageDelayLevel=1s 1h 2h\n");

@@ -130,6 +130,18 @@ class PopTest extends PopCalls {
   }
 
   @Test
+  void shouldGiveAgainAMessageWhoseRetryTopicHasALongName(@TempDir Path directory)
+      throws Exception {
+    start(directory, 1);
+    var topic = "t".repeat(120);
+    fill(topic, 1, 1);
+    popAll(topic, 1, MINUTE);
+
+    cluster.clock().advance(MINUTE.plusSeconds(2));
+    assertThat(bodies(popAll(topic, 1, MINUTE))).containsExactly("m0");
+  }
+
+  @Test
   void shouldGiveAgainAMessageWhosePropertiesAreFull(@TempDir Path directory) throws Exception {
     start(directory, 1);
     fill("full", 1, 1);

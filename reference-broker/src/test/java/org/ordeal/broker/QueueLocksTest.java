@@ -31,6 +31,20 @@ class QueueLocksTest {
   }
 
   @Test
+  void shouldGiveAReleasedQueueToAnotherClientAtOnce(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      assertThat(locked(requests, cluster, "one")).isOne();
+      var body = Bodies.object().put("clientId", "one").put("consumerGroup", "group");
+      body.putArray("mqSet").addObject().put("queueId", 0).put("topic", "topic");
+      var unlock = Command.request(RequestCode.UNLOCK_BATCH_MQ).withBody(Bodies.write(body));
+      assertThat(requests.ask(cluster.broker(0), unlock).code()).isZero();
+
+      assertThat(locked(requests, cluster, "two")).isOne();
+    }
+  }
+
+  @Test
   void shouldCountTheLeaseFromItsLastRenewal(@TempDir Path directory) throws Exception {
     try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
         var requests = new Requests()) {

@@ -379,6 +379,20 @@ class CommitLogRecoveryTest {
   }
 
   @Test
+  void shouldLeaveNoHoleAfterAPartialWrite() throws IOException {
+    var disk = new SimulatedDisk();
+    disk.allowPartialWrites();
+    try (var log = open(disk, OnDamage.REFUSE)) {
+      write(log, 1, 1, 1);
+      disk.limitRoom(10);
+      assertThatThrownBy(() -> write(log, 2, 2, 1)).isInstanceOf(NoSpaceException.class);
+      disk.limitRoom(Long.MAX_VALUE);
+      write(log, 2, 3, 1);
+      check(log, 1, 3, 1);
+    }
+  }
+
+  @Test
   void shouldRememberATruncation() throws IOException {
     var disk = new SimulatedDisk();
     try (var log = open(disk, OnDamage.REFUSE)) {

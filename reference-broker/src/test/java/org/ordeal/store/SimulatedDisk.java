@@ -40,6 +40,7 @@ public final class SimulatedDisk implements Disk {
   private long powerLossAt = Long.MAX_VALUE;
   private long room = Long.MAX_VALUE;
   private int forcesToFail;
+  private boolean partialWrites;
   private boolean stalled;
 
   /** The disk of a node. */
@@ -50,6 +51,11 @@ public final class SimulatedDisk implements Disk {
   /** The power goes at this operation, counted from 1 since the disk was made. */
   public synchronized void losePowerAt(long operation) {
     powerLossAt = operation;
+  }
+
+  /** Makes a write that lacks room store the bytes that fit before it fails. */
+  public synchronized void allowPartialWrites() {
+    partialWrites = true;
   }
 
   /** So many bytes may still be added. */
@@ -243,6 +249,11 @@ public final class SimulatedDisk implements Disk {
         var end = position + source.remaining();
         var more = Math.max(0, end - content.cached.length);
         if (more > room) {
+          if (partialWrites && source.remaining() > more - room) {
+            var fits = new byte[(int) (source.remaining() - (more - room))];
+            source.get(fits);
+            write(ByteBuffer.wrap(fits), position);
+          }
           throw new IOException("No space left on device");
         }
         room -= more;
