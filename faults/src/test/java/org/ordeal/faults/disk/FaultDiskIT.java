@@ -545,6 +545,22 @@ class FaultDiskIT {
   }
 
   @Test
+  void shouldWriteThePartThatFitsOnAFullDisk() throws IOException {
+    DiskOptions options = options();
+    Path file = mount(options).resolve("f");
+    write(file, "x".repeat(100), true);
+    assertThat(file).hasContent("x".repeat(100));
+    control.addToxic(options.name(), DiskToxic.full("full", PAGE));
+
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
+      assertThat(channel.write(ByteBuffer.allocate(5 * PAGE))).isEqualTo(2 * PAGE - 100);
+      assertThatThrownBy(() -> channel.write(ByteBuffer.allocate(1)))
+          .hasMessageContaining("No space left");
+    }
+    assertThat(file).hasSize(2 * PAGE);
+  }
+
+  @Test
   void shouldDamageFilesAtRest() throws IOException {
     DiskOptions options = options();
     Path mount = mount(options);

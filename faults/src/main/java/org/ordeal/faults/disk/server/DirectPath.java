@@ -1,6 +1,7 @@
 package org.ordeal.faults.disk.server;
 
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import org.ordeal.faults.disk.fuse.FuseRequest;
 import org.ordeal.faults.disk.fuse.Opcode;
 import org.ordeal.faults.disk.volume.Inode;
@@ -9,6 +10,7 @@ import org.ordeal.faults.disk.volume.Volume;
 /** The data path within this process. */
 record DirectPath(Volume volume) implements DataPath {
   private static final int WRITE_HEADER = 40;
+  private static final int WRITE_CACHE = 1;
   private static final int WRITE_KILL_SUIDGID = 1 << 2;
 
   @Override
@@ -28,7 +30,12 @@ record DirectPath(Volume volume) implements DataPath {
             .read(inode, offset, Math.min(length, FuseRequest.MAX_DATA), request.answer());
       }
       boolean dropSetId = (request.u32(20) & WRITE_KILL_SUIDGID) != 0;
-      volume.contents().write(inode, offset, length, request.data(WRITE_HEADER, length), dropSetId);
+      MemorySegment data = request.data(WRITE_HEADER, length);
+      if ((request.u32(20) & WRITE_CACHE) == 0) {
+        length = volume.contents().writeWhatFits(inode, offset, length, data, dropSetId);
+      } else { // The kernel ignores the count for the pages of a memory map.
+        volume.contents().write(inode, offset, length, data, dropSetId);
+      }
       request.put32(0, length);
       request.put32(4, 0);
       return 8;

@@ -112,6 +112,28 @@ public final class FileContents {
     }
   }
 
+  /** Writes the pages that have room, as ext4 does, and returns the bytes; fails where none has. */
+  public int writeWhatFits(
+      Inode inode, long offset, int length, MemorySegment from, boolean dropSetId)
+      throws IOException {
+    int done = 0;
+    try {
+      while (done < length) {
+        int part =
+            volume.space().limited()
+                ? (int) Math.min(length - done, PagePool.PAGE - (offset + done) % PagePool.PAGE)
+                : length - done;
+        write(inode, offset + done, part, from.asSlice(done), dropSetId);
+        done += part;
+      }
+    } catch (ErrnoException e) {
+      if (done == 0 || e.errno() != Errno.ENOSPC) {
+        throw e;
+      }
+    }
+    return done;
+  }
+
   private void put(Inode inode, long offset, int length, MemorySegment from, boolean dropSetId)
       throws IOException {
     if (length == 0) {
