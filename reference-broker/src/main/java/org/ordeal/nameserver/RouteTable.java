@@ -116,7 +116,10 @@ final class RouteTable {
       group.masterTerm = Math.max(group.masterTerm, told.version().stateVersion());
     }
     if (master || isPrimeSlave(group, told)) {
-      boolean unchanged = told.version().equals(known(told.cluster(), told.brokerAddr()));
+      // A slave that becomes master may have the version that it has told before.
+      boolean unchanged =
+          told.brokerAddr().equals(holder)
+              && told.version().equals(known(told.cluster(), told.brokerAddr()));
       told.topics()
           .forEach(
               (topic, queues) -> {

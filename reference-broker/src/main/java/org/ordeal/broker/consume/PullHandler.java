@@ -183,6 +183,9 @@ final class PullHandler {
    */
   private @Nullable Command look(Pull pull, boolean confirmed, boolean last)
       throws BadRequestException {
+    if (last) {
+      check(node, pull.group(), pull.topic(), pull.queueId());
+    }
     boolean leading = node.leads();
     var found =
         pull.filter()

@@ -46,6 +46,12 @@ final class SendBackHandler {
       exchange.reply(Command.success());
       return;
     }
+    var retries = node.topics().find(Topics.RETRY_PREFIX + group);
+    if (retries != null && (retries.perm() & Topics.PERM_WRITE) == 0) {
+      throw AppendResponses.refusal(
+          ResponseCode.NO_PERMISSION,
+          "the topic[" + retries.topicName() + "] sending message is forbidden");
+    }
     int limit = fields.number("maxReconsumeTimes", settings.retryMaxTimes());
     node.read(
         exchange,
