@@ -1,7 +1,9 @@
 package org.ordeal.conformance;
 
+import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,17 +21,15 @@ import org.ordeal.reports.ConformanceReport.Outcome;
 /**
  * Compares what a system answered with the recorded answers of Apache RocketMQ. Where two versions
  * differ, a system must be like one of them throughout the case. The reference broker has no such
- * choice: it must keep its chosen differences exactly as recorded, and must not fall back to the
- * oldest version. Immutable.
+ * choice: it must keep its chosen differences exactly as recorded, and must not fall back to an
+ * older version. Immutable.
  */
 final class AnswerComparison {
 
   /** Version under which the reference broker's own answers are recorded. */
   static final String REFERENCE = "reference";
 
-  static final String OLDEST = "5.1.0";
-
-  /** Cases in which the reference broker is like the oldest version alone. */
+  /** Cases in which the reference broker is only like older versions. */
   private static final List<?> OLDER =
       (List<?>) CaseFiles.document("differences.yaml").getOrDefault("older", List.of());
 
@@ -75,7 +75,12 @@ final class AnswerComparison {
     Answers answers = transcript.answers();
     List<String> like = new ArrayList<>();
     List<Difference> nearest = null;
-    boolean newerOnly =
+    String newest =
+        versions.keySet().stream()
+            .filter(each -> !each.equals(REFERENCE))
+            .max(Comparator.comparing(ModuleDescriptor.Version::parse))
+            .orElse("");
+    boolean newestOnly =
         !chosen.isEmpty() && OLDER.stream().noneMatch(pattern -> fits(pattern.toString(), of.id()));
     for (Map.Entry<String, Answers> version : versions.entrySet()) {
       if (!version.getKey().equals(REFERENCE)) {
@@ -83,7 +88,7 @@ final class AnswerComparison {
         if (differences.isEmpty()) {
           like.add(version.getKey());
         }
-        if (!newerOnly || !version.getKey().equals(OLDEST)) {
+        if (!newestOnly || version.getKey().equals(newest)) {
           nearest = nearest == null || differences.size() <= nearest.size() ? differences : nearest;
         }
       }

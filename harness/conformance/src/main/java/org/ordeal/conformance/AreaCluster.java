@@ -23,9 +23,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.wire.OldMessages;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.GroupCommands;
@@ -41,6 +44,9 @@ final class AreaCluster implements Brokers {
 
   /** Size of the files of a log that is to expire. */
   private static final int FILE_BYTES = 1 << 20;
+
+  /** More than the reference broker lets be under way. */
+  private static final int OUTAGE_BYTES = 20 << 20;
 
   private static final int DELETE_EXPIRED_COMMITLOG = 329;
 
@@ -165,7 +171,8 @@ final class AreaCluster implements Brokers {
   private void restart() throws FaultException, InterruptedException {
     switch (restart) {
       case STOP -> restart(cluster.nodes(), ClusterNode::stop);
-      case KILL -> restart(cluster.nodes(), ClusterNode::kill);
+      case KILL -> restart(cluster.nodes().reversed(), ClusterNode::kill);
+      case OUTAGE -> outage();
       case HAND_OVER -> {
         handOver();
         restart(List.of(members.getLast()), ClusterNode::stop);
@@ -188,7 +195,7 @@ final class AreaCluster implements Brokers {
         });
   }
 
-  /** Starts the nodes in reverse order, so that a broker finds its NameServer. */
+  /** Ends nodes, and starts them in reverse order. */
   private static void restart(List<ClusterNode> nodes, NodeActions.Action<ClusterNode> end)
       throws FaultException, InterruptedException {
     for (ClusterNode node : nodes) {
@@ -198,6 +205,17 @@ final class AreaCluster implements Brokers {
       node.start();
       require(node.awaitServing(BOUND), node.name() + " does not serve again.");
     }
+  }
+
+  private void outage() throws FaultException, InterruptedException {
+    List<ClusterNode> followers = List.copyOf(members.subList(1, members.size()));
+    require(cluster.fillLogs(1), "The broker takes no more messages.");
+    NodeActions.onEach(followers, ClusterNode::kill);
+    NodeActions.onEach(
+        IntStream.rangeClosed(1, OUTAGE_BYTES / OldMessages.BATCH_BYTES).boxed().toList(),
+        number -> OldMessages.send(target.broker(), number));
+    restart(followers, _ -> {});
+    lead(members.getFirst());
   }
 
   private void emptyNext() throws FaultException, InterruptedException {
@@ -216,7 +234,11 @@ final class AreaCluster implements Brokers {
   }
 
   private void handOver() throws FaultException, InterruptedException {
-    ClusterNode next = members.get(1);
+    Collections.swap(members, 0, 1);
+    lead(members.getFirst());
+  }
+
+  private void lead(ClusterNode next) throws FaultException, InterruptedException {
     repeat(
         BOUND,
         () -> {
@@ -225,13 +247,16 @@ final class AreaCluster implements Brokers {
                   cluster
                       .leader(next.member().group())
                       .orElseThrow(() -> new FaultException("The group has no leader.")));
+          // Hand-overs that fail one after another would keep a new member from being taken in.
+          require(
+              cluster.roles().stream().map(RoleReport::term).distinct().count() == 1,
+              "The members do not come to one term.");
           if (!leader.equals(next)) {
             cluster.commands().orElseThrow().transferLeadership(leader.member(), next.member());
           }
           // The command only begins a hand-over, which fails while the member catches up.
           require(leader.equals(next), next.name() + " does not take the lead.");
         });
-    Collections.swap(members, 0, 1);
   }
 
   private boolean leads(ClusterNode member) {

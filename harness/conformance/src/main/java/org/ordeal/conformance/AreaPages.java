@@ -20,7 +20,7 @@ import org.ordeal.conformance.CaseFiles.Entry;
 final class AreaPages {
 
   private static final String INDEX = "README.md";
-  private static final String OLD = AnswerComparison.OLDEST;
+  private static final String OLD = "5.1.0";
   private static final String NEW = "5.5.0";
   private static final String ABSENT = "absent";
   private static final int MOST_LETTERS = 60;
@@ -49,7 +49,7 @@ final class AreaPages {
             + NEW
             + " and the [reference broker](../reference-broker.md) differ.\n\n");
     page.append(
-        "The column *codes* has 0 where all requests succeed. Otherwise it has the code of each answer, for each release that differs, and in brackets the number of messages.\n\n");
+        "Unless all requests of a case succeed, the codes of its answers follow in square brackets, for each release that differs. Round brackets have the number of messages.\n\n");
     page.append("| area | cases |\n|---|---|\n");
     for (Area area : areas) {
       page.append(
@@ -72,15 +72,16 @@ final class AreaPages {
     page.append(
         "`ordeal conformance --area %s` runs these %d cases.\n\n"
             .formatted(area.name(), area.cases().size()));
-    page.append("| case | shows | codes |\n|---|---|---|\n");
+    page.append("| case | shows |\n|---|---|\n");
     Set<String> seen = new TreeSet<>();
     for (Entry entry : area.entries()) {
+      String codes = codes(entry, recorded, seen);
       page.append(
-          "| %s | %s | %s |\n"
+          "| %s | %s%s |\n"
               .formatted(
                   cell(entry.name()),
                   cell(entry.shows()).replaceAll("`?@([a-z]+)`?", "*$1*"),
-                  codes(entry, recorded, seen)));
+                  codes.equals("0") ? "" : " [" + codes + "]"));
     }
     page.append("\n").append(meanings(seen)).append("\n");
     versions(page, area, recorded);

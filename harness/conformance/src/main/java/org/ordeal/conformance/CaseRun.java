@@ -61,6 +61,9 @@ final class CaseRun implements AutoCloseable {
   /** Time for which a slow client reads nothing. */
   private static final Duration UNREAD = Duration.ofSeconds(8);
 
+  /** Bound of the waits of a case that differs anyway. */
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+
   /** Longest head start of a request in a race: about the time in which a broker serves it. */
   private static final long HEAD_START_NANOS = 400_000;
 
@@ -93,7 +96,7 @@ final class CaseRun implements AutoCloseable {
   private final Brokers brokers;
   private final PassNames names;
   private final Tools tools;
-  private final Duration patience;
+  private Duration patience;
   private final RequestWriter writer;
   private final Map<String, WireConnection> connections = new HashMap<>();
   private final Map<String, Pending> pending = new HashMap<>();
@@ -176,6 +179,9 @@ final class CaseRun implements AutoCloseable {
         return;
       }
       entries.add(timed(step, entries.size(), first));
+      if (entries.getLast().mistimed()) {
+        patience = AFTER_FAILURE;
+      }
     }
   }
 

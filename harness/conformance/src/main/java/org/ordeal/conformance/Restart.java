@@ -9,10 +9,12 @@ import java.util.Locale;
 enum Restart {
   /** The broker and its NameServer are stopped in an orderly way, and started. */
   STOP("a clean restart", 1),
-  /** The broker and its NameServer are killed, and started. */
+  /** The broker and its NameServer are killed, and the broker is started first. */
   KILL("kill -9", 1),
   /** Two members lead in turn, and the third is restarted. */
   HAND_OVER("a change of leader", 3),
+  /** The leader takes many writes while its followers are dead, steps down, and leads again. */
+  OUTAGE("a time without a majority", 3),
   /** A member loses its store, gets the state from the leader, and then leads. */
   REPLACE("a change to a leader that had lost its store", 3),
   /** A member leaves, joins with an empty store, and leads after all were killed. */

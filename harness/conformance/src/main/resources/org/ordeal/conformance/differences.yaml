@@ -68,8 +68,12 @@ differences:
   "races/slow-reader": A client that does not read is told to ask again.
   "restarts/lock-of-another": Locks outlive a restart.
   "restarts/committed-again": A second commit delivers nothing.
-# Cases in which the reference broker answers like 5.1.0 alone. In any other, that would bring back a
-# bug that Apache RocketMQ has mended since.
+  "transactions/delayed-*": The message comes after its commit. Apache's broker never delivers it; its clients do not send such messages.
+  "nameserver/unregister-reconnected": A late request over an old connection must not end a newer registration.
+  "pulling/commits-lower": A pull never moves the offset back.
+  "pop/retries-of-former-tag": A message that the group has popped comes again under any tag.
+# Cases in which the reference broker answers only like older releases. In any other, that might bring
+# back a bug that Apache RocketMQ has mended since.
 older:
 - message/batch
 - message/transaction

@@ -77,6 +77,8 @@ public final class OldMessages {
         WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, new byte[0], BOUND);
       } else if (number == 1) {
         createGroup(leader);
+      } else if (number == 2) {
+        commit(leader);
       }
       return WireConnection.call(leader, SEND_BATCH_MESSAGE, header, batch(number), BOUND)
           .succeeded();
@@ -85,13 +87,16 @@ public final class OldMessages {
     }
   }
 
-  /** Creates a group with settings of its own that has read a few messages. */
+  /** Creates a group with settings of its own. */
   private static void createGroup(InetSocketAddress leader) throws IOException {
     String group =
         "{\"groupName\":\"%s\",\"retryMaxTimes\":5,\"consumeBroadcastEnable\":false}"
             .formatted(TOPIC);
     WireConnection.call(
         leader, UPDATE_AND_CREATE_GROUP, Map.of(), group.getBytes(StandardCharsets.UTF_8), BOUND);
+  }
+
+  private static void commit(InetSocketAddress leader) throws IOException {
     Map<String, String> offset =
         Map.of("consumerGroup", TOPIC, "topic", TOPIC, "queueId", "1", "commitOffset", "7");
     WireConnection.call(leader, UPDATE_CONSUMER_OFFSET, offset, new byte[0], BOUND);

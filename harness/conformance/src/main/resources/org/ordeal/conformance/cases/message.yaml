@@ -242,3 +242,29 @@ cases:
     - {pull: {}, as: old, repeatFor: 4000, only: [storeTimestamp]}
     - {sendBatch: {body: {batch: [{body: x, times: 300, properties: {KEYS: k}}]}}, only: []}
     - {queryMessage: {endTimestamp: "$old.message[0].storeTimestamp+1000"}, repeatFor: 1000, only: [body]}
+  every-path:
+    shows: A message with @name passes a transaction, both delays, both retries and the dead letters.
+    each:
+    - &usual {name: large-body, topic: $topic, group: $group, body: {size: 250000}, mine: x, tag: a, flag: 0}
+    - {<<: *usual, name: largest-properties, body: x, mine: {size: 31500}}
+    - {<<: *usual, name: longest-names, body: x, topic: $topic_ttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttttt, group: $group_gggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggggg}
+    - {<<: *usual, name: unusual-names, body: x, topic: "$topic_%a|b-c", group: "$group_%d|e-f"}
+    - {<<: *usual, name: unusual-text, body: {hex: "00"}, mine: " 值=é 😀 ", tag: 标签, flag: -1}
+    given:
+    - topic: {name: "@topic", read: 2, write: 2}
+    - group: {body: {groupName: "@group"}}
+    - send: &shaped {topic: "@topic", queue: 1, body: "@body", flag: "@flag", properties: {mine: "@mine", TAGS: "@tag", TRAN_MSG: "true", PGROUP: producer}}
+      as: half
+    - endTransaction: {topic: "@topic", tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
+    - send: {<<: *shaped, properties: {mine: "@mine", TAGS: "@tag", DELAY: 1}}
+    - send: {<<: *shaped, properties: {mine: "@mine", TAGS: "@tag", TIMER_DELAY_SEC: 2}}
+    steps:
+    - {pull: &next {topic: "@topic", consumerGroup: "@group", queue: 1, most: 1, subscription: "@tag"}, as: got, until: &found {code: "0"}, only: &shape [body, mine, TAGS, flag]}
+    - {pop: &popped {topic: "@topic", consumerGroup: "@group", most: 1, exp: "@tag", invisibleTime: 1000}, until: *found, only: *shape}
+    - sendBack: &back {group: "@group", originTopic: "@topic", offset: "$got.message[0].commitLogOffset"}
+    - sendBack: {<<: *back, delayLevel: -1}
+    - {pull: {<<: *next, offset: 1}, until: *found, only: *shape}
+    - {pull: {<<: *next, offset: 2}, until: *found, only: *shape}
+    - {pull: {<<: *next, queue: 0, topic: "%RETRY%@group"}, until: *found, only: *shape}
+    - {maxOffset: {topic: "%DLQ%@group"}, until: {fields.offset: "1"}}
+    - {pop: {<<: *popped, invisibleTime: 3600000}, until: {"message[0].reconsumeTimes": "1"}, only: [body, mine, TAGS]}

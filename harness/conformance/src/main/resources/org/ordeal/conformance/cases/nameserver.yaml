@@ -299,3 +299,36 @@ cases:
     - {route: {}, until: {"body.queueDatas[0].perm": "4"}, only: *queues}
     - {registerTopics: {enableActingMaster: true}, client: master}
     - {route: {}, only: *queues}
+  register-one-topic-first:
+    shows: A new topic that is told before the first full registration does not hide the other topics.
+    steps:
+    - {registerTopics: {body: {topicConfigSerializeWrapper: {topicConfigTable: {"$topic-2": {topicName: $topic-2, readQueueNums: 1, writeQueueNums: 1, perm: 4}}, dataVersion: {timestamp: 1, counter: 1, stateVersion: 0}}, filterServerList: []}}, only: []}
+    - registerTopics
+    - {route: {}, only: *queues}
+  register-lower-counter:
+    shows: A broker whose version of the topics starts anew changes the routes.
+    given: [{registerTopics: {body: *newer}}]
+    steps:
+    - registerTopics: {body: {topicConfigSerializeWrapper: {topicConfigTable: {"$topic": {topicName: $topic, readQueueNums: 5, writeQueueNums: 5, perm: 6}, "$topic-2": {topicName: $topic-2, readQueueNums: 1, writeQueueNums: 1, perm: 4}}, dataVersion: {timestamp: 2, counter: 0, stateVersion: 0}}, filterServerList: []}}
+    - {route: {}, only: *queues}
+  promoted-same-version:
+    shows: The queues of a slave count when it becomes master, although its version is unchanged.
+    given: [{registerTopics: {}, client: former}, {registerTopics: {brokerId: 1, brokerAddr: "10.0.0.2:10911", body: *newer}}]
+    steps:
+    - {unregisterBroker: {}, client: former}
+    - {route: {}, until: {'body.brokerDatas[0].brokerAddrs."0"': absent}, only: *queues}
+    - registerTopics: {brokerAddr: "10.0.0.2:10911", body: *newer}
+    - {route: {}, only: *queues}
+  acting-master-promoted:
+    shows: A read-only route can be written again when the slave becomes master.
+    given: [{registerTopics: {enableActingMaster: true, brokerId: 1}}]
+    steps:
+    - {route: {}, only: *queues}
+    - registerTopics: {enableActingMaster: true}
+    - {route: {}, only: *queues}
+  unregister-reconnected:
+    shows: A broker can take itself off over a new connection.
+    given: [{registerTopics: {}, client: earlier}]
+    steps:
+    - unregisterBroker
+    - {route: {}, repeatFor: 3000, only: []}

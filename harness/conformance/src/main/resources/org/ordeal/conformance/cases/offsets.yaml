@@ -299,3 +299,11 @@ cases:
     - {reset: {queueId: 0, offset: 0, timestamp: -1}, only: []}
     - offset
     - offset: {queue: 1}
+  search-delayed:
+    shows: A search by time finds a delayed message by its delivery, not by its send.
+    given: [topic, group, send, {send: {properties: {DELAY: 2}}}]
+    steps:
+    - {maxOffset: {}, until: {fields.offset: "2"}}
+    - {send: {}, only: []}
+    - {pull: {offset: 1, most: 1}, as: delayed, only: []}
+    - searchOffset: {timestamp: "$delayed.message[0].storeTimestamp-1000"}

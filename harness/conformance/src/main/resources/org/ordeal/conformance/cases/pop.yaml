@@ -540,3 +540,52 @@ cases:
     - {pop: {invisibleTime: 1000}, until: {code: "0"}, only: []}
     - {pop: {}, until: {code: "0"}, only: [body, reconsumeTimes]}
     - maxOffset
+  ack-between-excluded:
+    shows: Of messages that lie far apart between other tags, only the unacknowledged one comes again.
+    given: [topic, group, {sendBatch: {body: {batch: [{body: x, times: 40}, {body: done, properties: {TAGS: a}}, {body: x, times: 255}, {body: again, properties: {TAGS: a}}]}}}]
+    steps:
+    - {pop: {queue: 0, exp: a, invisibleTime: 5000}, as: popped, only: [body, queueOffset]}
+    - ack: {offset: 40, extraInfo: $popped.receipt}
+    - {pop: {}, until: {code: "0"}, only: [body, reconsumeTimes]}
+  order-between-excluded:
+    shows: Ordered acknowledgements move the offset over messages with other tags.
+    given: [topic, group, {sendBatch: {body: {batch: [{body: x}, {body: one, properties: {TAGS: a}}, {body: x, times: 63}, {body: two, properties: {TAGS: a}}, {body: three, properties: {TAGS: a}}]}}}]
+    steps:
+    - {pop: {queue: 0, exp: a, most: 2, order: true}, as: popped, only: [body, queueOffset]}
+    - ack: {offset: 1, extraInfo: $popped.receipt}
+    - offset
+    - {pop: {queue: 0, exp: a, order: true}, only: []}
+    - ack: {offset: 65, extraInfo: $popped.receipt}
+    - {pop: {queue: 0, exp: a, order: true}, only: [body]}
+  retries-of-former-tag:
+    shows: The tag of a pop also counts for messages that come again.
+    given: [topic, group, sendBatch, {pop: {invisibleTime: 1000}}]
+    steps:
+    - {maxOffset: {topic: $retry_$topic}, until: {fields.offset: "3"}}
+    - {pop: {exp: b}, until: {code: "0"}, only: [body]}
+  ack-repeated:
+    shows: An acknowledgement that is sent twice ends its own message only, although another has the same id.
+    given: [topic, group, {send: {body: done, properties: {UNIQ_KEY: $uniq-A}}}, {send: {body: again, properties: {UNIQ_KEY: $uniq-A}}}]
+    steps:
+    - {pop: {queue: 0, invisibleTime: 5000}, as: popped, only: []}
+    - {ack: {extraInfo: $popped.receipt}, times: 2}
+    - {pop: {}, until: {code: "0"}, only: [body]}
+  pop-offset-beyond:
+    shows: A group whose offset lay beyond the end of the queue gets new messages.
+    given: [topic, group, send, {commit: {offset: 99}}]
+    steps:
+    - {pop: {queue: 0}, only: []}
+    - {send: {body: next}, only: []}
+    - {pop: {queue: 0}, until: {code: "0"}, only: [body]}
+  order-after-commit:
+    shows: A commit of the unchanged offset does not free a queue that an ordered pop hides.
+    given: [topic, group, sendBatch, commit, {pop: {queue: 0, most: 1, order: true, invisibleTime: 300000}}]
+    steps:
+    - commit
+    - {pop: {queue: 0, order: true}, only: []}
+  order-cloned:
+    shows: A group that copies the offsets of another is not held up by the other's ordered pop.
+    given: [topic, group, {group: {body: {groupName: $group-2}}}, sendBatch, commit, {pop: {queue: 0, most: 1, order: true}}]
+    steps:
+    - cloneOffsets: {offline: true}
+    - {pop: {queue: 0, order: true, consumerGroup: $group-2}, only: [body]}

@@ -341,3 +341,27 @@ cases:
       as: last
       until: {fields.nextBeginOffset: "16002"}
       only: [queueOffset, nextBeginOffset]
+  waits-then-forbidden:
+    shows: A pull that waits gets no message after its @name was closed for reads.
+    each:
+    - {name: topic, arguments: {perm: 2}}
+    - {name: group, arguments: {body: {groupName: $group, consumeEnable: false}}}
+    given: [topic, group]
+    steps:
+    - {pull: {sysFlag: 6, suspendTimeoutMillis: 30000}, as: waiting, begin: true}
+    - {"@name": "@arguments", client: other, only: []}
+    - {send: {}, client: other, only: []}
+    - {answer: {of: waiting}, only: []}
+  waits-for-inside-of-batch:
+    shows: A pull that waits for a tag is answered by a message in the middle of a batch.
+    given: [topic, group]
+    steps:
+    - {pull: {sysFlag: 6, suspendTimeoutMillis: 30000, subscription: b}, as: waiting, begin: true}
+    - {sendBatch: {}, client: other, only: []}
+    - {answer: {of: waiting}, within: 15000, raceCode: 20, only: [body]}
+  commits-lower:
+    shows: A pull can commit a lower offset than the group had.
+    given: [topic, group, sendBatch, {commit: {offset: 3}}]
+    steps:
+    - {pull: {sysFlag: 5, offset: 1, commitOffset: 1}, only: []}
+    - {offset: {}, repeatFor: 1000}

@@ -1,7 +1,7 @@
 title: Restarts
 demands: |
-  Clients find the same state after a clean restart of the broker and its NameServer. Each case has two restarts. The reference broker must give the same answers after `kill -9`, and after a change of leader and back.
-restarts: [stop, kill, hand-over]
+  Clients find the same state after a clean restart of the broker and its NameServer. Each case has two restarts. The reference broker must give the same answers after `kill -9`, a change of leader and back, or a time without a majority.
+restarts: [stop, kill, hand-over, outage]
 properties: {transactionCheckMax: 1000}
 cases:
   messages:
@@ -109,21 +109,41 @@ cases:
     steps:
     - members
     - {pull: {sysFlag: 0, subVersion: 1}, only: []}
+  # A message with a level may come twice if it is due just at a crash.
   waiting:
-    shows: Messages with a @name come once, and not early.
+    shows: Messages with a @name come, and not early.
     each:
-    - {name: level, short: {DELAY: 1}, middle: {DELAY: 3}, long: {DELAY: 18}}
-    - {name: timer, short: {TIMER_DELAY_MS: 1500}, middle: {TIMER_DELAY_SEC: 10}, long: {TIMER_DELAY_SEC: 7200}}
-    given: [topic, group, {send: {body: never, properties: "@long"}}]
+    - {name: level, short: {DELAY: 1, TAGS: short}, middle: {DELAY: 3, TAGS: middle}, long: {DELAY: 18, TAGS: long}}
+    - {name: timer, short: {TIMER_DELAY_MS: 1500, TAGS: short}, middle: {TIMER_DELAY_SEC: 10, TAGS: middle}, long: {TIMER_DELAY_SEC: 7200, TAGS: long}}
+    given: [topic, group, {send: {properties: "@long"}}]
     steps:
     - {send: {properties: "@middle"}, only: []}
-    - {send: {properties: "@short"}, only: []}
     - restart
     - {send: {properties: "@short"}, only: []}
-    - {pull: {offset: 1, most: 1}, until: {code: "0"}, repeatFor: 3000, only: []}
     - restart
-    - {pull: {offset: 2, most: 1}, until: {code: "0"}, notBefore: 9000, only: []}
-    - {pull: {}, repeatFor: 2000, only: [body]}
+    - {pull: {subscription: middle, most: 1}, until: {code: "0"}, notBefore: 9000, only: []}
+    - {pull: {subscription: short, most: 1}, until: {code: "0"}, only: []}
+    - {pull: {subscription: long}, only: []}
+  delivered:
+    shows: Delayed messages that have come do not come again.
+    given:
+    - topic
+    - &level {send: {properties: {DELAY: 1}}}
+    - &timer {send: {properties: {TIMER_DELAY_MS: 1500}}}
+    - {maxOffset: {}, until: {fields.offset: "2"}}
+    - &settled {maxOffset: {}, repeatFor: 2000}
+    - restart
+    - *level
+    - *timer
+    - {maxOffset: {}, until: {fields.offset: "4"}}
+    - *settled
+    - restart
+    steps: [*settled]
+  large:
+    shows: The largest message is kept, and taken again.
+    given: [topic, group, &large {send: {body: {size: 262144}}}, restart, *large, restart]
+    steps:
+    - {pull: {offset: 1}, only: [body]}
   recall:
     shows: A recalled message stays recalled.
     given: [topic, group, {send: {properties: {TIMER_DELAY_SEC: 12}}, as: sent}, {send: {body: kept, properties: {TIMER_DELAY_SEC: 14}}}]
@@ -205,8 +225,8 @@ cases:
   backlog:
     shows: Of many messages with a @name, none is left behind.
     each:
-    - {name: level, properties: {DELAY: 2}, count: 200}
-    - {name: timer, properties: {TIMER_DELAY_SEC: 6}, count: 1100}
+    - {name: level, properties: {DELAY: 2}, count: 200, last: 199}
+    - {name: timer, properties: {TIMER_DELAY_SEC: 6}, count: 1100, last: 1099}
     given: [topic, group, {send: {properties: "@properties"}, times: "@count"}, restart, restart]
     steps:
-    - {maxOffset: {}, until: {fields.offset: "@count"}}
+    - {pull: {offset: "@last", most: 1}, until: {code: "0"}, only: []}

@@ -252,3 +252,16 @@ cases:
     - {pull: {topic: $retry}, until: {code: "0"}, only: [body, RETRY_TOPIC]}
     - {maxOffset: {topic: $dlq}, until: {fields.offset: "1"}}
     - maxOffset
+  back-read-only:
+    shows: A message cannot be given back to a retry topic that is closed for writes.
+    given: [topic, group, {topic: {name: $retry, perm: 4}}, {send: {}, as: sent}]
+    steps:
+    - {sendBack: {offset: $sent.position}, only: []}
+  back-from-dead-letters:
+    shows: A dead letter that another group gives back goes to that group, and still names its first topic.
+    given: [topic, group, {group: {body: {groupName: $group-2}}}, {topic: {name: $dlq}}, {send: {}, as: sent}, {sendBack: {offset: $sent.position, delayLevel: -1}}]
+    steps:
+    - {pull: {topic: $dlq, consumerGroup: $group-2}, as: dead, until: {code: "0"}, only: []}
+    - sendBack: {group: $group-2, offset: "$dead.message[0].commitLogOffset"}
+    - {pull: {topic: $retry-2, consumerGroup: $group-2}, until: {code: "0"}, only: [body, reconsumeTimes, RETRY_TOPIC]}
+    - maxOffset: {topic: $dlq}

@@ -121,3 +121,12 @@ cases:
       only: [body]
     - pull: {expressionType: SQL92, subscription: "s = 'it''s' OR s = 'abc' OR s IN ('世界', 'cab')"}
       only: [body]
+  changed:
+    shows: A new selector also counts for messages that were stored under the former one.
+    given: [topic, group]
+    steps:
+    - {heartbeat: {body: {clientID: $client, producerDataSet: [], consumerDataSet: [{groupName: $group, consumeType: CONSUME_PASSIVELY, messageModel: CLUSTERING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: [{topic: $topic, subString: a = 1, subVersion: 1, expressionType: SQL92, classFilterMode: false, tagsSet: [], codeSet: []}]}]}}, only: []}
+    - {sendBatch: {body: {batch: [{body: one, properties: {a: 1}}, {body: two, properties: {a: 2}}]}}, only: []}
+    - {pull: {sysFlag: 0, subVersion: 1, expressionType: SQL92}, only: [body]}
+    - {heartbeat: {body: {clientID: $client, producerDataSet: [], consumerDataSet: [{groupName: $group, consumeType: CONSUME_PASSIVELY, messageModel: CLUSTERING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: [{topic: $topic, subString: a = 2, subVersion: 2, expressionType: SQL92, classFilterMode: false, tagsSet: [], codeSet: []}]}]}}, only: []}
+    - {pull: {sysFlag: 0, subVersion: 2, expressionType: SQL92}, only: [body]}

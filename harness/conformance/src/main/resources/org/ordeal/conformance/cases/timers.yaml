@@ -185,3 +185,19 @@ cases:
     - pull: {}
       until: {messages: "1"}
       only: [body]
+  forwarded:
+    shows: A message with a @name goes where it was sent, although its properties name an earlier place.
+    each:
+    - {name: level, property: DELAY, time: 1}
+    - {name: timer, property: TIMER_DELAY_SEC, time: 2}
+    given: [{topic: {read: 2, write: 2}}, {topic: {name: $topic-2}}, group]
+    steps:
+    - {send: {queue: 1, properties: {"@property": "@time", REAL_TOPIC: $topic-2, REAL_QID: 0}}, only: []}
+    - {pull: {queue: 1}, until: {code: "0"}, only: [body, topic, queueId]}
+    - maxOffset: {topic: $topic-2}
+  timer-and-level-zero:
+    shows: The level 0 does not switch a timer off.
+    given: [topic, group]
+    steps:
+    - {send: {properties: {DELAY: 0, TIMER_DELAY_SEC: 3600}}, only: []}
+    - {maxOffset: {}, repeatFor: 2000}

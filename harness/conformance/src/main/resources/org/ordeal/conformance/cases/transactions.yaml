@@ -233,3 +233,13 @@ cases:
     steps:
     - {request: {code: 39, body: messages}, only: []}
     - {request: {code: 39, body: messages}, client: other, only: []}
+  delayed:
+    shows: A half message with a @name waits for its commit.
+    each:
+    - {name: level, key: DELAY, wait: 1}
+    - {name: timer, key: TIMER_DELAY_SEC, wait: 2}
+    given: [topic, {send: {properties: {TRAN_MSG: "true", PGROUP: producer, "@key": "@wait"}}, as: half}]
+    steps:
+    - {maxOffset: {}, repeatFor: 3500}
+    - endTransaction: {tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
+    - {maxOffset: {}, repeatFor: 8000}

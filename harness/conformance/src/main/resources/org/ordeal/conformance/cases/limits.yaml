@@ -1,0 +1,21 @@
+title: The largest message
+demands: |
+  A message of `maxMessageSize` grows by its header and properties, and must still be delivered. Before 5.5.1, one with a timer is not. On 5.1.0 it also stops other timers, so this area has a broker of its own.
+restarts: [stop]
+cases:
+  held-back:
+    shows: The largest message is held back by a transaction, a level, a retry, a pop and a timer.
+    given:
+    - topic
+    - group
+    - {send: {body: &largest {size: 262144}, properties: {TRAN_MSG: "true", PGROUP: producer}}, as: half}
+    - endTransaction: {tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
+    - {pop: {invisibleTime: 1000}, as: got, until: {code: "0"}}
+    - sendBack: {offset: "$got.message[0].commitLogOffset"}
+    - send: {body: *largest, properties: {DELAY: 1}}
+    steps:
+    - {pull: {offset: 1}, until: {code: "0"}, only: [body]}
+    - {pull: {topic: $retry}, until: {code: "0"}, only: [body]}
+    - {maxOffset: {topic: $retry_$topic}, until: {fields.offset: "1"}}
+    - {send: {body: *largest, properties: {TIMER_DELAY_SEC: 2}}, only: []}
+    - {pull: {offset: 2, sysFlag: 6, suspendTimeoutMillis: 10000}, only: []}
