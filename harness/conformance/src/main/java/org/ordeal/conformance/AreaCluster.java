@@ -209,7 +209,7 @@ final class AreaCluster implements Brokers {
 
   private void outage() throws FaultException, InterruptedException {
     List<ClusterNode> followers = List.copyOf(members.subList(1, members.size()));
-    require(cluster.fillLogs(1), "The broker takes no more messages.");
+    fill(1);
     NodeActions.onEach(followers, ClusterNode::kill);
     NodeActions.onEach(
         IntStream.rangeClosed(1, OUTAGE_BYTES / OldMessages.BATCH_BYTES).boxed().toList(),
@@ -265,7 +265,7 @@ final class AreaCluster implements Brokers {
 
   /** Fills the files that each log has now, one of which may be made in advance, and ages them. */
   private void expire() throws FaultException, IOException, InterruptedException {
-    require(cluster.fillLogs(FILE_BYTES), "The broker takes no more messages.");
+    fill(FILE_BYTES);
     List<Path> files = new ArrayList<>();
     for (ClusterNode member : members) {
       try (Stream<Path> log = Files.list(member.store().resolve("commitlog"))) {
@@ -274,7 +274,7 @@ final class AreaCluster implements Brokers {
       }
     }
     require(!files.isEmpty(), "The broker has no files in the directory commitlog.");
-    require(cluster.fillLogs(3L * FILE_BYTES), "The broker takes no more messages.");
+    fill(3L * FILE_BYTES);
     repeat(
         EXPIRY_BOUND,
         () -> {
@@ -288,6 +288,11 @@ final class AreaCluster implements Brokers {
           }
           require(files.isEmpty(), "The broker does not delete expired files.");
         });
+    fill(1); // else the next start could use a checkpoint from before the deletion
+  }
+
+  private void fill(long bytes) throws FaultException, InterruptedException {
+    require(cluster.fillLogs(bytes), "The broker takes no more messages.");
   }
 
   private static void repeat(Duration bound, Attempt attempt)
