@@ -32,10 +32,13 @@ class FaultNamesTest {
           "TestCluster",
           "Variants");
 
-  /** Words that mean something else there: a system call, a file, a chart, an observation. */
+  /**
+   * Words that mean something else there: a system call, a step, a file, a chart, an observation.
+   */
   private static final Set<String> HOMONYMS =
       Set.of(
           "Signals kill",
+          "CaseRun restart",
           "NodeClock clock",
           "LatencySection latency",
           "RunTimeline latency",

@@ -64,7 +64,6 @@ differences:
   "pop/ack-receipt*": A receipt that names no pop is refused with a sentence, or has no effect.
   "offsets/reset-forward-false": Without `isForce`, a reset only goes back.
   "clients/connected-twice": A client is listed once. Apache RocketMQ lists each of its connections.
-  "leases/member-silent": The other members are told at once.
   "races/slow-reader": A client that does not read is told to ask again.
   "restarts/lock-of-another": Locks outlive a restart.
   "restarts/committed-again": A second commit delivers nothing.

@@ -110,9 +110,7 @@ class ConformanceSuiteChaosIT {
       }
     }
     for (String pattern : AnswerComparison.chosen().keySet()) {
-      if (pattern.startsWith("leases/")) {
-        continue;
-      }
+
       assertThat(
               chosen.removeIf(id -> AnswerComparison.reason(Map.of(pattern, ""), id).isPresent()))
           .as("a case is left for %s", pattern)

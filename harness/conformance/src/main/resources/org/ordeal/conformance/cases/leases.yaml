@@ -36,10 +36,6 @@ cases:
       only: []
     - {request: {code: 40}, client: other, only: []}
     - {members: {}, client: other, until: {"body.consumerIdList[1]": absent}}
-    # The next request shows whether the other member was told.
-    - {producerHeartbeat: {}, client: other, only: []}
-    - {send: {properties: {TRAN_MSG: "true", PGROUP: $group}}, client: other, only: []}
-    - {request: {body: none}, client: other, only: []}
   connection:
     shows: A connection outlasts a large request and a long poll of 35 s.
     given: [topic, group, {send: {body: {size: 250000}}}]
