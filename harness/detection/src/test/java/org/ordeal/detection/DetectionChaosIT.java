@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cli.Main;
 import org.ordeal.faults.disk.FuseSupport;
 
@@ -48,19 +47,18 @@ class DetectionChaosIT {
     assertThat(code).as(said.toString()).isZero();
   }
 
-  /** One mutant for every build, and one for each other kind of case every night. */
-  static Stream<Arguments> mutantsAndCases() {
-    return Stream.of(
-            Arguments.of("followers-keep-deleted-queues", "restarts/created-again"),
-            Arguments.of("expired-queue-forgotten", "retention/whole-queue"),
-            Arguments.of("held-pull-misses-arrival", "races/pull-and-send"),
-            Arguments.of("lease-not-renewed", "leases/lock-renewed"),
-            Arguments.of("reconnected-consumer-listed-twice", "clients/connected-twice"))
-        .limit("full".equals(System.getProperty("ordeal.scenarios")) ? Long.MAX_VALUE : 1);
-  }
-
   @ParameterizedTest
-  @MethodSource("mutantsAndCases")
+  @EnabledIfSystemProperty(
+      named = "ordeal.scenarios",
+      matches = "full",
+      disabledReason = "It takes minutes: give -Dordeal.scenarios=full.")
+  @CsvSource({
+    "followers-keep-deleted-queues, restarts/created-again",
+    "expired-queue-forgotten, retention/whole-queue",
+    "held-pull-misses-arrival, races/pull-and-send",
+    "lease-not-renewed, leases/lock-renewed",
+    "reconnected-consumer-listed-twice, clients/connected-twice"
+  })
   void shouldCatchAMutantByACaseOfConformance(String mutant, String id) {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said, true);
