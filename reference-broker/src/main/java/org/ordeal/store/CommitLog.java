@@ -287,15 +287,17 @@ public final class CommitLog implements Closeable {
     var full = active();
     force();
     try {
-      disk.replace(Segment.indexPath(full.path), full.encodeIndex());
-      segments.add(
-          Segment.create(
-              disk,
-              directory,
-              full.end(),
-              full.lastIndex() + 1,
-              full.lastTerm(),
-              options.clockMillis.getAsLong()));
+      synchronized (indexLock) {
+        disk.replace(Segment.indexPath(full.path), full.encodeIndex());
+        segments.add(
+            Segment.create(
+                disk,
+                directory,
+                full.end(),
+                full.lastIndex() + 1,
+                full.lastTerm(),
+                options.clockMillis.getAsLong()));
+      }
     } catch (IOException e) {
       if (NoSpaceException.isNoSpace(e)) {
         throw new NoSpaceException("No room for the next segment in " + directory + ".", e);
@@ -348,7 +350,8 @@ public final class CommitLog implements Closeable {
       cutsBefore = cuts;
     }
     synchronized (indexLock) {
-      if (cuts == cutsBefore) {
+      // A roll in the meantime has written the whole index.
+      if (cuts == cutsBefore && segment == active()) {
         disk.replace(Segment.indexPath(segment.path), index);
       }
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,27 @@ class CommitLogRecoveryTest {
       assertThat(log.lastIndex()).isEqualTo(200);
       check(log, 1, 200, 1);
       assertThat(log.landmarks()).hasSize(20);
+    }
+  }
+
+  @Test
+  void shouldRollWhileItsIndexIsSaved() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var log = open(disk, OnDamage.REFUSE);
+        var threads = Executors.newSingleThreadExecutor()) {
+      var writer =
+          threads.submit(
+              () -> {
+                write(log, 1, 3_000, 1);
+                return null;
+              });
+      while (!writer.isDone()) {
+        log.saveIndex();
+      }
+      writer.get();
+    }
+    try (var log = open(disk, OnDamage.REFUSE)) {
+      check(log, 1, 3_000, 1);
     }
   }
 
