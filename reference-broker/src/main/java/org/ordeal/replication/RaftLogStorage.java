@@ -175,6 +175,8 @@ final class RaftLogStorage implements LogStorage {
     try {
       store.log().truncatePrefix(firstIndexKept);
       return true;
+    } catch (NoSpaceException full) {
+      return true; // The log stays longer, until retention asks again.
     } catch (IOException e) {
       store.failed(e);
       return false;

@@ -469,7 +469,9 @@ public final class CommitLog implements Closeable {
       firstIndexFile.write(firstKept);
       firstIndex = firstKept;
     } catch (IOException e) {
-      throw fail(e);
+      throw NoSpaceException.isNoSpace(e)
+          ? new NoSpaceException("No room for the first index in " + directory + ".", e)
+          : fail(e);
     }
   }
 

@@ -93,6 +93,19 @@ class CommitLogRecoveryTest {
   }
 
   @Test
+  void shouldGoOnAfterItsPrefixCouldNotBeCutOnAFullDisk() throws IOException {
+    var disk = new SimulatedDisk();
+    try (var log = open(disk, OnDamage.REFUSE)) {
+      write(log, 1, 30, 1);
+      disk.limitRoom(0);
+      assertThatThrownBy(() -> log.truncatePrefix(20)).isInstanceOf(NoSpaceException.class);
+      disk.limitRoom(1 << 20);
+      write(log, 31, 40, 1);
+      check(log, 1, 40, 1);
+    }
+  }
+
+  @Test
   void shouldServeEverythingBeforeACutAtAnyByte() throws IOException {
     var disk = new SimulatedDisk();
     var ends = new ArrayList<Long>();

@@ -273,7 +273,8 @@ public final class Checkpoints {
         return StandardCharsets.UTF_8.decode(record.payload()).toString();
       }
     }
-    var known = newest;
+    // After a rebuild there is no checkpoint yet, and the log may begin behind the last change.
+    var known = newest == null ? base(log.minPosition()) : newest;
     return known == null ? "" : known.configuration();
   }
 }

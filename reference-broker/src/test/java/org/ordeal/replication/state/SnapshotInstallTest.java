@@ -165,4 +165,26 @@ class SnapshotInstallTest {
       return Objects.requireNonNull(log.readRetained(log.lastIndex())).record().term() == 2;
     }
   }
+
+  @Test
+  void shouldKnowTheMembersThoughTheInstalledLogDoesNotNameThem() throws IOException {
+    var disk = before();
+    long begins;
+    try (var log = CommitLog.open(disk, copied, options())) {
+      begins = log.minPosition();
+    }
+    byte[] tables;
+    try (var empty = new ReplicaStore(new SimulatedDisk(), config, List.of(), _ -> {})) {
+      tables = empty.applied().image().tables();
+    }
+    var base = new StateImage(INDEX, 2, begins, "the members", List.of(), tables, List.of());
+    disk.replace(copied.resolve(SnapshotInstall.BASE_FILE), base.encode());
+    SnapshotInstall.begin(disk, config, copied, INDEX);
+
+    try (var store = new ReplicaStore(disk, config, List.of(), _ -> {})) {
+      assertThat(store.checkpoints().newest())
+          .extracting(StateImage::configuration)
+          .isEqualTo("the members");
+    }
+  }
 }
