@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
@@ -34,7 +35,8 @@ import org.ordeal.history.messaging.MessageType;
  *       invocation plus the delay (less {@link #EARLY_TOLERANCE}, for clocks in milliseconds);
  *   <li>{@code late-delivery}: the message was seen for the first time later than {@link
  *       #LATE_BOUND} after it was due and after the last thing that happened to the cluster (a
- *       fault, a healing, a change of leaders): a system that is disturbed owes no punctuality. One
+ *       fault, a healing, a change of leaders): a system that is disturbed owes no punctuality.
+ *       After a fault, a message may also wait while those that were due before it keep coming. One
  *       that only the drain returned is late where a consumer found nothing at its offset by then;
  *   <li>{@code duplicate}: a second copy that no fault explains, see {@link SecondCopies};
  *   <li>{@code unexpected}: nobody sent the message to the queue in which it is;
@@ -102,12 +104,20 @@ public final class DelayCheck extends DescribedCheck {
     private record EmptyPoll(Operation invoked, long disturbedNanos) {}
 
     private final WrongClocks clocks = new WrongClocks();
+    private final Disturbances faults = new Disturbances();
+
+    /** By due time: when a message that was due by then last came, while a backlog was possible. */
+    private final TreeMap<Long, Long> backlog = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
     void take(Operation operation) {
       if (operation.byNemesis()) {
         disturbedNanos = operation.time();
         clocks.take(operation);
+        faults.take(operation);
         return;
+      }
+      if (faults.anyOpen()) {
+        disturbedNanos = operation.time();
       }
       boolean ok = operation.type() == OperationType.OK;
       destinations.take(operation);
@@ -194,13 +204,18 @@ public final class DelayCheck extends DescribedCheck {
         drained(value, pair.get(0), dueAtLatest, send, completed, witness);
         return;
       }
-      long late = read.time() - Math.max(dueAtLatest, disturbedNanos);
+      long itsTurn = Math.max(dueAtLatest, backlog.floorEntry(dueAtLatest).getValue());
+      long late = read.time() - Math.max(itsTurn, disturbedNanos);
       worstLateNanos = Math.max(worstLateNanos, late);
       if (late > LATE_BOUND.toNanos()) {
         String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
         broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, witness);
       } else {
         onTime++;
+        if (faults.within(read.time() - GroupsCheck.UNSETTLED.toNanos(), read.time())) {
+          backlog.tailMap(due).clear();
+          backlog.put(due, read.time());
+        }
         // A level is a number of seconds; the timers of a workload are not.
         Feature used = delay % 1_000 == 0 ? Feature.DELAY_LEVELS : Feature.TIMERS;
         features.merge(used.label(), 1L, Long::sum);

@@ -337,6 +337,9 @@ final class DeliveryHistory {
       @Nullable Operation... witnesses) {
     anomalies.add(kind, key, summary, Map.of("value", value), witnesses);
     anomalies.explain(kind, replicas.faults().explain(kind, key, gone), broken);
+    if (kind == AnomalyKind.NEVER_DELIVERED && stored.containsKey(value)) {
+      whereabouts.merge(kind.inQueue(), 1L, Long::sum);
+    }
   }
 
   /**

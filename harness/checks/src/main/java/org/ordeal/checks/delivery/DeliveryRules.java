@@ -327,7 +327,8 @@ final class DeliveryRules {
           dead);
     } else if (dead.time() > last + PROMPT
         && !model.faults.within(last - PROMPT / 2, last + PROMPT)
-        && !model.overload.within(last, last + PROMPT)) {
+        && !model.overload.within(last, last + PROMPT)
+        && (isCalm(last, dead.time()) || gotAny(last, dead.time() - PROMPT))) {
       late.add(
           new Late(
               message,
@@ -335,6 +336,13 @@ final class DeliveryRules {
                   .formatted((dead.time() - last) / SECOND),
               dead));
     }
+  }
+
+  /** Returns whether a message was both sent and delivered in a time: the broker had no backlog. */
+  private boolean gotAny(long from, long to) {
+    return group.deliveries.entrySet().stream()
+        .anyMatch(
+            one -> one.getKey().send.time() > from && one.getValue().steps.get(0).nanos() < to);
   }
 
   /** An orderly group gets a message only when it is done with the one before. */

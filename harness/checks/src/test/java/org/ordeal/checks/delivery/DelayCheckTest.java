@@ -62,6 +62,33 @@ class DelayCheckTest {
     assertThat(drained(seen(script, 1_100 + LATE), VALUE).verdict()).isEqualTo(Verdict.PASS);
   }
 
+  @Test
+  void shouldNotAskPunctualityWhileAFaultLasts() {
+    Script script =
+        sent().at(500).nemesis(OperationType.INVOKE, "restart", Map.of("stage", "inject"));
+    seen(script, 2 * LATE).nemesis(OperationType.INFO, "restart", Map.of("stage", "healed"));
+    assertThat(drained(script, VALUE).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, true, PASS", "500, false, FAIL", "5000, true, FAIL"})
+  void shouldLetAMessageWaitOnlyBehindOlderOnesAfterAFault(
+      long otherDelay, boolean fault, Verdict verdict) {
+    String other = otherDelay + "ms-2.0";
+    Script script = sent().done("send", other, other);
+    if (fault) {
+      script
+          .nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"))
+          .nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
+    }
+    script
+        .at(10_000)
+        .done("poll", 0L, List.of(List.of(0L, other)))
+        .at(20_000)
+        .done("poll", 1L, List.of(List.of(1L, VALUE)));
+    assertThat(drained(script, other, VALUE).verdict()).isEqualTo(verdict);
+  }
+
   private static Script nothingAt(Script script, long millis, long offset) {
     return script.at(millis).done("poll", offset, List.of());
   }

@@ -491,4 +491,18 @@ class GroupsCheckTest {
 
     assertFinds(anomaly);
   }
+
+  @ParameterizedTest
+  @CsvSource({"32, late-delivery", "44,"})
+  void shouldLetADeadLetterWaitInTheBacklogOfAFault(int newerComes, String anomaly) {
+    join();
+    kill(2, 3);
+    send(20, "a", "b", "c");
+    giveBack(20.1, "a", "b", "c");
+    giveBack(30.1, "a", "b", "c");
+    send(31, "d");
+    consume(newerComes, "d");
+    bury(45, "a", "b", "c");
+    assertFinds(anomaly);
+  }
 }

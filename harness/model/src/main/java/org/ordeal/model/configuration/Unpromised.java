@@ -32,7 +32,7 @@ public enum Unpromised {
       Set.of("deliveries", "ordered-delivery", "pops"),
       EnumSet.of(AnomalyKind.REDELIVERED),
       When.AFTER_FAULTS,
-      Duration.ofSeconds(60), // a broker that starts reads its pops again from its last checkpoint
+      Duration.ofSeconds(150), // repeats wait behind the backlog of a group
       "Apache RocketMQ keeps how far a group has come in its broker's memory and writes it every"
           + " few seconds: after a failure, messages may come again."),
   /** The progress of delayed messages when a broker fails. */
