@@ -206,9 +206,22 @@ public final class Causes {
         .orElse("");
   }
 
-  private static long explained(CheckResult check, AnomalyKind kind) {
+  /** Counts the occurrences that a fault explains which has also taken messages. */
+  private long explained(CheckResult check, AnomalyKind kind) {
+    Set<String> missing = Set.of(AnomalyKind.LOST.id(), AnomalyKind.UNREADABLE.id());
+    List<Optional<FaultRecord>> losing =
+        lapses.stream()
+            .filter(lapse -> missing.contains(lapse.count().reason()))
+            .map(Losses::cause)
+            .distinct()
+            .toList();
     return check.explanations().stream()
         .filter(explanation -> explanation.anomaly() == kind)
+        .filter(
+            why ->
+                lapses.isEmpty()
+                    || why.faults().stream()
+                        .anyMatch(fault -> losing.contains(fault.among(faults))))
         .mapToLong(Explanation::count)
         .sum();
   }

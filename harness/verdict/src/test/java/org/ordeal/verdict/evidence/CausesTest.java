@@ -105,6 +105,25 @@ class CausesTest {
             Map.of(AnomalyKind.STALE_READ, 1L));
   }
 
+  /** Else a known defect that loses messages would hide a new one. */
+  @Test
+  void shouldNotPutWhatAnotherFaultDidUnderALoss() throws Exception {
+    var other =
+        new Explanation.Candidate(LossCause.UNSYNCED, "disk-error", 1, Explanation.Copies.UNKNOWN);
+    CheckResult check =
+        check(
+            Map.of("lost", 1L, "vanished", 1L),
+            List.of(
+                explained(AnomalyKind.LOST, 1),
+                new Explanation(AnomalyKind.VANISHED, 1, List.of(other))),
+            AnomalyKind.LOST,
+            AnomalyKind.VANISHED);
+
+    assertThat(failures(new Histories().sent(30, 0), List.of(CUT, failing()), check))
+        .extracting(Failure::anomalies)
+        .containsExactly(Map.of(AnomalyKind.LOST, 1L), Map.of(AnomalyKind.VANISHED, 1L));
+  }
+
   private static FaultRecord failing(FaultRecord.Evidence... evidence) {
     return new FaultRecord(
         "disk-error",
