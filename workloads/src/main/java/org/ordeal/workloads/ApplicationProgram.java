@@ -110,7 +110,8 @@ final class ApplicationProgram implements ClientProgram {
   /** The last leader, too, is asked for offsets and for what exists. */
   @Override
   public void settle(Request.Drain drain) throws InterruptedException {
-    long deadline = System.nanoTime() + Request.Drain.SETTLING.toNanos();
+    long millis = Math.min(Request.Drain.SETTLING.toMillis(), 3 * drain.timeoutMillis());
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     if (features.contains(Feature.OFFSETS)) {
       committing.settle(
           drain.layout().queues().stream()

@@ -12,7 +12,6 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.faults.NodeState;
-import org.ordeal.workloads.Workloads;
 import org.ordeal.workloads.control.ClientControl;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
@@ -224,13 +223,16 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
+  public void awaitHeld(Layout layout) throws IOException, InterruptedException {
+    any().ask(new Request.Follow(layout), Reply.Done.class, ANSWER);
+    HeldMessages.await(directories());
+  }
+
+  @Override
   public Reply.Drained drain(
       String workload, Layout layout, List<ServingNode> nodes, Duration bound)
       throws IOException, InterruptedException {
-    if (Workloads.named(workload).holdsMessages()) {
-      any().ask(new Request.Follow(layout), Reply.Done.class, ANSWER);
-      HeldMessages.await(directories());
-    }
+
     // Node after node, each within the bound.
     return any()
         .ask(

@@ -61,6 +61,9 @@ public interface Fleet extends AutoCloseable {
   /** Finds out which groups take a message within the bound. */
   Reply.Probed probe(List<String> groups, Duration bound) throws IOException, InterruptedException;
 
+  /** Waits for the messages that brokers hold back, and for the consumer groups. */
+  void awaitHeld(Layout layout) throws IOException, InterruptedException;
+
   /** Reads every queue to its end from each node, into the history. */
   Reply.Drained drain(String workload, Layout layout, List<ServingNode> nodes, Duration bound)
       throws IOException, InterruptedException;

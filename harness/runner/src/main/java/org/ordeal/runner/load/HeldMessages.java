@@ -40,7 +40,7 @@ final class HeldMessages {
     long took = 0;
     for (long before = -1; before != 0; ) {
       // Reading the logs must leave processor time to the cluster.
-      Thread.sleep(PAUSE.plusNanos(took));
+      Thread.sleep(PAUSE.plusNanos(3 * took));
       long begun = System.nanoTime();
       long ofGroups = GroupsCheck.awaited(HistoryMerge.open(clients, Collections.emptyIterator()));
       long left =

@@ -20,13 +20,16 @@ enum FaultPattern {
   REBUILT_LEADER(3),
   /** All disks run out of space, and no broker is restarted afterwards. */
   FULL_DISKS(1),
-  /** All brokers lose power, and parts of unsynced pages survive. */
+  /**
+   * Syncs hang for almost as long as a client waits, which a broker may take for success. Then all
+   * brokers lose power, and parts of unsynced pages survive.
+   */
   TORN_WRITES(1),
   /** All brokers restart while the old leader has entries that were never committed. */
   UNCOMMITTED_TAIL(2),
   /** A follower that lags comes back as the leader dies, and is the first to ask for votes. */
   LAGGING_CANDIDATE(3),
-  /** A sync fails, and the machine is rebooted. */
+  /** Syncs fail, and the machines are rebooted. One sound disk would hide an ignored error. */
   FAILED_SYNC(1),
   /** The followers lose unsynced data and hold an election while the leader is stopped. */
   FORGETFUL_FOLLOWERS(2),
@@ -100,11 +103,12 @@ enum FaultPattern {
               new Step("pause:follower", 0, 4_000),
               new Step("kill:leader", 3_500, away),
               new Step("pause:others", 0, 1_000 + down));
-      case FAILED_SYNC -> round(new Step("disk-error:leader", 0, 1_000 + down));
+      case FAILED_SYNC -> round(new Step("disk-error:all", 0, 1_000 + down));
       // Until a periodic write: a broker may see the lack of space before a message needs any.
       case FULL_DISKS -> round(new Step("disk-full:all", 0, 11_000));
       case GUARDED_DISK -> round(new Step("disk-nearly-full:leader", 0, away));
-      case TORN_WRITES -> round(new Step("power-loss:all@keep=0.5@torn=1", 0, down));
+      case TORN_WRITES ->
+          round(new Step("power-loss:all@keep=0.5@torn=1@last_sync_ms=2500", 0, down));
       case CUT_IN_FLIGHT ->
           round(
               new Step("latency:leader@latency_ms=150@jitter_ms=20", 0, 3_500),

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,8 +112,11 @@ record DrainStage(
   }
 
   private Duration patience() {
-    Duration bound = plan.request().faults().recovery();
-    return findings.waitedInVain() && bound.compareTo(SECOND_WAIT) > 0 ? SECOND_WAIT : bound;
+    return findings.waitedInVain() ? secondWait() : plan.request().faults().recovery();
+  }
+
+  private Duration secondWait() {
+    return Collections.min(List.of(SECOND_WAIT, plan.request().faults().recovery()));
   }
 
   /** Returns the results of the round that was reviewed last, if the workload has any yet. */
@@ -140,7 +144,9 @@ record DrainStage(
   void drain(Recovery recovery) throws IOException, InterruptedException {
     Duration bound = plan.request().faults().recovery();
     progress.phase("drain");
-    Reply.Drained first = drainOnce(patience());
+    // Nothing comes from a cluster that has taken no message for as long as a recovery may take.
+    boolean dead = findings.unrecovered().containsAll(cluster.groups());
+    Reply.Drained first = drainOnce(dead ? secondWait() : patience(), !dead);
     findings.drained(first);
     boolean sound = first != null && first.complete() && findings.unrecovered().isEmpty();
     if (sound) {
@@ -155,7 +161,7 @@ record DrainStage(
       searchFiles();
       recovery.restartBrokers(false); // consumers still run, and a kill would be a fault to them
       findings.recovered(recovery.await(bound));
-      findings.drained(drainOnce(bound));
+      findings.drained(drainOnce(bound, true));
     } else if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
       searchFiles();
     } else if (sound && !Series.hidesDamage(plan.schedule().faults())) {
@@ -227,11 +233,15 @@ record DrainStage(
     return nodes;
   }
 
-  private Reply.@Nullable Drained drainOnce(Duration bound) throws InterruptedException {
+  private Reply.@Nullable Drained drainOnce(Duration bound, boolean awaitHeld)
+      throws InterruptedException {
     List<ServingNode> nodes = brokers();
     cluster.openSlaves(true); // replicas are compared by reading each of them
     try {
       findings.toDrain(nodes.stream().map(ServingNode::node).toList());
+      if (awaitHeld && plan.workload().holdsMessages()) {
+        fleet.awaitHeld(layout);
+      }
       return fleet.drain(plan.program(), layout, nodes, bound);
     } catch (IOException ours) {
       findings.doubt("The drain broke off: %s".formatted(ours.getMessage()));

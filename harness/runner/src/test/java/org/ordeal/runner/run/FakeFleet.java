@@ -210,4 +210,7 @@ final class FakeFleet implements Fleet {
       }
     }
   }
+
+  @Override
+  public void awaitHeld(Layout layout) {}
 }

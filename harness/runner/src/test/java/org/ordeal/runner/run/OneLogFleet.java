@@ -202,4 +202,7 @@ final class OneLogFleet implements Fleet {
       throw new UncheckedIOException(e);
     }
   }
+
+  @Override
+  public void awaitHeld(Layout layout) {}
 }
