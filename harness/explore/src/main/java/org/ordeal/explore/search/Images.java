@@ -32,6 +32,7 @@ public final class Images {
   /** A class is exhausted after so many draws in a row that gave nothing new. */
   private static final int MOST_REPEATS = 40;
 
+  private static final String SEVERAL_PAGES = "write several pages";
   private static final int PAGE_BYTES = 4096;
   private static final int SECTOR_BYTES = 512;
 
@@ -111,11 +112,15 @@ public final class Images {
       DiskEvent event = recording.events().get(number);
       FileClass files = recording.classOf(event.path());
       String verb = event.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-      if (event.kind() == DiskEvent.Kind.WRITE && pages.add(event.lastPage() + event.path())) {
+      boolean several = event.kind() == DiskEvent.Kind.WRITE && event.length() > PAGE_BYTES;
+      // Every long append to a log ends on a new page.
+      if (event.kind() == DiskEvent.Kind.WRITE
+          && pages.add(event.lastPage() + event.path())
+          && !(several && files == FileClass.COMMIT_LOG)) {
         // What a new page begins with may be the rest of an entry.
         verb = event.lastPage() == 0 ? "write the first page" : "write a new page";
-      } else if (event.kind() == DiskEvent.Kind.WRITE && event.length() > PAGE_BYTES) {
-        verb = "write several pages";
+      } else if (several) {
+        verb = SEVERAL_PAGES;
       }
       String name = files.label() + ": " + verb;
       if (event.kind() == DiskEvent.Kind.MARK) {
@@ -166,7 +171,12 @@ public final class Images {
       }
       Operations operations = turn.get();
       for (int repeats = 0; repeats < MOST_REPEATS; repeats++) {
-        Drawn drawn = draw(operations, Damage.values()[random.nextInt(Damage.values().length)]);
+        // Only a hole within a long write tests a checksum, and a short search has few such images.
+        boolean hole = operations.name.endsWith(SEVERAL_PAGES) && random.nextInt(4) > 0;
+        Drawn drawn =
+            draw(
+                operations,
+                hole ? Damage.TEAR_IT : Damage.values()[random.nextInt(Damage.values().length)]);
         int point = drawn.image.moment().point();
         if (seen.getOrDefault(drawn.hash, -1) < point) {
           seen.put(drawn.hash, point);
