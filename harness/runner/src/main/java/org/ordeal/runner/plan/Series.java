@@ -176,6 +176,9 @@ public record Series(Schedule schedule, List<Integer> starts) {
     // Room for a slot of each request in each round, since a round may take them all.
     Duration time = Duration.ofSeconds(25).plusMillis(Planner.SLOT * count * requests.size());
     RunPlan plan = planner.apply(run.withFaults(requests, time));
+    if (plan.workload().beforeFaults().isPositive()) {
+      plan = planner.apply(run.withFaults(requests, time.plus(plan.workload().beforeFaults())));
+    }
     Series all = new Series(plan.schedule(), starts(plan.schedule()));
     if (all.size() < count) {
       throw new UsageException(

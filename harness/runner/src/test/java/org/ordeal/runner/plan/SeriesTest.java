@@ -81,6 +81,19 @@ class SeriesTest {
     assertThat(Series.firstMillis(plan.schedule().faults())).isEqualTo(1_000);
   }
 
+  @Test
+  void shouldDrawRoundsForAWorkloadThatNeedsCalmFirst() {
+    RunSpec run =
+        RunSpec.of("application")
+            .withFaults(
+                FaultRequest.parse(List.of("power-loss@setup=durable")), Duration.ofSeconds(30));
+    Function<RunSpec, RunPlan> planner =
+        spec ->
+            RunPlan.of(
+                spec, Workloads.all(), FaultCatalogue.ofClassPath(), Runtimes.named("process"));
+    assertThat(Series.drawn(run, 3, planner).faults().rounds()).hasSize(3);
+  }
+
   private static Entry at(long millis) {
     return new Entry(millis, 4_000, "kill", FaultTarget.LEADER, List.of(), Map.of())
         .declaring(FaultTraits.of(FaultTraits.Trait.ENDS_PROCESS));
