@@ -5,8 +5,8 @@ from: [rocketmq#7017, "MySQL: semi-synchronous replication"]
 code:
   edits:
     - file: Replicas.java
-      find: return new JRaftReplica(config, new FileSystemDisk());
-      replace: return new org.ordeal.mutants.HastyReplica(new JRaftReplica(config, new FileSystemDisk()), 1000);
+      find: new JRaftReplica(config, new FileSystemDisk())
+      replace: new org.ordeal.mutants.HastyReplica(new JRaftReplica(config, new FileSystemDisk()), 1000)
   proof: org.ordeal.replication.LeaderAloneIT#shouldNotAcknowledge
 scenario:
   workload: durability

@@ -5,8 +5,8 @@ from: ["rocketmq: SYNC_MASTER with inSyncReplicas=1"]
 code:
   edits:
     - file: Replicas.java
-      find: return new JRaftReplica(config, new FileSystemDisk());
-      replace: return new org.ordeal.mutants.HastyReplica(new JRaftReplica(config, new FileSystemDisk()), 0);
+      find: new JRaftReplica(config, new FileSystemDisk())
+      replace: new org.ordeal.mutants.HastyReplica(new JRaftReplica(config, new FileSystemDisk()), 0)
   proof: org.ordeal.replication.LeaderAloneIT#shouldNotAcknowledge
 scenario:
   workload: durability

@@ -5,8 +5,8 @@ from: [rocketmq#9804]
 code:
   edits:
     - file: Replicas.java
-      find: return new JRaftReplica(config, new FileSystemDisk());
-      replace: return new org.ordeal.mutants.LazyTopicsReplica(new JRaftReplica(config, new FileSystemDisk()));
+      find: new JRaftReplica(config, new FileSystemDisk())
+      replace: new org.ordeal.mutants.LazyTopicsReplica(new JRaftReplica(config, new FileSystemDisk()))
   proof: org.ordeal.replication.LeaderAloneIT#shouldNotCreateTopics
 scenario:
   workload: churn

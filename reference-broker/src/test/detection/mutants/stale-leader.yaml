@@ -5,8 +5,8 @@ from: [etcd#741, "jepsen: RabbitMQ"]
 code:
   edits:
     - file: Replicas.java
-      find: return new JRaftReplica(config, new FileSystemDisk());
-      replace: return new org.ordeal.mutants.StaleReplica(new JRaftReplica(config, new FileSystemDisk()));
+      find: new JRaftReplica(config, new FileSystemDisk())
+      replace: new org.ordeal.mutants.StaleReplica(new JRaftReplica(config, new FileSystemDisk()))
   proof: org.ordeal.replication.LeaderAloneIT#shouldNotConfirmReads
 scenario:
   workload: log
