@@ -157,7 +157,8 @@ public final class ClassicLibrary implements ClientLibrary {
         subscription.fromEnd()
             ? ConsumeFromWhere.CONSUME_FROM_LAST_OFFSET
             : ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET;
-    // A retry, or a popped message, may have its offset in another queue.
+    // A retry may have its offset in another queue. A group that pops has unmarked retries, and
+    // pulls them while a broker that lacks its settings tells it to.
     Predicate<MessageExt> consume =
         message ->
             listener.test(
@@ -165,7 +166,8 @@ public final class ClassicLibrary implements ClientLibrary {
                     message,
                     message.getBrokerName(),
                     message.getProperty(MessageConst.PROPERTY_RETRY_TOPIC) == null
-                        && message.getProperty(MessageConst.PROPERTY_POP_CK) == null));
+                        && message.getProperty(MessageConst.PROPERTY_POP_CK) == null
+                        && subscription.kind() != Subscription.Kind.PUSH_POP));
     if (subscription.kind() == Subscription.Kind.LITE_PULL) {
       DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(subscription.group());
       configure(consumer, client);

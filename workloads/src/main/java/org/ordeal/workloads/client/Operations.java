@@ -275,7 +275,9 @@ public final class Operations {
       BrokerWire.Pulled pulled =
           environment.wire().pull(address, queue, offset, BrokerWire.PULL_MESSAGES, atMostMillis);
       List<Object> pairs = new ArrayList<>();
-      long next = offset;
+      // As every consumer, it goes on behind what has expired.
+      long next =
+          pulled.code() == ResponseCode.PULL_OFFSET_MOVED ? Math.max(offset, pulled.min()) : offset;
       for (MessageExt message : pulled.messages()) {
         pairs.add(List.of(message.getQueueOffset(), WholeMessage.read(message, queue)));
         next = Math.max(next, message.getQueueOffset() + 1);

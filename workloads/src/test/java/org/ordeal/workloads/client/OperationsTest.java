@@ -78,6 +78,15 @@ class OperationsTest {
   }
 
   @Test
+  void shouldGoOnBehindExpiredMessagesButNeverBack() throws Exception {
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
+      var operations = new Operations(environment(recorder), MessageSizes.exactly(100), 10_000);
+      assertThat(operations.poll(recorder.newProcess(), QUEUE, 0)).isEqualTo(100);
+      assertThat(operations.poll(recorder.newProcess(), QUEUE, 200)).isEqualTo(200);
+    }
+  }
+
+  @Test
   void shouldNotTakeTheEndOfAQueueFromAFormerLeader() throws Exception {
     node.configuration = "brokerRole=SLAVE\nbrokerId=2\n";
 
@@ -207,6 +216,21 @@ class OperationsTest {
                 end.addExtField("linearizable", linearizable);
               }
               yield end;
+            }
+            case RequestCode.PULL_MESSAGE -> {
+              RemotingCommand moved =
+                  RemotingCommand.createResponseCommand(ResponseCode.PULL_OFFSET_MOVED, null);
+              Map.of(
+                      "suggestWhichBrokerId",
+                      "0",
+                      "nextBeginOffset",
+                      "100",
+                      "minOffset",
+                      "100",
+                      "maxOffset",
+                      "152")
+                  .forEach(moved::addExtField);
+              yield moved;
             }
             case RequestCode.GET_BROKER_CONFIG -> {
               RemotingCommand told =
