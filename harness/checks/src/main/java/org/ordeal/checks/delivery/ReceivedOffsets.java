@@ -8,6 +8,7 @@ import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
 
 /**
@@ -25,8 +26,15 @@ final class ReceivedOffsets {
   record Conflict(long offset, Sighting first, Sighting second) {
 
     Disappearance disappearance() {
+      // A log has a message that was held back twice, and a reading does not tell which copy is
+      // left.
+      boolean held = MessageType.of(first.read.key()).isHeld();
       return new Disappearance(
-          first.position, first.position, first.position, second.position, first.value);
+          first.position,
+          first.position,
+          first.position,
+          second.position,
+          held ? null : first.value);
     }
   }
 
