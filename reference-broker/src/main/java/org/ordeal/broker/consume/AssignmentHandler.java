@@ -85,7 +85,11 @@ final class AssignmentHandler {
     boolean all = asked.path("messageModel").asText().equals("BROADCASTING");
     boolean known = strategy.equals(IN_BLOCKS) || strategy.equals(IN_TURN);
     var body = Bodies.object();
-    if (route.isMissingNode() || (!all && (clients.isEmpty() || !known))) {
+    // A follower may be catching up, and would turn a group that pops into one that pulls.
+    boolean unsure =
+        !node.replica().role().leads()
+            && node.replica().consumerMetadata(PREFIX + group, topic, 0).isEmpty();
+    if (unsure || route.isMissingNode() || (!all && (clients.isEmpty() || !known))) {
       return Command.success(Bodies.write(body));
     }
     var mode = mode(group, topic);
