@@ -79,6 +79,7 @@ class OperationsTest {
 
   @Test
   void shouldGoOnBehindExpiredMessagesButNeverBack() throws Exception {
+    node.otherwise = ResponseCode.PULL_OFFSET_MOVED;
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       var operations = new Operations(environment(recorder), MessageSizes.exactly(100), 10_000);
       assertThat(operations.poll(recorder.newProcess(), QUEUE, 0)).isEqualTo(100);
@@ -218,8 +219,7 @@ class OperationsTest {
               yield end;
             }
             case RequestCode.PULL_MESSAGE -> {
-              RemotingCommand moved =
-                  RemotingCommand.createResponseCommand(ResponseCode.PULL_OFFSET_MOVED, null);
+              RemotingCommand moved = RemotingCommand.createResponseCommand(otherwise, null);
               Map.of(
                       "suggestWhichBrokerId",
                       "0",
