@@ -169,12 +169,14 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    * @param lostSinceSeconds every lost message was acknowledged during the fault, or at most so
    *     long before it; if negative, at least so long after its start; null if the defect loses
    *     nothing
+   * @param withinSeconds the last operation of every example is at most so far from the fault
    */
   public record Trigger(
       Set<Trait> effects,
       Reach hits,
       FaultRecord.@Nullable Fact fact,
-      @Nullable Integer lostSinceSeconds) {
+      @Nullable Integer lostSinceSeconds,
+      @Nullable Integer withinSeconds) {
 
     /** A deposed master acknowledges until it hears of its successor, some heartbeats later. */
     private static final long AFTER_HEALING_NANOS = SECONDS.toNanos(5);
@@ -192,14 +194,22 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
               .allMatch(example -> acted.stream().anyMatch(proof -> follows(example, proof, run)));
     }
 
-    private static boolean follows(Anomaly example, FaultProof proof, Results run) {
+    private boolean follows(Anomaly example, FaultProof proof, Results run) {
       Matcher queue = QUEUE.matcher(String.valueOf(example.key()));
       long shown =
           example.operations().stream().mapToLong(Operation::time).max().orElse(Long.MAX_VALUE);
+      FaultRecord fault = run.faults().get(proof.number());
+      long away =
+          Math.max(
+              fault.startNanos() - shown,
+              shown - Objects.requireNonNullElse(fault.endNanos(), shown));
+      if (withinSeconds != null && away > SECONDS.toNanos(withinSeconds)) {
+        return false;
+      }
       // A message that was read before a fault can be gone after it.
       return (Causes.shownByDrain(example.kind())
               || example.kind() == AnomalyKind.UNREADABLE
-              || shown >= run.faults().get(proof.number()).startNanos())
+              || shown >= fault.startNanos())
           && (!queue.matches()
               || proof.nodes().stream().anyMatch(hit -> hit.group().equals(queue.group(1))));
     }

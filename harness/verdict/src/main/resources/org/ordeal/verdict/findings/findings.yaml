@@ -240,6 +240,72 @@
       seen: 一次运行丢弃了 37 次重试。
       remedy: 尚无已知对策。设置 minInSyncReplicas=2 时，切勿同时停止两个 Slave。
 
+- id: unsynced-retries
+  title: A power loss drops the retry of a failed message
+  releases: {since: 5.1.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {flush: sync}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        check: deliveries
+        examples: left unfinished by ordeal-(push|tag-filters|sql-filters),
+        most: 10
+        fault: {effects: [drops-unsynced, fails-syncs], hits: LEADER, withinSeconds: 1}
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: A push consumer gives a message back, and commits its offset. The message never comes again.
+    cause: "`consumerSendMsgBack` answers before the sync, even with SYNC_FLUSH."
+    seen: One run dropped three retries.
+    command: ordeal run --system rocketmq:5.5.1 --topology single --seed 1
+    diagram: |
+      Broker->>Consumer: retry stored
+      Note over Broker: power loss
+      Consumer->>Broker: commit
+    chinese:
+      title: 断电会丢失消费失败消息的重试
+      effect: Push 消费者退回一条消息并提交位点。该消息再也不会投递。
+      cause: "即使使用 SYNC_FLUSH，`consumerSendMsgBack` 也在刷盘之前应答。"
+      seen: 一次运行丢失了三次重试。
+      remedy: 尚无已知对策。
+
+- id: emptied-config
+  title: Two failed writes erase all topics or groups
+  releases: {since: 5.4.0, seen: [5.5.1]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [vanished]
+        trace: AdminBrokerThread_\d+ - Failed to persist
+        fault: {effects: [fails-syncs], hits: LEADER, withinSeconds: 20}
+      - anomalies: [forgotten]
+        beside: vanished
+        examples: and is gone
+        trace: AdminBrokerThread_\d+ - Failed to persist
+        fault: {effects: [fails-syncs], hits: LEADER}
+      - anomalies: [unreadable]
+        most: 0 # only the broker that serves no queue
+        beside: vanished
+        trace: the topic ordeal0 not exist, consumer
+        fault: {effects: [fails-syncs], hits: LEADER}
+  remedy:
+    text: No remedy is known. Keep a copy of store/config.
+  analysis:
+    effect: After a disk error, the broker starts without its topics or consumer groups.
+    cause: "`ConfigManager.persist` makes the file its backup, then writes it. The second failure leaves both empty."
+    seen: Seen in three runs.
+    command: ordeal run churn --system rocketmq:5.5.1 --topology single --nameservers 1 --clients 1 --seed 1 --faults disk-error@operation=write@path=config/*@after=restart --time 12s --rate 50
+    diagram: |
+      Broker-xDisk: write topics.json
+      Broker->>Disk: rename to backup
+      Broker-xDisk: write topics.json
+    chinese:
+      title: 两次写入失败会抹掉所有 Topic 或消费组
+      effect: 磁盘出错之后，Broker 启动时没有任何 Topic 或消费组。
+      cause: "`ConfigManager.persist` 先把文件改名为备份，再重新写入。第二次失败使两个文件都为空。"
+      seen: 在三次运行中出现。
+      remedy: 尚无已知对策。请保留 store/config 的副本。
+
 - id: unsynced-queues
   title: A kill and a later power loss cut entries out of queues
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.1]}

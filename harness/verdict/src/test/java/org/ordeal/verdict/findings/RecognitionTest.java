@@ -125,6 +125,10 @@ class RecognitionTest {
       delimiter = '|',
       textBlock =
           """
+          unsynced-retries | "time":195 | "time":295
+          unsynced-retries | by ordeal-push, | by ordeal-pop,
+          emptied-config | "time":59 | "time":99
+          emptied-config | AdminBrokerThread_11 | TransactionFlushService
           separated-master | 5\\.5\\.1                   | 5.3.3
           separated-master | "topology":"controller"     | "topology":"dledger"
           separated-master | SyncStateSet":"true"        | SyncStateSet":"false"
