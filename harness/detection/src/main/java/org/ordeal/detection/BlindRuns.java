@@ -27,14 +27,16 @@ record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
 
   /**
    * Returns the command of a step from 1 on. The quickest comes first; runs go on with the next
-   * faults from seed to seed.
+   * faults from seed to seed. Only the workload {@code log} checks that reads are linearizable.
    */
   static List<String> command(long step) {
-    return step == 1
-        ? List.of("conformance")
-        : step == 3
-            ? List.of("explore", "--seed", "1")
-            : List.of("run", "--seed", String.valueOf(Math.max(1, step - 2)));
+    if (step == 1 || step == 3) {
+      return step == 1 ? List.of("conformance") : List.of("explore", "--seed", "1");
+    }
+    String seed = String.valueOf(step / 2);
+    return step > 2 && step % 2 == 0
+        ? List.of("run", "log", "--seed", seed)
+        : List.of("run", "--seed", seed);
   }
 
   @Override

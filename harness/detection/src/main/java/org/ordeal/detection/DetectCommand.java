@@ -53,7 +53,7 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
   @Option(
       names = "--blind",
       description =
-          "Know nothing of a mutant: try conformance, run, explore and further seeds of run, all with"
+          "Know nothing of a mutant: try conformance, run, explore and further seeds of run and 'run log', all with"
               + " their defaults. Default: use the scenario that was written for it.")
   private boolean blind;
 

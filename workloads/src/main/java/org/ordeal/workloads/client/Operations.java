@@ -275,9 +275,11 @@ public final class Operations {
       BrokerWire.Pulled pulled =
           environment.wire().pull(address, queue, offset, BrokerWire.PULL_MESSAGES, atMostMillis);
       List<Object> pairs = new ArrayList<>();
-      // As every consumer, it goes on behind what has expired.
+      // A new reader begins behind what has expired. A later jump could hide messages.
       long next =
-          pulled.code() == ResponseCode.PULL_OFFSET_MOVED ? Math.max(offset, pulled.min()) : offset;
+          offset == 0 && pulled.code() == ResponseCode.PULL_OFFSET_MOVED
+              ? Math.max(offset, pulled.min())
+              : offset;
       for (MessageExt message : pulled.messages()) {
         pairs.add(List.of(message.getQueueOffset(), WholeMessage.read(message, queue)));
         next = Math.max(next, message.getQueueOffset() + 1);

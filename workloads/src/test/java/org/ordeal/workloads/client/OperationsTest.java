@@ -78,12 +78,12 @@ class OperationsTest {
   }
 
   @Test
-  void shouldGoOnBehindExpiredMessagesButNeverBack() throws Exception {
+  void shouldBeginBehindExpiredMessagesButSkipNoneLater() throws Exception {
     node.otherwise = ResponseCode.PULL_OFFSET_MOVED;
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       var operations = new Operations(environment(recorder), MessageSizes.exactly(100), 10_000);
       assertThat(operations.poll(recorder.newProcess(), QUEUE, 0)).isEqualTo(100);
-      assertThat(operations.poll(recorder.newProcess(), QUEUE, 200)).isEqualTo(200);
+      assertThat(operations.poll(recorder.newProcess(), QUEUE, 50)).isEqualTo(50);
     }
   }
 

@@ -35,9 +35,9 @@ import org.ordeal.history.messaging.MessageType;
  *       invocation plus the delay (less {@link #EARLY_TOLERANCE}, for clocks in milliseconds);
  *   <li>{@code late-delivery}: the message was seen for the first time later than {@link
  *       #LATE_BOUND} after it was due and after the last thing that happened to the cluster (a
- *       fault, a healing, a change of leaders): a system that is disturbed owes no punctuality.
- *       After a fault, a message may also wait while those that were due before it keep coming. One
- *       that only the drain returned is late where a consumer found nothing at its offset by then;
+ *       fault, a healing, a change of leaders): a system that is disturbed owes no punctuality. A
+ *       message may also wait while older ones keep coming that a fault has held up. One that only
+ *       the drain returned is late where a consumer found nothing at its offset by then;
  *   <li>{@code duplicate}: a second copy that no fault explains, see {@link SecondCopies};
  *   <li>{@code unexpected}: nobody sent the message to the queue in which it is;
  *   <li>{@code never-delivered}: acknowledged, due, and in no queue at the end.
@@ -106,7 +106,7 @@ public final class DelayCheck extends DescribedCheck {
     private final WrongClocks clocks = new WrongClocks();
     private final Disturbances faults = new Disturbances();
 
-    /** By due time: when a message that was due by then last came, while a backlog was possible. */
+    /** By due time: when a message last came that was due by then, and held up by a fault. */
     private final TreeMap<Long, Long> backlog = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
     void take(Operation operation) {
@@ -206,13 +206,14 @@ public final class DelayCheck extends DescribedCheck {
       }
       long itsTurn = Math.max(dueAtLatest, backlog.floorEntry(dueAtLatest).getValue());
       long late = read.time() - Math.max(itsTurn, disturbedNanos);
-      worstLateNanos = Math.max(worstLateNanos, late);
+      worstLateNanos =
+          Math.max(worstLateNanos, read.time() - Math.max(dueAtLatest, disturbedNanos));
       if (late > LATE_BOUND.toNanos()) {
         String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
         broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, witness);
       } else {
         onTime++;
-        if (faults.within(read.time() - GroupsCheck.UNSETTLED.toNanos(), read.time())) {
+        if (due <= disturbedNanos) {
           backlog.tailMap(due).clear();
           backlog.put(due, read.time());
         }

@@ -328,7 +328,8 @@ final class DeliveryRules {
     } else if (dead.time() > last + PROMPT
         && !model.faults.within(last - PROMPT / 2, last + PROMPT)
         && !model.overload.within(last, last + PROMPT)
-        && (isCalm(last, dead.time()) || gotAny(last, dead.time() - PROMPT))) {
+        && (isCalm(last, dead.time())
+            || !hadBacklog(dead.time() - PROMPT, dead.time() - PROMPT / 2))) {
       late.add(
           new Late(
               message,
@@ -338,11 +339,11 @@ final class DeliveryRules {
     }
   }
 
-  /** Returns whether a message was both sent and delivered in a time: the broker had no backlog. */
-  private boolean gotAny(long from, long to) {
+  /** Returns whether a message waited for its first delivery during all of a time. */
+  private boolean hadBacklog(long from, long to) {
     return group.deliveries.entrySet().stream()
         .anyMatch(
-            one -> one.getKey().send.time() > from && one.getValue().steps.get(0).nanos() < to);
+            one -> one.getKey().visibleNanos < from && one.getValue().steps.get(0).nanos() > to);
   }
 
   /** An orderly group gets a message only when it is done with the one before. */

@@ -79,6 +79,7 @@ class DelayCheckTest {
     if (fault) {
       script
           .nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"))
+          .at(2_000)
           .nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
     }
     script
