@@ -70,7 +70,7 @@ final class MixedSchedule {
     this.catalogue = catalogue;
     this.configuration = configuration;
     this.groups = groups;
-    this.possible = possible;
+    this.possible = possible.and(fault -> !mayNeedAnOperator(fault));
   }
 
   /** Returns a schedule whose first fault comes {@code firstMillis} into the load. */
@@ -91,6 +91,13 @@ final class MixedSchedule {
       }
     }
     return new Schedule(seed, Math.max(durationMillis, entries.getLast().atMillis()), entries);
+  }
+
+  /** A new master is alone in its SyncStateSet: without its disk, controllers may elect nobody. */
+  private boolean mayNeedAnOperator(FaultRequest fault) {
+    return configuration.topology() == Topology.CONTROLLER
+        && traits(fault).has(Trait.LOSES_DISK)
+        && target(fault) != FaultTarget.FOLLOWER;
   }
 
   private boolean fits(FaultPattern pattern) {

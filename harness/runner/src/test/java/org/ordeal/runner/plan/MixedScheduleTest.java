@@ -21,6 +21,7 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
@@ -79,6 +80,20 @@ class MixedScheduleTest {
     assertThat(drawn.stream().map(entry -> entry.target().kind()))
         .contains(NodeKind.BROKER, NodeKind.NAMESERVER, NodeKind.CLIENT);
     assertThat(drawn).anyMatch(entry -> "start".equals(entry.attributes().get("during")));
+  }
+
+  @Test
+  void shouldTakeOnlyTheDiskOfASlaveInControllerMode() {
+    Configuration hardened =
+        new Configuration(
+            Topology.CONTROLLER,
+            Flush.SYNC,
+            Map.of("allAckInSyncStateSet", "true", "minInSyncReplicas", "2"));
+
+    assertThat(planner(3, ALL).mixed(1, 600_000, hardened, Set.of()).faults())
+        .filteredOn(entry -> entry.fault().equals("disk-loss"))
+        .extracting(Schedule.Entry::target)
+        .containsOnly(FaultTarget.FOLLOWER);
   }
 
   @Test
