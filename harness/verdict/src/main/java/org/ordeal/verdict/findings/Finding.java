@@ -66,15 +66,18 @@ public record Finding(
    * @param flush null for both modes
    * @param on a property that must be true; null for none
    * @param losesTo the faults under which the defect takes acknowledged messages
+   * @param survives one of these faults that a topology makes up for by a fail-over
    */
   public record Scope(
       @Nullable Set<Topology> topologies,
       @Nullable Flush flush,
       @Nullable String on,
-      Set<FaultImpact> losesTo) {
+      Set<FaultImpact> losesTo,
+      Map<Topology, FaultImpact> survives) {
 
     public Scope {
       losesTo = losesTo == null ? Set.of() : Set.copyOf(losesTo);
+      survives = survives == null ? Map.of() : Map.copyOf(survives);
     }
 
     boolean contains(Configuration other) {

@@ -54,6 +54,8 @@ public final class KnownFindings {
       SystemTraits system, Configuration configuration, FaultImpact fault) {
     return of(system, configuration).stream()
         .filter(finding -> finding.configuration().losesTo().contains(fault))
+        .filter(
+            finding -> finding.configuration().survives().get(configuration.topology()) != fault)
         .toList();
   }
 

@@ -40,7 +40,7 @@
   signatures:
     runs:
       - anomalies: [lost, consumed-then-lost]
-        fault: {effects: [drops-unsynced], hits: GROUP, lostSinceSeconds: 10}
+        fault: {effects: [drops-unsynced, reboots-when-healed], hits: GROUP, lostSinceSeconds: 10}
     images:
       - symptoms: [lost, timer-lost, half-lost]
         lacks: [a page of the commit log]
@@ -121,7 +121,7 @@
 - id: failed-sync
   title: Messages are acknowledged after a failed sync
   releases: {since: 4.1.0, orEarlier: true, seen: [5.1.0, 5.5.0, 5.5.1]}
-  configuration: {topologies: [single, async-master, sync-master], flush: sync, losesTo: [DISK_ERROR, DISK_ERROR_MANY]}
+  configuration: {topologies: [single, async-master, sync-master, controller], flush: sync, losesTo: [DISK_ERROR, DISK_ERROR_MANY], survives: {controller: DISK_ERROR}}
   signatures:
     runs:
       - anomalies: [lost]
@@ -292,7 +292,7 @@
     text: No remedy is known. Keep a copy of store/config.
   analysis:
     effect: After a disk error, the broker starts without its topics or consumer groups.
-    cause: "`ConfigManager.persist` makes the file its backup, then writes it. The second failure leaves both empty."
+    cause: "`ConfigManager.persist` makes the file its backup, writes it, and ignores errors. The second failure leaves both empty."
     seen: Seen in three runs.
     command: ordeal run churn --system rocketmq:5.5.1 --topology single --nameservers 1 --clients 1 --seed 1 --faults disk-error@operation=write@path=config/*@after=restart --time 12s --rate 50
     diagram: |
@@ -302,7 +302,7 @@
     chinese:
       title: 两次写入失败会抹掉所有 Topic 或消费组
       effect: 磁盘出错之后，Broker 启动时没有任何 Topic 或消费组。
-      cause: "`ConfigManager.persist` 先把文件改名为备份，再重新写入。第二次失败使两个文件都为空。"
+      cause: "`ConfigManager.persist` 先把文件改名为备份，再重新写入，并忽略错误。第二次失败使两个文件都为空。"
       seen: 在三次运行中出现。
       remedy: 尚无已知对策。请保留 store/config 的副本。
 
