@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -116,22 +115,20 @@ public final class DelayCheck extends DescribedCheck {
         faults.take(operation);
         return;
       }
-      if (faults.anyOpen()) {
+      if (faults.within(operation.time(), operation.time())) {
         disturbedNanos = operation.time();
       }
       boolean ok = operation.type() == OperationType.OK;
       destinations.take(operation);
       switch (operation.f()) {
         case LogOperations.POLL, LogOperations.DRAIN -> {
-          if (operation.f().equals(LogOperations.DRAIN)
-              && operation.type() == OperationType.INVOKE) {
-            lastDrainBegin = lastDrainBegin == 0 ? operation.time() : lastDrainBegin;
-          }
           if (ok && operation.value() instanceof List<?> pairs) {
             pairs.forEach(pair -> seen(operation, pair));
           }
           if (operation.f().equals(LogOperations.POLL)) {
             polled(operation);
+          } else if (lastDrainBegin == 0 && operation.type() == OperationType.INVOKE) {
+            lastDrainBegin = operation.time();
           }
         }
         default -> {
@@ -254,7 +251,7 @@ public final class DelayCheck extends DescribedCheck {
     }
 
     private static String millis(long nanos) {
-      return String.format(Locale.ROOT, "%.0f ms", nanos / 1e6);
+      return Math.round(nanos / 1e6) + " ms";
     }
 
     /** Ends the obligation of a message that nobody has seen. */

@@ -29,12 +29,8 @@ final class ReceivedOffsets {
       // A log has a message that was held back twice, and a reading does not tell which copy is
       // left.
       boolean held = MessageType.of(first.read.key()).isHeld();
-      return new Disappearance(
-          first.position,
-          first.position,
-          first.position,
-          second.position,
-          held ? null : first.value);
+      long seen = first.position;
+      return new Disappearance(seen, seen, seen, second.position, held ? null : first.value);
     }
   }
 

@@ -43,9 +43,4 @@ class TimeSpans {
   boolean before(long nanos) {
     return within(Long.MIN_VALUE, nanos);
   }
-
-  /** Returns whether one has begun and not ended. */
-  boolean anyOpen() {
-    return !open.isEmpty();
-  }
 }
