@@ -3,6 +3,7 @@ package org.ordeal.store;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -322,6 +323,10 @@ public final class CommitLog implements Closeable {
     try {
       segment.file.force();
     } catch (IOException e) {
+      if (e instanceof ClosedChannelException && !segments.all().contains(segment)) {
+        return; // It was deleted meanwhile, and each segment before it was forced when it rolled.
+      }
+
       throw fail(e);
     }
     meter.forced(System.nanoTime() - started);
@@ -429,7 +434,9 @@ public final class CommitLog implements Closeable {
         cuts++;
         stable = Math.min(stable, position);
       }
-      lastIndex = lastKept;
+      synchronized (writtenSignal) { // Nobody who waits is reading a record that goes.
+        lastIndex = lastKept;
+      }
       synchronized (indexLock) { // An index that proves more than is left would convict the disk.
         while (segments.all().size() > 1 && active().firstIndex > lastKept) {
           segments.deleteNewest();
@@ -516,13 +523,17 @@ public final class CommitLog implements Closeable {
   /** A segment that grows no more: its bounds, the index after it, and when it was closed. */
   public record ClosedSegment(long base, long end, long nextIndex, long closedMillis) {}
 
-  /** Waits until the record with this index is written (not forced) here. */
-  public void awaitWritten(long index) throws IOException, InterruptedException {
-    if (lastIndex >= index) {
+  /**
+   * Waits until a record is written (not forced) here. A follower may hear of its commit while the
+   * record of another term, which it replaces, is still in the file.
+   */
+  public void awaitWritten(long index, long term) throws IOException, InterruptedException {
+    // A log that ends in this term agrees with that term's leader, so no lock is needed.
+    if (lastTerm() == term && lastIndex >= index) {
       return;
     }
     synchronized (writtenSignal) {
-      while (lastIndex < index) {
+      while (term(index) != term) {
         ensureUsable();
         writtenSignal.wait(TimeUnit.SECONDS.toMillis(1));
       }

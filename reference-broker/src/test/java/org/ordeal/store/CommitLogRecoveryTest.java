@@ -2,6 +2,7 @@ package org.ordeal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -465,6 +467,38 @@ class CommitLogRecoveryTest {
     try (var log = open(disk.powerLoss(new Random(3), 0), OnDamage.REFUSE)) {
       assertThat(log.lastIndex()).isEqualTo(3);
       assertThat(log.term(3)).isEqualTo(6);
+    }
+  }
+
+  @Test
+  void shouldNotTakeTheRecordOfAnotherTermForWritten() throws Exception {
+    try (var log = open(new SimulatedDisk(), OnDamage.REFUSE)) {
+      write(log, 1, 5, 1);
+      var waiting =
+          new FutureTask<>(
+              () -> {
+                log.awaitWritten(4, 2);
+                return log.term(4);
+              });
+      var thread = Thread.ofPlatform().start(waiting);
+      await().until(() -> waiting.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+      log.truncateSuffix(3);
+      write(log, 4, 5, 2);
+      assertThat(waiting.get()).isEqualTo(2);
+      log.awaitWritten(3, 1);
+    }
+  }
+
+  @Test
+  void shouldGoOnWhenASegmentIsCutOffWhileItIsForced() throws IOException {
+    var disk = new SimulatedDisk();
+    try (var log = open(disk, OnDamage.REFUSE)) {
+      write(log, 1, 200, 1);
+      log.append(List.of(record(201, 1)), false);
+      disk.beforeNextForce(() -> log.truncateSuffix(1));
+      log.force();
+      write(log, 2, 3, 2);
+      assertThat(log.failure()).isNull();
     }
   }
 }

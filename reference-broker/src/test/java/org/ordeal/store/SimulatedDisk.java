@@ -3,8 +3,11 @@ package org.ordeal.store;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,7 @@ public final class SimulatedDisk implements Disk {
   private long powerLossAt = Long.MAX_VALUE;
   private long room = Long.MAX_VALUE;
   private int forcesToFail;
+  private final Deque<Interference> beforeForce = new ArrayDeque<>();
   private boolean partialWrites;
   private boolean stalled;
 
@@ -75,6 +79,16 @@ public final class SimulatedDisk implements Disk {
   public synchronized void stall(boolean on) {
     stalled = on;
     notifyAll();
+  }
+
+  /** Work of another thread. */
+  public interface Interference {
+    void run() throws IOException;
+  }
+
+  /** Lets another thread get ahead of the next force of a file. */
+  public synchronized void beforeNextForce(Interference work) {
+    beforeForce.add(work);
   }
 
   public synchronized long operations() {
@@ -227,6 +241,7 @@ public final class SimulatedDisk implements Disk {
 
   private final class Open implements DiskFile {
     private final Content content;
+    private volatile boolean closed;
 
     Open(Content content) {
       this.content = content;
@@ -285,6 +300,12 @@ public final class SimulatedDisk implements Disk {
     public void force() throws IOException {
       synchronized (SimulatedDisk.this) {
         operation();
+        if (!beforeForce.isEmpty()) {
+          beforeForce.remove().run();
+        }
+        if (closed) {
+          throw new ClosedChannelException();
+        }
         if (forcesToFail > 0) {
           forcesToFail--;
           content.cached = content.durable.clone();
@@ -295,6 +316,8 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+      closed = true;
+    }
   }
 }

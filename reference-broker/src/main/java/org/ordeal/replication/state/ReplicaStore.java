@@ -178,7 +178,7 @@ public final class ReplicaStore implements Closeable {
     if (index <= now.applied.appliedIndex()) {
       return List.of();
     }
-    now.log.awaitWritten(index);
+    now.log.awaitWritten(index, term);
     var position = now.log.positionOf(index);
     var base = now.log.segmentBase(position);
     if (isUntouched(base, now.applied)) {
