@@ -3,6 +3,7 @@ package org.ordeal.runner.plan;
 import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.FaultRequest;
 
 /**
@@ -27,6 +28,8 @@ enum FaultPattern {
   TORN_WRITES(1),
   /** All brokers restart while the old leader has entries that were never committed. */
   UNCOMMITTED_TAIL(2),
+  /** All brokers are stopped cleanly while slow syncs keep entries between log and queue. */
+  STOP_IN_FLIGHT(1),
   /** A follower that lags comes back as the leader dies, and is the first to ask for votes. */
   LAGGING_CANDIDATE(3),
   /** Syncs fail, and the machines are rebooted. One sound disk would hide an ignored error. */
@@ -35,20 +38,22 @@ enum FaultPattern {
   FORGETFUL_FOLLOWERS(2),
   /** Of the two members that have the newest entries, one dies and the other loses its disk. */
   EMPTIED_VOTER(3),
+  /** Brokers start before the NameServers do, as after an outage of a whole site. */
+  BROKERS_FIRST(1),
   /** All brokers lose power as one of them creates a file. */
   CRASH_AT_CREATION(1),
   /** The leader is cut off while many of its entries are on their way. */
   CUT_IN_FLIGHT(2),
   /** All brokers lose power, and everything that was not synced. */
   POWER_LOSS(1),
+  /** The leader refuses writes for a while, also its own. */
+  GUARDED_DISK(1),
   /** Leaders stall one after the other, so that a process leads for a second time. */
   FLAPPING_LEADER(3),
   /** The leadership is handed on until a process leads for a second time. */
   RETURNING_LEADER(3),
   /** The leader dies. */
-  KILLED_LEADER(1),
-  /** The leader refuses writes for a while, also its own. */
-  GUARDED_DISK(1);
+  KILLED_LEADER(1);
 
   /**
    * One fault of a pattern.
@@ -79,9 +84,9 @@ enum FaultPattern {
     this.leastBrokers = leastBrokers;
   }
 
-  /** Returns whether the pattern applies to a group of this size. */
-  boolean fits(int brokers) {
-    return brokers >= leastBrokers;
+  /** Returns whether the pattern applies to a group. No broker starts without its controllers. */
+  boolean fits(int brokers, Topology topology) {
+    return brokers >= leastBrokers && (this != BROKERS_FIRST || topology != Topology.CONTROLLER);
   }
 
   /** Draws the steps for the members of a group, in rounds: the cluster recovers before each. */
@@ -98,6 +103,12 @@ enum FaultPattern {
               new Step("pause:leader", 0, 3_000 + away), new Step("power-loss:others", soon, 500));
       case UNCOMMITTED_TAIL ->
           round(new Step("partition:leader", 0, away), new Step("kill:all", away / 2, down));
+      case STOP_IN_FLIGHT ->
+          round(
+              new Step("slow-fsync:all@latency_ms=300", 0, 2_500),
+              new Step("restart:all", 1_000 + soon, 0));
+      case BROKERS_FIRST ->
+          round(new Step("kill:nameservers", 0, 2_000 + away), new Step("kill:all", soon, down));
       case LAGGING_CANDIDATE ->
           round(
               new Step("pause:follower", 0, 4_000),

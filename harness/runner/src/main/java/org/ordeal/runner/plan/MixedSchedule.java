@@ -101,7 +101,7 @@ final class MixedSchedule {
   }
 
   private boolean fits(FaultPattern pattern) {
-    return pattern.fits(groups.getFirst().size())
+    return pattern.fits(groups.getFirst().size(), configuration.topology())
         && pattern.rounds(new SeededRandom(0), groups.getFirst()).stream()
             .flatMap(List::stream)
             .allMatch(

@@ -200,4 +200,13 @@ class MixedScheduleTest {
   private static Planner planner(int brokers, Set<FaultRequirement> offers) {
     return new Planner(FaultCatalogue.ofClassPath(), FakeFault.members(brokers), offers);
   }
+
+  @Test
+  void shouldStopBrokersUnderSlowSyncsAndStartThemBeforeTheNameServers() {
+    List<Schedule.Entry> drawn = faults(planner(3, ALL), 1, 4);
+    assertThat(drawn.stream().map(entry -> entry.fault() + ":" + entry.target()))
+        .containsSequence("slow-fsync:all", "restart:all")
+        .containsSequence("kill:nameservers", "kill:all");
+    assertThat(FaultPattern.BROKERS_FIRST.fits(3, Topology.CONTROLLER)).isFalse();
+  }
 }
