@@ -144,4 +144,51 @@ class ConsumerRequestsTest {
           .isEqualTo("tag2");
     }
   }
+
+  @Test
+  void shouldKeepTheOriginalTopicOverTwoRetries() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "t", 1);
+      requests.send(broker, "t", "m", Map.of());
+      var pulled = Objects.requireNonNull(requests.pull(broker, "g", "t", 0).body());
+      var back =
+          Requests.request(RequestCode.CONSUMER_SEND_MSG_BACK, "group", "g", "delayLevel", "1");
+      for (int retry = 0; retry < 2; retry++) {
+        var offset = Long.toString(StoredMessage.commitLogOffset(pulled));
+        requests.ask(broker, back.withField("offset", offset));
+        cluster.clock().advance(Duration.ofSeconds(2));
+        pulled = Objects.requireNonNull(requests.pull(broker, "g", "%RETRY%g", retry).body());
+      }
+      assertThat(StoredMessage.decode(pulled).properties()).containsEntry("RETRY_TOPIC", "t");
+    }
+  }
+
+  @Test
+  void shouldForgetAConsumerWhoseConnectionHasClosed() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      var body = Bodies.object().put("clientID", "one");
+      body.putArray("consumerDataSet").addObject().put("groupName", "g");
+      requests.ask(broker, Command.request(RequestCode.HEART_BEAT).withBody(Bodies.write(body)));
+      var clients = broker.node().clients();
+      clients.disconnected(clients.consumers("g").getFirst().peer());
+      assertThat(clients.consumers("g")).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldGoOnAtTheMatchingMessageThatDidNotFit() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "t", 1);
+      requests.send(broker, "t", "m0", Map.of("TAGS", "red"));
+      requests.send(broker, "t", "m1", Map.of("TAGS", "red"));
+      var found = broker.node().replica().fetch("t", 0, 0, 1, 4096, tag -> tag == "red".hashCode());
+      assertThat(found.nextOffset()).isOne();
+    }
+  }
 }

@@ -50,4 +50,10 @@ class StoreLockTest {
   void shouldTakeOneDirectoryForBoth() throws IOException {
     StoreLock.take(config("a", "a")).close();
   }
+
+  @Test
+  void shouldTakeALockFileThatACrashHasLeft() throws IOException {
+    Files.createFile(Files.createDirectory(root.resolve("a")).resolve("lock"));
+    StoreLock.take(config("a", "log")).close();
+  }
 }

@@ -66,4 +66,14 @@ class OffsetCommitsTest {
     assertThat(last.get(10, TimeUnit.SECONDS)).isEqualTo(REFUSED);
     assertThat(entries.get(1)).containsExactly(new ConsumerOffset("group", "topic", 1, 6));
   }
+
+  @Test
+  void shouldCommitTheOffsetsOfAllQueues() throws Exception {
+    var _ = commit(0, 1);
+    var _ = commit(1, 5);
+    var last = commit(2, 6);
+    first.complete(new CommandOutcome.Done());
+    assertThat(last.get(10, TimeUnit.SECONDS)).isEqualTo(REFUSED);
+    assertThat(entries.get(1)).extracting(ConsumerOffset::queueId).containsExactly(1, 2);
+  }
 }

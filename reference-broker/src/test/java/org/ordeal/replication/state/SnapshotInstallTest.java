@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.replication.Drafts;
+import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
 import org.ordeal.store.CommitLog;
@@ -186,5 +189,26 @@ class SnapshotInstallTest {
           .extracting(StateImage::configuration)
           .isEqualTo("the members");
     }
+  }
+
+  @Test
+  void shouldAnnounceArrivalsAfterAnInstallation() throws Exception {
+    var disk = new SimulatedDisk();
+    var host = config.storeHost();
+    var drafts = List.of(new MessageDraft("t", 0, 0, 0, 0, host, 0, 0, new byte[1], ""));
+    var entry = MessageCodec.encode(drafts, host, 1);
+    disk.createDirectories(copied);
+    try (var log = CommitLog.open(disk, copied, options())) {
+      log.append(List.of(new LogRecord(2, 1, 1, entry.duplicate())), true);
+    }
+    var ends = new ArrayList<Long>();
+    var listeners = new ArrayList<Replica.ArrivalListener>();
+    listeners.add((_, _, end) -> ends.add(end));
+    try (var store = new ReplicaStore(disk, config, listeners, _ -> {})) {
+      store.install(copied, 1, 1);
+      store.log().append(List.of(new LogRecord(2, 2, 1, entry.duplicate())), true);
+      store.apply(2, 1, entry, Runnable::run);
+    }
+    assertThat(ends).contains(2L);
   }
 }
