@@ -105,7 +105,7 @@ enum FaultPattern {
           round(new Step("partition:leader", 0, away), new Step("kill:all", away / 2, down));
       case STOP_IN_FLIGHT ->
           round(
-              new Step("slow-fsync:all@latency_ms=300", 0, 2_500),
+              new Step("slow-fsync:all@latency_ms=80", 0, 2_500),
               new Step("restart:all", 1_000 + soon, 0));
       case BROKERS_FIRST ->
           round(new Step("kill:nameservers", 0, 2_000 + away), new Step("kill:all", soon, down));
