@@ -26,6 +26,6 @@ code:
   proof: org.ordeal.broker.NewTermTest#shouldKnowAnOffsetThatWasCommittedBefore
 scenario:
   workload: queue
-  seconds: 22
+  seconds: 24
   faults:
-    - {fault: "kill:leader", at: 14000, lasts: 3000}
+    - {fault: "kill:leader", at: 16000, lasts: 3000}

@@ -153,8 +153,7 @@ public final class ApplicationWorkload extends DescribedWorkload {
    */
   @Override
   public Duration beforeFaults() {
-    return Duration.ofSeconds(
-        name().equals(NAME) ? 15 : features.contains(Feature.OFFSETS) ? 13 : 0);
+    return Duration.ofSeconds(name().equals(NAME) || features.contains(Feature.OFFSETS) ? 15 : 0);
   }
 
   @Override

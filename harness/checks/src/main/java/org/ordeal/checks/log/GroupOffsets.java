@@ -32,19 +32,13 @@ final class GroupOffsets {
   /** Twice RocketMQ's {@code flushConsumerOffsetInterval}. */
   static final Duration STORED_AFTER = Duration.ofSeconds(10);
 
+  /** In controller mode, a slave copies the offsets every 12 s. */
+  private static final Duration COPIED_AFTER = Duration.ofSeconds(13);
+
   private static final Ending NOT_STORED_YET =
-      Ending.of(State.WAIVED, "the master ended or was replaced before they had stood for 10 s");
+      Ending.of(State.WAIVED, "the master ended or was replaced before they had to be stored");
 
-  private record Commit(long offset, int invokedAt, int position, Operation answer) {
-
-    long nanos() {
-      return answer.time();
-    }
-
-    long index() {
-      return answer.index();
-    }
-  }
+  private record Commit(long offset, int invokedAt, int position, Operation answer) {}
 
   private static final class Committed {
     final Set<Long> tried = new HashSet<>();
@@ -55,8 +49,10 @@ final class GroupOffsets {
     /** The acknowledged commits that nothing has undone, with rising offsets. */
     final List<Commit> standing = new ArrayList<>();
 
-    /** How many of them a broker has written, and how many it has confirmed. */
+    /** How many of them the master has written, its slaves have copied, and it has confirmed. */
     int stored;
+
+    int copied;
 
     int confirmed;
 
@@ -78,6 +74,7 @@ final class GroupOffsets {
       List<Commit> removed = List.copyOf(standing.subList(from, to));
       standing.subList(from, to).clear();
       stored = Math.min(stored, standing.size());
+      copied = Math.min(copied, stored);
       confirmed = Math.min(confirmed, from);
       return removed;
     }
@@ -107,8 +104,8 @@ final class GroupOffsets {
     return goneEarly.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "A fault took the group's offsets of %d queues before they had stood for %d s, in which a broker writes them: let the first fault come later (--time 30s or more)."
-                .formatted(goneEarly.size(), STORED_AFTER.toSeconds()));
+            "A fault took the group's offsets of %d queues before they had stood for %d s, in which brokers write and copy them: let the first fault come later (--time 30s or more)."
+                .formatted(goneEarly.size(), COPIED_AFTER.toSeconds()));
   }
 
   /** Offsets that were tried. */
@@ -148,10 +145,11 @@ final class GroupOffsets {
 
   /** Counts as written what has stood long enough since the last disturbance. */
   private void store(Committed committed) {
-    for (int i = committed.stored; inForce.isEmpty() && i < committed.standing.size(); i++) {
-      long nanos = committed.standing.get(i).nanos();
+    for (int i = committed.copied; inForce.isEmpty() && i < committed.standing.size(); i++) {
+      long nanos = committed.standing.get(i).answer.time();
       if (nanos >= disturbedNanos && nowNanos - nanos >= STORED_AFTER.toNanos()) {
         committed.stored = i + 1;
+        committed.copied = nowNanos - nanos >= COPIED_AFTER.toNanos() ? i + 1 : committed.copied;
       }
     }
   }
@@ -195,6 +193,7 @@ final class GroupOffsets {
     }
     store(committed);
     int stored = committed.stored;
+    int copied = committed.copied;
     List<Commit> undone = committed.beyond(offset, invokedAt);
     for (; committed.confirmed < committed.standing.size(); committed.confirmed++) {
       Commit kept = committed.standing.get(committed.confirmed);
@@ -210,10 +209,11 @@ final class GroupOffsets {
       undone.forEach(commit -> end(commit, Ending.of(State.EXPIRED, "an older commit came late")));
     } else {
       Commit last = undone.get(undone.size() - 1);
-      boolean remembered =
+      boolean owed =
           Objects.equals(node, last.answer.node())
-              && !faults.forgot(String.valueOf(node), last.position);
-      wentBack(key, offset, undone, remembered || committed.stored < stored, invokedAt, position);
+              ? committed.stored < stored || !faults.forgot(String.valueOf(node), last.position)
+              : committed.copied < copied;
+      wentBack(key, offset, undone, owed, invokedAt, position);
     }
   }
 
@@ -247,10 +247,10 @@ final class GroupOffsets {
         invokedAt,
         position);
     undone.forEach(commit -> end(commit, Ending.broken(kind)));
-    findings.explain(kind, explaining, undone.stream().mapToLong(Commit::index).toArray());
+    findings.explain(kind, explaining, undone.stream().mapToLong(c -> c.answer.index()).toArray());
   }
 
   private void end(Commit commit, Ending ending) {
-    findings.endings.end(commit.index(), ending);
+    findings.endings.end(commit.answer.index(), ending);
   }
 }

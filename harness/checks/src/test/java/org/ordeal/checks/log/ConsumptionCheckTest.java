@@ -62,6 +62,16 @@ class ConsumptionCheckTest {
     assertThat(check(asked(history, 1L)).verdict()).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"n0, 11500, FAIL", "n1, 11500, PASS", "n1, 13500, FAIL"})
+  void shouldGiveASlaveMoreTimeToCopyThanAMasterToWrite(
+      String master, long millis, Verdict verdict) {
+    LogHistory history = commit(commit(new LogHistory().poll(0, "1.0", "1.1"), 1), 2).at(millis);
+
+    assertThat(check(killed(history).invoke(9, "committed", null, master).ok(9, 1L)).verdict())
+        .isEqualTo(verdict);
+  }
+
   @Test
   void shouldLetACommitWithoutAnAnswerTakeEffectLate() {
     LogHistory history = new LogHistory().poll(0, "1.0", "1.1").invoke(8, "commit", 1L, "n0");
