@@ -283,6 +283,10 @@
         examples: and is gone
         trace: AdminBrokerThread_\d+ - Failed to persist
         fault: {effects: [fails-syncs], hits: LEADER}
+      - anomalies: [never-delivered]
+        beside: vanished
+        trace: the topic ordeal0 not exist, consumer
+        fault: {effects: [fails-syncs], hits: LEADER}
       - anomalies: [unreadable]
         most: 0 # only the broker that serves no queue
         beside: vanished
@@ -590,18 +594,48 @@
       remedy: 删除 DLedger 的 data 或 index 目录中的空文件。
       trial: 一个这样的存储随后保住了全部数据。
 
+- id: deleted-group
+  title: A deleted consumer group comes back at once
+  releases: {since: 5.5.0, repaired: 5.5.1, seen: [5.5.0]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [resurrected]
+        examples: group/\S+ was deleted
+  remedy:
+    text: Upgrade to 5.5.1, or set autoCreateSubscriptionGroup=false.
+    properties: {autoCreateSubscriptionGroup: "false"}
+    prevents: true
+    trial: Each passed one run.
+  analysis:
+    effect: The request that deletes a group creates it again.
+    cause: "`LiteMetadataUtil.isLiteGroupType` uses a lookup that creates missing groups."
+    seen: Seen in 4 of 4 runs.
+    command: ordeal run churn --system rocketmq:5.5.0 --topology single --faults none --time 8s --rate 100 --clients 1 --seed 1
+    diagram: |
+      Admin->>Broker: delete a group
+      Note over Broker: deletes, looks up, creates
+      Broker->>Admin: success
+    chinese:
+      title: 已删除的消费组立即重现
+      effect: 删除消费组的请求又把它创建了出来。
+      cause: "`LiteMetadataUtil.isLiteGroupType` 使用的查找会自动创建不存在的消费组。"
+      seen: 4 次运行全部出现。
+      remedy: 升级到 5.5.1，或设置 autoCreateSubscriptionGroup=false。
+      trial: 两者各通过一次运行。
+
 - id: vanished-topic
   title: A new topic vanishes at a fail-over
-  releases: {since: 4.5.0, seen: [5.1.0, 5.5.0]}
+  releases: {since: 4.5.0, seen: [5.1.0, 5.5.0, 5.5.1]}
   configuration: {topologies: [dledger, controller]}
   signatures:
     runs:
-      - anomalies: [vanished]
+      - anomalies: [vanished, resurrected]
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER}
   remedy:
     text: No remedy is known. Check every broker's topics.json before using a new topic.
   analysis:
-    effect: Topics and groups of the last 12 s are gone, and their messages unreadable.
+    effect: Topics and groups of the last 12 s are gone, and their messages unreadable. Deleted ones return.
     cause: "`SlaveSynchronize` polls the leader's list, and takes even an older one."
     seen: Seen in 3 of 3 runs.
     command: ordeal run churn --system rocketmq:5.5.0 --topology controller --hardened --faults kill:leader --time 20s --rate 100 --nameservers 1 --clients 1 --seed 1
@@ -612,7 +646,7 @@
       Slave->>Master: I am master, take my older list
     chinese:
       title: 新 Topic 在故障切换时消失
-      effect: 最近 12 秒内创建的 Topic 和消费组消失，其消息无法读取。
+      effect: 最近 12 秒内创建的 Topic 和消费组消失，其消息无法读取；已删除的会重现。
       cause: "`SlaveSynchronize` 轮询 Leader 的列表，即使更旧也会采用。"
       seen: 3 次运行全部出现。
       remedy: 尚无已知对策。使用新 Topic 之前，请检查每个 Broker 的 topics.json。
@@ -762,10 +796,14 @@
         check: ordered-delivery
         trace: "group not found: ordeal-fifo"
         fault: {effects: [ends-process], hits: GROUP}
+      - anomalies: [never-delivered]
+        check: ordered-delivery
+        trace: create new topic .*%RETRY%ordeal-fifo_
+        fault: {effects: [ends-process], hits: GROUP}
   remedy:
     text: No remedy is known.
   analysis:
-    effect: Several consumers get messages of one queue at once.
+    effect: Several consumers get messages of one queue at once. Their retries go to a topic that ordered pops never read.
     cause: While no broker is registered, `ClusterMetadataService` caches that the group does not exist. The proxy then pops without order.
     seen: Seen with a refresh every second; the default is 20 s. Ordeal patches this in front of other brokers.
     diagram: |
@@ -774,7 +812,7 @@
       Proxy->>Broker: plain pop
     chinese:
       title: 中断之后，Proxy 乱序投递 FIFO 消费组的消息
-      effect: 多个消费者同时收到同一队列的消息。
+      effect: 多个消费者同时收到同一队列的消息。其重试进入顺序 Pop 从不读取的 Topic。
       cause: 没有 Broker 注册时，`ClusterMetadataService` 会缓存“消费组不存在”。Proxy 随后进行无序的 Pop。
       seen: 在每秒刷新一次时出现；默认为 20 秒。用于其他 Broker 之前时，Ordeal 对此打了补丁。
       remedy: 尚无已知对策。
@@ -809,36 +847,6 @@
       seen: 在一次运行中出现。
       remedy: 升级到 5.5.1。
       trial: 一次运行通过。
-
-- id: deleted-group
-  title: A deleted consumer group comes back at once
-  releases: {since: 5.5.0, repaired: 5.5.1, seen: [5.5.0]}
-  configuration: {}
-  signatures:
-    runs:
-      - anomalies: [resurrected]
-        examples: group/\S+ was deleted
-  remedy:
-    text: Upgrade to 5.5.1, or set autoCreateSubscriptionGroup=false.
-    properties: {autoCreateSubscriptionGroup: "false"}
-    prevents: true
-    trial: Each passed one run.
-  analysis:
-    effect: The request that deletes a group creates it again.
-    cause: "`LiteMetadataUtil.isLiteGroupType` uses a lookup that creates missing groups."
-    seen: Seen in 4 of 4 runs.
-    command: ordeal run churn --system rocketmq:5.5.0 --topology single --faults none --time 8s --rate 100 --clients 1 --seed 1
-    diagram: |
-      Admin->>Broker: delete a group
-      Note over Broker: deletes, looks up, creates
-      Broker->>Admin: success
-    chinese:
-      title: 已删除的消费组立即重现
-      effect: 删除消费组的请求又把它创建了出来。
-      cause: "`LiteMetadataUtil.isLiteGroupType` 使用的查找会自动创建不存在的消费组。"
-      seen: 4 次运行全部出现。
-      remedy: 升级到 5.5.1，或设置 autoCreateSubscriptionGroup=false。
-      trial: 两者各通过一次运行。
 
 - id: former-master-id
   title: A former master keeps the id 0 and never replicates

@@ -171,6 +171,17 @@ class RecognitionTest {
   }
 
   @Test
+  void shouldKnowThatOnlyAFailOverUndoesDeletions() {
+    List<Failure> back = List.of(new Failure("Back.", Map.of(AnomalyKind.RESURRECTED, 1L)));
+
+    assertThat(
+            ids(RUNS.resolve("separated-master"), results("separated-master").withFailures(back)))
+        .containsExactly("vanished-topic");
+    assertThat(ids(RUNS.resolve("emptied-config"), results("emptied-config").withFailures(back)))
+        .containsExactly("new");
+  }
+
+  @Test
   void shouldBeAskedByTheJudge() {
     Results judged =
         Judge.of(new RunDirectory(RUNS.resolve("deleted-group"))).judge(CheckBudget.standard());
