@@ -51,9 +51,10 @@ cases:
     given: [{topic: {read: 2, write: 2}}, group, {group: {body: {groupName: $group-2}}}, commit, {commit: {consumerGroup: $group-2}}]
     steps:
     - race: {for: 4000}
-    - {commit: {offset: $round}, as: one, begin: true}
+    # The first keeps the broker busy, so that the two of one group wait together.
+    - {commit: {consumerGroup: $group-2, offset: $round}, as: one, begin: true}
     - {commit: {queue: 1, offset: $round}, as: two, begin: true}
-    - commit: {consumerGroup: $group-2, offset: $round}
+    - commit: {offset: $round}
     - answer: {of: one}
     - answer: {of: two}
     - {offset: {}, until: {fields.offset: $round}, only: []}
