@@ -33,8 +33,14 @@ final class CaseRetries {
      * @param again whether these cases have differed before
      * @param progress takes what came back, one transcript per case
      */
-    void run(List<ConformanceCase> cases, boolean again, Consumer<Transcript> progress)
+    void run(List<ConformanceCase> cases, boolean again, Listener progress)
         throws InterruptedException;
+  }
+
+  /** Receiver of the transcripts of a pass. */
+  interface Listener {
+    /** Takes a transcript, and returns whether the pass is to go on. */
+    boolean accept(Transcript transcript) throws InterruptedException;
   }
 
   /**
@@ -83,13 +89,35 @@ final class CaseRetries {
           open,
           !tries.isEmpty(),
           transcript -> {
-            ConformanceCase of = transcript.conformanceCase();
-            List<Try> all = tries.computeIfAbsent(of.id(), id -> new ArrayList<>());
-            all.add(new Try(transcript, judge.judge(transcript)));
-            decided(all).ifPresentOrElse(progress, () -> undecided.add(of));
+            take(transcript)
+                .ifPresentOrElse(progress, () -> undecided.add(transcript.conformanceCase()));
+            return true;
           });
       open = undecided;
     }
+  }
+
+  /** Runs a case again as soon as it differs, and ends with the first that is different. */
+  void runUntilDifferent(List<ConformanceCase> cases, Consumer<Try> progress)
+      throws InterruptedException {
+    pass.run(
+        cases,
+        false,
+        transcript -> {
+          List<Try> decided = new ArrayList<>(take(transcript).stream().toList());
+          if (decided.isEmpty()) {
+            run(List.of(transcript.conformanceCase()), decided::add);
+          }
+          progress.accept(decided.getFirst());
+          return !decided.getFirst().differs();
+        });
+  }
+
+  private Optional<Try> take(Transcript transcript) {
+    List<Try> all =
+        tries.computeIfAbsent(transcript.conformanceCase().id(), _ -> new ArrayList<>());
+    all.add(new Try(transcript, judge.judge(transcript)));
+    return decided(all);
   }
 
   private static Optional<Try> decided(List<Try> tries) {

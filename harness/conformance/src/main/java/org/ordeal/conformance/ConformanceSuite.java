@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -129,24 +130,31 @@ public final class ConformanceSuite {
    */
   public List<Case> run(Target target, Consumer<Case> progress) throws InterruptedException {
     List<Case> results = new ArrayList<>();
-    run(
-        target,
-        cases(),
-        decided -> {
-          progress.accept(decided.result());
-          results.add(decided.result());
-        });
+    run(target, cases(), decided -> progress.andThen(results::add).accept(decided.result()));
     return results;
   }
 
   /** Runs some cases, and again those that differ. */
   void run(Target target, List<ConformanceCase> cases, Consumer<CaseRetries.Try> progress)
       throws InterruptedException {
-    new CaseRetries(
-            judge(target),
-            (some, again, transcripts) ->
-                transcripts(target, some, again ? RETRY_TIMEOUT : TIMEOUT, transcripts))
-        .run(cases, progress);
+    retries(target).run(cases, progress);
+  }
+
+  /** Runs cases like {@link #run(Target, Consumer)}, but only until one is different. */
+  public List<Case> runUntilDifferent(Target target, Consumer<Case> progress)
+      throws InterruptedException {
+    List<Case> results = new ArrayList<>();
+    retries(target)
+        .runUntilDifferent(
+            cases(), decided -> progress.andThen(results::add).accept(decided.result()));
+    return results;
+  }
+
+  private CaseRetries retries(Target target) {
+    return new CaseRetries(
+        judge(target),
+        (some, again, transcripts) ->
+            transcripts(target, some, again ? RETRY_TIMEOUT : TIMEOUT, transcripts));
   }
 
   /** Returns the pages of the areas and their index, as Markdown by name of the file. */
@@ -161,7 +169,7 @@ public final class ConformanceSuite {
    * @param progress takes what came back, in order of the cases
    */
   private void transcripts(
-      Target target, List<ConformanceCase> cases, Duration patience, Consumer<Transcript> progress)
+      Target target, List<ConformanceCase> cases, Duration patience, CaseRetries.Listener progress)
       throws InterruptedException {
     String pass =
         Integer.toString(
@@ -191,11 +199,14 @@ public final class ConformanceSuite {
               cases.stream().filter(each -> each.area().equals(name)).toList();
           Optional<Area> own = apart.stream().filter(area -> area.name().equals(name)).findAny();
           if (own.isPresent()) {
-            runApart(target, own.get(), some, runner, threads).forEach(progress);
-            continue;
+            for (Transcript each : runApart(target, own.get(), some, runner, threads)) {
+              running.put(each.conformanceCase().id(), CompletableFuture.completedFuture(each));
+            }
           }
           for (ConformanceCase each : some) {
-            progress.accept(Objects.requireNonNull(running.get(each.id())).get());
+            if (!progress.accept(Objects.requireNonNull(running.get(each.id())).get())) {
+              return;
+            }
           }
         }
       } finally {
@@ -265,7 +276,14 @@ public final class ConformanceSuite {
       throws IOException, InterruptedException {
     Recording recording = new Recording(areas, version, directory);
     for (int pass = 1; pass <= passes; pass++) {
-      transcripts(target, cases(), TIMEOUT, recording::add);
+      transcripts(
+          target,
+          cases(),
+          TIMEOUT,
+          transcript -> {
+            recording.add(transcript);
+            return true;
+          });
       progress.accept("pass %d of %d of %s is recorded".formatted(pass, passes, version));
     }
     return recording.write(directory, passes);

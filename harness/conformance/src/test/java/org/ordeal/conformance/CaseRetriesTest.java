@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.history.Verdict;
@@ -136,5 +139,29 @@ class CaseRetriesTest {
         .isEqualTo(Verdict.PASS);
     assertThat(verdict(results(Map.of("case", new int[] {1, 1, 1}), racy).getFirst()))
         .isEqualTo(Verdict.FAIL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"111, DIFFERENT", "10000, UNSTEADY UNRECORDED", "00, SAME UNRECORDED"})
+  void shouldFailFastOnlyAtACaseThatIsDifferent(String codes, String outcomes) throws Exception {
+    var answers = codes.chars().map(Character::getNumericValue).iterator();
+    List<String> results = new ArrayList<>();
+    CaseRetries.Pass pass =
+        (cases, _, progress) -> {
+          for (ConformanceCase each : cases) {
+            if (!progress.accept(transcript(each, answers.nextInt()))) {
+              return;
+            }
+          }
+        };
+
+    new CaseRetries(JUDGE, pass)
+        .runUntilDifferent(
+            Stream.of("case", "next")
+                .map(name -> new ConformanceCase("area", name, "A case.", List.of(), List.of()))
+                .toList(),
+            decided -> results.add(decided.result().outcome().name()));
+
+    assertThat(results).containsExactly(outcomes.split(" "));
   }
 }

@@ -31,7 +31,7 @@ record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
    */
   static List<String> command(long step) {
     if (step == 1 || step == 3) {
-      return step == 1 ? List.of("conformance") : List.of("explore", "--seed", "1");
+      return step == 1 ? List.of("conformance", "--fail-fast") : List.of("explore", "--seed", "1");
     }
     String seed = String.valueOf(step / 2);
     return step > 2 && step % 2 == 0

@@ -184,7 +184,7 @@ class BenchmarkTest {
             words ->
                 words.stream()
                     .filter(w -> w.startsWith("-"))
-                    .allMatch(Set.of("--seed", "--faults=mixed")::contains));
+                    .allMatch(Set.of("--seed", "--fail-fast")::contains));
   }
 
   @Test

@@ -56,6 +56,7 @@ class DetectionChaosIT {
     "followers-keep-deleted-queues, restarts/created-again",
     "expired-queue-forgotten, retention/whole-queue",
     "held-pull-misses-arrival, races/pull-and-send",
+    "concurrent-commits-overwrite, races/commits",
     "lease-not-renewed, leases/lock-renewed",
     "reconnected-consumer-listed-twice, clients/connected-twice"
   })
@@ -68,6 +69,7 @@ class DetectionChaosIT {
             out,
             out,
             "conformance",
+            "--fail-fast",
             "--system=mutant:" + mutant,
             "--case=" + id,
             "--store=" + directory);

@@ -102,6 +102,9 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
           "An earlier build, or the directory of its result. Only differences that it does not have count.")
   @Nullable String baseline;
 
+  @Option(names = "--fail-fast", description = "Stop at the first case that is different.")
+  boolean failFast;
+
   @Option(names = "--json", description = "Print one JSON object for each case, one a line.")
   boolean json;
 
@@ -117,6 +120,10 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
 
   @Override
   public Integer call() throws InterruptedException {
+    if (failFast) {
+      refuse(
+          "cannot be combined with --fail-fast: an old difference would end the run", "--baseline");
+    }
     ConformanceSuite suite = suite();
     ConformanceReport before = baseline(suite);
     String name = system == null ? nameServer == null ? "reference" : "" : system;
@@ -127,6 +134,10 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
     Path directory = directory(Instant.now());
     ConformanceReport report =
         compare(suite, name, directory, each -> print(each.since(before))).since(before);
+    int left = suite.cases().size() - report.cases().size();
+    if (failFast && left > 0) {
+      untested += " --fail-fast left out %s.".formatted(Gate.counted(left, "case"));
+    }
     write(report, directory);
     if (baseline != null) {
       long all = report.cases().stream().filter(each -> !each.passed()).count();
@@ -160,11 +171,15 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       throws InterruptedException {
     Instant begun = Instant.now();
     String build = build(name);
+    ConformanceSuite possible = suite.possibleFor(name, nameServer == null);
     List<Case> results =
         on(
             name,
             directory,
-            target -> suite.possibleFor(name, nameServer == null).run(target, progress));
+            target ->
+                failFast
+                    ? possible.runUntilDifferent(target, progress)
+                    : possible.run(target, progress));
     ConformanceReport report =
         new ConformanceReport(
             name.isEmpty() ? String.valueOf(nameServer) : name,

@@ -29,7 +29,7 @@ public final class RecordCommand extends ConformanceCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    refuse("cannot be recorded: the answers go into DIR", "--json");
+    refuse("cannot be recorded: the answers go into DIR", "--json", "--fail-fast");
     ConformanceSuite suite = suite();
     PrintWriter err = err();
     List<String> problems = new ArrayList<>();
