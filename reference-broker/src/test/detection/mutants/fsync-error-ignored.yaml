@@ -6,15 +6,11 @@ code:
   edits:
     - file: CommitLog.java
       find: |
-        segment.file.force();
-        } catch (IOException e) {
-          throw fail(e);
+        throw fail(e);
         }
         meter.forced
       replace: |
-        segment.file.force();
-        } catch (IOException e) {
-          org.ordeal.mutants.Reached.mark();
+        org.ordeal.mutants.Reached.mark();
         }
         meter.forced
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldNeverRepeatAFailedForce

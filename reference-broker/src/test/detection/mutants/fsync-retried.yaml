@@ -6,20 +6,16 @@ code:
   edits:
     - file: CommitLog.java
       find: |
-        segment.file.force();
-        } catch (IOException e) {
-          throw fail(e);
+        throw fail(e);
         }
         meter.forced
       replace: |
-        segment.file.force();
-        } catch (IOException first) {
-          org.ordeal.mutants.Reached.mark();
-          try {
-            segment.file.force();
-          } catch (IOException e) {
-            throw fail(e);
-          }
+        org.ordeal.mutants.Reached.mark();
+        try {
+          segment.file.force();
+        } catch (IOException again) {
+          throw fail(again);
+        }
         }
         meter.forced
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldNeverRepeatAFailedForce
