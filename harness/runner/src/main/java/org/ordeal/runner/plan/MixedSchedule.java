@@ -112,13 +112,15 @@ final class MixedSchedule {
 
   /**
    * Returns whether a sound system must survive a fault; any other would excuse a broken one. Full
-   * disks are left to the patterns, and a link to the storage would slow down every round.
+   * disks are left to the patterns, and a link to the storage would slow down every round. Only
+   * brokers have work enough to miss their processor.
    */
   private boolean fair(FaultRequest fault) {
     FaultTraits traits = traits(fault);
     Schedule alone = new Schedule(0, 0, List.of(entry(fault, 0, 0, List.of()).declaring(traits)));
     return !traits.has(Trait.UNKNOWN, Trait.FILLS_DISK, Trait.STOPS_WRITES)
         && !needs(fault).contains(FaultRequirement.DISK_LINK)
+        && (!traits.has(Trait.SLOWS_PROCESS) || target(fault).hitsBrokers())
         && (!target(fault).needsControllers() || configuration.topology() == Topology.CONTROLLER)
         && Promises.documented(SAFEST, alone, groups).keeps()
         && (!traits.has(Trait.LOSES_DISK)

@@ -83,6 +83,14 @@ class MixedScheduleTest {
   }
 
   @Test
+  void shouldThrottleNoNodeThatMayBeIdle() {
+    assertThat(faults(planner(3, ALL), 1, 20))
+        .filteredOn(entry -> entry.fault().equals("throttle"))
+        .extracting(entry -> entry.target().kind())
+        .containsOnly(NodeKind.BROKER);
+  }
+
+  @Test
   void shouldTakeOnlyTheDiskOfASlaveInControllerMode() {
     Configuration hardened =
         new Configuration(
