@@ -12,7 +12,6 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.model.configuration.Configuration;
-import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.promise.FaultImpact;
@@ -70,14 +69,14 @@ public final class KnownFindings {
         run.setup().upgrade() == null ? of(run.traits(), run.configuration()) : List.of();
     return results.withFailures(
         results.failures().stream()
-            .map(failure -> named(failure, results, run.flush(), traces, possible))
+            .map(failure -> named(failure, results, run, traces, possible))
             .toList());
   }
 
   private static Failure named(
       Failure failure,
       Results results,
-      Flush flush,
+      RunInfo run,
       Map<String, List<String>> traces,
       List<Finding> possible) {
     return failure.as(
@@ -87,7 +86,7 @@ public final class KnownFindings {
                     one.signatures().runs().stream()
                         .anyMatch(
                             s ->
-                                s.fits(failure, results, flush)
+                                s.fits(failure, results, run)
                                     && s.isTraced(failure, results, traces)))
             .findFirst()
             .map(Finding::known)

@@ -23,6 +23,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.evidence.Causes;
 
 /**
@@ -56,6 +57,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
    * @param keepsSynced whether a master with SYNC_FLUSH must still have all that it acknowledged
+   * @param proxied whether the clients must have used a proxy
    */
   public record OfRun(
       Set<AnomalyKind> anomalies,
@@ -66,9 +68,10 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
       @Nullable Pattern trace,
       @Nullable Trigger fault,
       @Nullable Integer most,
-      boolean keepsSynced) {
+      boolean keepsSynced,
+      boolean proxied) {
 
-    boolean fits(Failure failure, Results run, Flush flush) {
+    boolean fits(Failure failure, Results run, RunInfo info) {
       Set<AnomalyKind> kinds = new HashSet<>(failure.anomalies().keySet());
       if (kinds.contains(AnomalyKind.LOST)) {
         kinds.removeIf(kind -> kind != AnomalyKind.LOST && !kind.causes().isEmpty());
@@ -81,7 +84,8 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
               .allMatch(result -> fits(result, kinds))
           && (beside == null || run.broken().contains(beside.id()))
           && (most == null || failure.anomalies().values().stream().allMatch(n -> n <= most))
-          && !(keepsSynced && flush == Flush.SYNC && run.followerOnly() > 0)
+          && (!proxied || info.spec().cluster().proxies() > 0)
+          && !(keepsSynced && info.flush() == Flush.SYNC && run.followerOnly() > 0)
           && (log == null || logged(run).containsAll(failure.unrecovered()))
           && (fault == null || fault.explains(failure, kinds, run));
     }

@@ -222,6 +222,12 @@
         examples: left unfinished by ordeal-(push-)?pop,
         most: 200
         trace: revive error, msg is
+      # A proxy pops for every consumer.
+      - anomalies: [never-delivered]
+        proxied: true
+        examples: left unfinished by
+        most: 200
+        trace: revive error, msg is
   remedy:
     text: No remedy is known. With minInSyncReplicas=2, never stop both slaves at once.
   analysis:
@@ -659,6 +665,9 @@
     runs:
       - anomalies: [consumed-then-lost]
         fault: {effects: [drops-unsynced], hits: GROUP}
+      - anomalies: [inconsistent-offset]
+        beside: consumed-then-lost
+        fault: {effects: [drops-unsynced], hits: GROUP}
   remedy:
     text: No remedy is known. Consumers must tolerate a message whose send failed.
   analysis:
@@ -682,6 +691,11 @@
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
   configuration: {}
   signatures:
+    runs:
+      - anomalies: [unexpected]
+        examples: differs in ((KEYS|TAGS|flag|ordeal_\w+),? )+was
+        most: 10
+        fault: {effects: [drops-unsynced], hits: BROKER}
     images:
       - symptoms: [not-as-sent]
         lacks: [a page of the commit log]

@@ -127,7 +127,9 @@ class RecognitionTest {
           """
           unsynced-retries | "time":195 | "time":295
           unsynced-retries | by ordeal-push, | by ordeal-pop,
-          emptied-config | "time":59 | "time":99
+          torn-message     | differs in KEYS | differs in body, KEYS
+          torn-message     | ,"drops-unsynced" | ''
+          emptied-config   | "time":59 | "time":99
           emptied-config | AdminBrokerThread_11 | TransactionFlushService
           separated-master | 5\\.5\\.1                   | 5.3.3
           separated-master | "topology":"controller"     | "topology":"dledger"
@@ -178,6 +180,30 @@ class RecognitionTest {
             ids(RUNS.resolve("separated-master"), results("separated-master").withFailures(back)))
         .containsExactly("vanished-topic");
     assertThat(ids(RUNS.resolve("emptied-config"), results("emptied-config").withFailures(back)))
+        .containsExactly("new");
+  }
+
+  @Test
+  void shouldBlamePopForThePushConsumersOfAProxyOnly() throws IOException {
+    Results dropped =
+        results("torn-message")
+            .withFailures(List.of(new Failure("Never.", Map.of(AnomalyKind.NEVER_DELIVERED, 9L))));
+    assertThat(ids("torn-message", "\"proxies\":1", "\"proxies\":0"))
+        .containsExactly("torn-message");
+
+    assertThat(ids(RUNS.resolve("torn-message"), dropped)).containsExactly("dropped-pops");
+    assertThat(ids(directory, dropped)).containsExactly("new");
+  }
+
+  @Test
+  void shouldExplainAReusedOffsetOnlyBesideAnErasedMessage() {
+    Failure reused = new Failure("Reused.", Map.of(AnomalyKind.INCONSISTENT_OFFSET, 1L));
+    Failure erased = new Failure("Erased.", Map.of(AnomalyKind.CONSUMED_THEN_LOST, 1L));
+    Path run = RUNS.resolve("torn-message");
+
+    assertThat(ids(run, results("torn-message").withFailures(List.of(reused, erased))))
+        .containsExactly("delivered-unsynced");
+    assertThat(ids(run, results("torn-message").withFailures(List.of(reused))))
         .containsExactly("new");
   }
 
