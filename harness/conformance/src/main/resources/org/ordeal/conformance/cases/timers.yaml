@@ -201,3 +201,19 @@ cases:
     steps:
     - {send: {properties: {DELAY: 0, TIMER_DELAY_SEC: 3600}}, only: []}
     - {maxOffset: {}, repeatFor: 2000}
+  topic-changed:
+    shows: Waiting messages still come when their topic is @name.
+    each:
+    - {name: reduced, write: 1, perm: 6}
+    - {name: read-only, write: 4, perm: 4}
+    given:
+    - topic: {read: 4, write: 4}
+    - send: {queue: 1, properties: {DELAY: 2}}
+    - send: {queue: 2, properties: {TIMER_DELAY_SEC: 5}}
+    - {send: {queue: 3, properties: {TRAN_MSG: "true", PGROUP: producer}}, as: half}
+    - topic: {read: 4, write: "@write", perm: "@perm"}
+    - endTransaction: {tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
+    steps:
+    - {maxOffset: {queue: 1}, until: {fields.offset: "1"}}
+    - {maxOffset: {queue: 2}, until: {fields.offset: "1"}}
+    - {maxOffset: {queue: 3}, until: {fields.offset: "1"}}
