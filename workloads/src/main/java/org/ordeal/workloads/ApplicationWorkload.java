@@ -111,6 +111,9 @@ public final class ApplicationWorkload extends DescribedWorkload {
               "3000",
               "transactionCheckInterval",
               "2000",
+              // As by default, a decision is stored before the next check, which would repeat it.
+              "transactionOpBatchInterval",
+              "1500",
               "transactionCheckMax",
               "1000");
       case SQL_FILTERS -> Map.of("enablePropertyFilter", "true");
