@@ -381,6 +381,27 @@
       remedy: 订阅 * 并在消费者中过滤。
       trial: 这样的消费者收到了消息。
 
+- id: stuck-handshake
+  title: A slave waits for a former master that hangs
+  releases: {since: 5.1.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [controller]}
+  signatures: {}
+  remedy:
+    text: No remedy is known. The wait ended when the former master died.
+  analysis:
+    effect: The slave does not join the new master, which refuses sends if minInSyncReplicas=2.
+    cause: The handshake of `AutoSwitchHAClient` has no time limit, and ignores a new address.
+    seen: Seen once, for 215 s.
+    diagram: |
+      NameServer->>Slave: outdated address
+      Slave-xFormer master: handshake
+    chinese:
+      title: Slave 一直等待已挂起的原 Master
+      effect: Slave 不加入新 Master；若 minInSyncReplicas=2，新 Master 会拒绝发送。
+      cause: "`AutoSwitchHAClient` 的握手没有时限，也不理会新的地址。"
+      seen: 出现过一次，持续 215 秒。
+      remedy: 尚无已知对策。原 Master 退出后，等待才结束。
+
 - id: slave-ahead
   title: A slave that was ahead never catches up
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
