@@ -352,4 +352,28 @@ class PopTest extends PopCalls {
     assertThat(pop("slow", MINUTE, Duration.ZERO).getPopStatus())
         .isEqualTo(PopStatus.POLLING_NOT_FOUND);
   }
+
+  @Test
+  void shouldTakeAnAcknowledgementInAQueueWithAHighNumber(@TempDir Path directory)
+      throws Exception {
+    start(directory, 1);
+    fill("wide", 129, 0);
+    var send =
+        Requests.request(
+            RequestCode.SEND_MESSAGE_V2, "b", "wide", "e", "128", "f", "0", "g", "0", "h", "0");
+    requests.ask(leader(), send.withBody(new byte[1]));
+    acknowledge(popAll("wide", 1, MINUTE).getFirst());
+    cluster.clock().advance(MINUTE.plusSeconds(2));
+    assertThat(pop("wide", MINUTE, Duration.ZERO).getPopStatus())
+        .isEqualTo(PopStatus.POLLING_NOT_FOUND);
+  }
+
+  @Test
+  void shouldPopAgainAfterAReset(@TempDir Path directory) throws Exception {
+    start(directory, 1);
+    fill("reset", 1, 1);
+    acknowledge(popAll("reset", 1, MINUTE).getFirst());
+    api.invokeBrokerToResetOffset(address(), "reset", GROUP, 0, true, CALL_MILLIS);
+    assertThat(bodies(popAll("reset", 1, MINUTE))).containsExactly("m0");
+  }
 }

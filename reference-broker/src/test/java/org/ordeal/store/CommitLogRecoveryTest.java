@@ -501,4 +501,17 @@ class CommitLogRecoveryTest {
       assertThat(log.failure()).isNull();
     }
   }
+
+  @Test
+  void shouldForceRecordsThatReplaceOthers() throws IOException {
+    var disk = new SimulatedDisk();
+    try (var log = open(disk, OnDamage.REFUSE)) {
+      write(log, 1, 5, 1);
+      log.truncateSuffix(2);
+      write(log, 3, 3, 2);
+    }
+    try (var log = open(disk.powerLoss(new Random(1), 0), OnDamage.REFUSE)) {
+      assertThat(log.lastIndex()).isEqualTo(3);
+    }
+  }
 }

@@ -174,4 +174,16 @@ class DerivedFilesTest {
       assertThat(disk.list(INDEX)).isEmpty();
     }
   }
+
+  @Test
+  void shouldOpenAQueueWhoseLastFileIsEmpty() throws IOException {
+    var disk = new SimulatedDisk();
+    try (var queue = filled(disk, PER_FILE)) {
+      queue.save(PER_FILE);
+    }
+    disk.open(QUEUE.resolve("%020d".formatted(PER_FILE))).close();
+    try (var queue = ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, PER_FILE)) {
+      assertThat(queue.maxOffset()).isEqualTo(PER_FILE);
+    }
+  }
 }

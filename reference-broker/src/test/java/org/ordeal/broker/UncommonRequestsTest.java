@@ -1,0 +1,134 @@
+package org.ordeal.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.broker.message.MessageProperties;
+import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.api.AppendOutcome;
+import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.timing.Polling;
+
+class UncommonRequestsTest {
+  @TempDir private Path directory;
+
+  private static Command send(String topic) {
+    return Requests.request(
+            RequestCode.SEND_MESSAGE_V2, "b", topic, "e", "0", "f", "0", "g", "0", "h", "0")
+        .withBody(new byte[1]);
+  }
+
+  @Test
+  void shouldKeepAnOffsetThatWasCommittedWhileAPullWasHeld() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      requests.createTopic(broker, "t", 2);
+      requests.ask(broker, send("t"));
+      var queue = Map.of("consumerGroup", "g", "topic", "t", "queueId", "0");
+      var pull =
+          Command.request(RequestCode.PULL_MESSAGE, queue)
+              .withField("queueOffset", "1")
+              .withField("commitOffset", "0")
+              .withField("maxMsgNums", "1")
+              .withField("sysFlag", "7")
+              .withField("suspendTimeoutMillis", "15000");
+      var held = requests.submit(broker.address().getPort(), pull);
+      Polling.await().until(() -> broker.consuming().heldPulls() == 1);
+      var commit =
+          Command.request(RequestCode.UPDATE_CONSUMER_OFFSET, queue).withField("commitOffset", "1");
+      requests.ask(broker, commit);
+      requests.ask(broker, send("t"));
+      assertThat(held.get().code()).isZero();
+      requests.ask(broker, commit.withField("queueId", "1")); // Waits for all earlier commits.
+      assertThat(broker.node().replica().consumerOffset("g", "t", 0)).isOne();
+    }
+  }
+
+  @Test
+  void shouldKeepQueuesInTheRouteThatAreOnlyRead() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      var create =
+          Requests.request(RequestCode.UPDATE_AND_CREATE_TOPIC, "topic", "t", "perm", "6")
+              .withField("readQueueNums", "4")
+              .withField("writeQueueNums", "2")
+              .withField("topicFilterType", "SINGLE_TAG");
+      requests.ask(broker, create);
+      var question =
+          Requests.request(RequestCode.GET_ROUTEINFO_BY_TOPIC, "topic", "t")
+              .withField("acceptStandardJsonOnly", "true");
+      var route = requests.ask(cluster.nameServer(0).address().getPort(), question);
+      assertThat(Bodies.read(route.body()).at("/queueDatas/0/readQueueNums").asInt()).isEqualTo(4);
+    }
+  }
+
+  @Test
+  void shouldCreateATopicWhoseFirstCreationWasRefused() throws Exception {
+    var busy = new AtomicBoolean(true);
+    var refusal = new CommandOutcome.Refused(AppendOutcome.Cause.BUSY, "Refused by the test.");
+    var answer = Optional.of(CompletableFuture.completedFuture(refusal));
+    var replicas = Intercepted.replicas("putTopic", _ -> answer.filter(_ -> busy.get()));
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "", replicas);
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      assertThat(requests.ask(broker, send("t")).code()).isNotZero();
+      busy.set(false);
+      assertThat(requests.ask(broker, send("t")).code()).isZero();
+    }
+  }
+
+  @Test
+  void shouldCheckATransactionByItsOwnClock() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "transactionCheckMax=1\n");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      var half = MessageProperties.encode(Map.of("TRAN_MSG", "true", "PGROUP", "p"));
+      var born = Long.toString(cluster.clock().millis() + 3_600_000);
+      requests.ask(broker, send("t").withField("i", half).withField("g", born));
+      cluster.clock().advance(Duration.ofMinutes(2));
+      cluster.clock().advance(Duration.ofMinutes(2));
+      requests.ask(broker, send("t")); // Waits for all earlier appends.
+      assertThat(broker.node().replica().maxOffset(Topics.CHECKED_TOO_OFTEN, 0)).isOne();
+    }
+  }
+
+  @Test
+  void shouldRefuseABatchWhosePropertiesBecomeTooLong() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      var message = new Message("t", new byte[1]);
+      message.putUserProperty("p", "x".repeat(Short.MAX_VALUE - 20));
+      var batch = MessageDecoder.encodeMessages(List.of(message, message));
+      var answer = requests.ask(broker, send("t").withField("m", "true").withBody(batch));
+      assertThat(answer.code()).isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
+    }
+  }
+
+  @Test
+  void shouldBuryWhatAnOrderlyConsumerGivesUpAtItsLimit() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      assertThat(QueueLocksTest.locked(requests, cluster, "one")).isOne();
+      requests.ask(broker, send("%RETRY%group").withField("j", "2").withField("l", "2"));
+      assertThat(broker.node().replica().maxOffset("%DLQ%group", 0)).isOne();
+    }
+  }
+}
