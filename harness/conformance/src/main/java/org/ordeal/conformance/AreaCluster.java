@@ -105,7 +105,7 @@ final class AreaCluster implements Brokers {
     return members.getLast().address().orElseThrow();
   }
 
-  /** Runs cases at once, which must have the same events in the same order. */
+  /** Runs cases at once, which must have the same events in the same order, or none. */
   List<Transcript> run(List<ConformanceCase> cases, Runner runner)
       throws InterruptedException, ExecutionException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

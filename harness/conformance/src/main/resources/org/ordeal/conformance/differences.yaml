@@ -39,6 +39,7 @@ differences:
   "sending/batch-too-large": *illegal
   "sending/batch-delayed": A batch with a delayed message is refused. Apache RocketMQ delivers the message at once.
   "sending/batch-by-send": The messages of a batch do not share one `UNIQ_KEY`.
+  "limits/batch-properties": The broker adds properties to each message of a batch, and they count.
   "sending/permission-*": >
     The broker itself refuses a message to a topic that may not be written. Apache's broker leaves this to the clients, which notice it when they renew their routes.
   "pulling/permission-*": &forbidden A refusal has its reason in words and no `forbiddenType`, which no client reads.

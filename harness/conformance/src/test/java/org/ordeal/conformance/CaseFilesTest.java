@@ -64,10 +64,10 @@ class CaseFilesTest {
     for (String name : ConformanceSuite.areaNames()) {
       CaseFiles.Area area = CaseFiles.area(name);
       List<Brokers.Event> events =
-          area.restarts().isEmpty() ? List.of() : area.cases().getFirst().events();
+          area.restarts().isEmpty() ? List.of() : area.cases().getLast().events();
 
       assertThat(area.cases())
-          .allSatisfy(each -> assertThat(each.events()).as(each.id()).isEqualTo(events));
+          .allSatisfy(each -> assertThat(each.events()).as(each.id()).isIn(events, List.of()));
       assertThat(area.properties().isEmpty() || !area.restarts().isEmpty()).as(name).isTrue();
     }
   }

@@ -19,3 +19,10 @@ cases:
     - {maxOffset: {topic: $retry_$topic}, until: {fields.offset: "1"}}
     - {send: {body: *largest, properties: {TIMER_DELAY_SEC: 2}}, only: []}
     - {pull: {offset: 2, sysFlag: 6, suspendTimeoutMillis: 10000}, only: []}
+  # This stops every queue of 5.1.0. The restart waits until the other case has ended.
+  batch-properties:
+    shows: A batch has nearly the longest properties.
+    given: [topic, restart]
+    steps:
+    - {sendBatch: {body: {batch: [{body: one, properties: {p: {size: 32750}}}, {body: two}]}}, only: []}
+    - {pull: {sysFlag: 6, suspendTimeoutMillis: 3000}, only: [body, p]}

@@ -268,3 +268,28 @@ cases:
     - {pull: {<<: *next, queue: 0, topic: "%RETRY%@group"}, until: *found, only: *shape}
     - {maxOffset: {topic: "%DLQ%@group"}, until: {fields.offset: "1"}}
     - {pop: {<<: *popped, invisibleTime: 3600000}, until: {"message[0].reconsumeTimes": "1"}, only: [body, mine, TAGS]}
+  every-end:
+    shows: With @name, a message is checked, recalled, hidden and acknowledged.
+    each:
+    - {name: high-queue, queue: 1023, born: $now+0}
+    - {name: clock-ahead, queue: 128, born: $now+3600000}
+    - {name: clock-behind, queue: 256, born: $born}
+    given:
+    - topic: {read: 1024, write: 1024}
+    - group
+    - producerHeartbeat
+    - send: &odd {queue: "@queue", born: "@born", body: acknowledged}
+    - send: {<<: *odd, body: hidden}
+    - send: {<<: *odd, body: again, properties: {DELAY: 1}}
+    - {maxOffset: {queue: "@queue"}, until: {fields.offset: "3"}}
+    - {pop: {queue: "@queue", invisibleTime: 5000}, as: popped}
+    - ack: {queue: "@queue", extraInfo: $popped.receipt}
+    - changeInvisible: {queue: "@queue", offset: 1, extraInfo: $popped.receipt, invisibleTime: 3600000}
+    steps:
+    - {pop: {invisibleTime: 3600000}, until: *found, only: [body]}
+    - {send: {<<: *odd, body: recalled, properties: {TIMER_DELAY_SEC: 4}}, as: timed, only: []}
+    - {recall: {recallHandle: $timed.fields.recallHandle}, only: []}
+    - {send: {<<: *odd, body: timed, properties: {TIMER_DELAY_SEC: 6}}, only: []}
+    - {send: {<<: *odd, body: open, properties: {TRAN_MSG: "true", PGROUP: $group}}, only: []}
+    - {request: {code: 39, body: messages}, only: [body]}
+    - {pull: {queue: "@queue", offset: 3, most: 1}, until: *found, only: [body]}

@@ -589,3 +589,16 @@ cases:
     steps:
     - cloneOffsets: {offline: true}
     - {pop: {queue: 0, order: true, consumerGroup: $group-2}, only: [body]}
+  popped-then-reset:
+    shows: A reset takes back pops with `order` @value.
+    each: [false, true]
+    given: [topic, group, sendBatch, {pop: &first {queue: 0, most: 1, order: "@value", invisibleTime: 3600000}, as: popped}, {ack: {extraInfo: $popped.receipt}}, {offset: {}, until: {fields.offset: "1"}}]
+    steps:
+    - {reset: {queueId: 0, offset: 0}, only: []}
+    - {pop: *first, only: [body]}
+  popped-then-deleted:
+    shows: A deleted topic forgets pops with `order` @value.
+    each: [false, true]
+    given: [topic, group, send, {pop: *first, as: popped}, {ack: {extraInfo: $popped.receipt}}, {offset: {}, until: {fields.offset: "1"}}, deleteTopic, topic, {send: {body: new}}]
+    steps:
+    - {pop: *first, only: [body]}
