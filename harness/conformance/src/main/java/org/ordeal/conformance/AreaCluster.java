@@ -78,6 +78,8 @@ final class AreaCluster implements Brokers {
   private final List<ClusterNode> members;
 
   private volatile Target target;
+  private volatile boolean failed;
+  private int events;
 
   AreaCluster(RunningCluster cluster, Restart restart) {
     this.cluster = cluster;
@@ -128,7 +130,11 @@ final class AreaCluster implements Brokers {
 
   private Transcript runAndLeave(ConformanceCase each, Runner runner) throws InterruptedException {
     try {
-      return runner.run(each, this);
+      Transcript transcript = runner.run(each, this);
+      if (!transcript.problem().isEmpty()) {
+        failed = true;
+      }
+      return transcript;
     } finally {
       arrivals.add(Optional.empty());
     }
@@ -136,15 +142,28 @@ final class AreaCluster implements Brokers {
 
   @Override
   public void await(Event event) throws FaultException, InterruptedException {
+    try {
+      ask(event).get();
+    } catch (ExecutionException e) {
+      throw new FaultException(
+          String.valueOf(Objects.requireNonNull(e.getCause()).getMessage()), e);
+    }
+  }
+
+  /** Says that a case is ready for an event. The case must not end before the event has. */
+  Future<?> ask(Event event) {
     Arrival arrival = new Arrival(event, new CompletableFuture<>());
     arrivals.add(Optional.of(arrival));
-    try {
-      arrival.over().get();
-    } catch (ExecutionException e) {
-      String step = event == Event.RESTART ? restart.words() : "the expiry of files";
-      throw new FaultException(
-          "During %s: %s".formatted(step, Objects.requireNonNull(e.getCause()).getMessage()), e);
-    }
+    return arrival.over();
+  }
+
+  /** Returns whether a problem has ended a case. */
+  boolean failed() {
+    return failed;
+  }
+
+  Restart way() {
+    return restart;
   }
 
   /** Waits for so many cases, makes their event happen, and returns how many have not ended. */
@@ -156,20 +175,29 @@ final class AreaCluster implements Brokers {
     if (waiting.isEmpty()) {
       return 0;
     }
+    Event event = waiting.getFirst().event();
+    Restart way = restart == Restart.ALL ? Restart.IN_TURN.get(events++) : restart;
     try {
-      switch (waiting.getFirst().event()) {
-        case RESTART -> restart();
+      switch (event) {
+        case RESTART -> restart(way);
         case EXPIRE -> expire();
       }
       waiting.forEach(each -> each.over().complete(null));
     } catch (FaultException | IOException e) {
-      waiting.forEach(each -> each.over().completeExceptionally(e));
+      String step = event == Event.RESTART ? way.words() : "the expiry of files";
+      FaultException failure =
+          new FaultException("During %s: %s".formatted(step, e.getMessage()), e);
+      waiting.forEach(each -> each.over().completeExceptionally(failure));
     }
     return waiting.size();
   }
 
-  private void restart() throws FaultException, InterruptedException {
-    switch (restart) {
+  private void restart(Restart way) throws FaultException, InterruptedException {
+    switch (way) {
+      case ALL -> throw new IllegalArgumentException("It stands for other ways.");
+      case FAIL_OVER -> failOver(ClusterNode::kill, old -> restart(List.of(old), _ -> {}));
+      case PAUSE -> failOver(ClusterNode::pause, ClusterNode::resume);
+      case FAILED_HAND_OVER -> failedHandOver();
       case STOP -> restart(cluster.nodes(), ClusterNode::stop);
       case KILL -> restart(cluster.nodes().reversed(), ClusterNode::kill);
       case OUTAGE -> outage();
@@ -191,8 +219,9 @@ final class AreaCluster implements Brokers {
         BOUND,
         () -> {
           target = Targets.of(cluster);
-          require(leads(members.getFirst()), "The NameServer names another leader.");
+          require(leads(leader()), "The NameServer names another leader.");
         });
+    members.sort(Comparator.comparing(member -> !leads(member)));
   }
 
   /** Ends nodes, and starts them in reverse order. */
@@ -216,6 +245,42 @@ final class AreaCluster implements Brokers {
         number -> OldMessages.send(target.broker(), number));
     restart(followers, _ -> {});
     lead(members.getFirst());
+  }
+
+  private void failOver(NodeActions.Action<ClusterNode> end, NodeActions.Action<ClusterNode> heal)
+      throws FaultException, InterruptedException {
+    ClusterNode old = members.getFirst();
+    end.on(old);
+    try {
+      repeat(BOUND, () -> require(!leader().equals(old), "No other member takes the lead."));
+    } finally {
+      heal.on(old);
+    }
+  }
+
+  private void failedHandOver() throws FaultException, InterruptedException {
+    ClusterNode next = members.get(1);
+    next.pause();
+    try {
+      cluster
+          .commands()
+          .orElseThrow()
+          .transferLeadership(members.getFirst().member(), next.member());
+    } catch (FaultException refused) {
+      // A refusal is a failed hand-over too.
+    } finally {
+      next.kill();
+    }
+    restart(List.of(next), _ -> {});
+  }
+
+  private ClusterNode leader() throws FaultException, InterruptedException {
+    return members.size() == 1
+        ? members.getFirst()
+        : cluster.node(
+            cluster
+                .leader(members.getFirst().member().group())
+                .orElseThrow(() -> new FaultException("The group has no leader.")));
   }
 
   private void emptyNext() throws FaultException, InterruptedException {
@@ -242,11 +307,7 @@ final class AreaCluster implements Brokers {
     repeat(
         BOUND,
         () -> {
-          ClusterNode leader =
-              cluster.node(
-                  cluster
-                      .leader(next.member().group())
-                      .orElseThrow(() -> new FaultException("The group has no leader.")));
+          ClusterNode leader = leader();
           // Hand-overs that fail one after another would keep a new member from being taken in.
           require(
               cluster.roles().stream().map(RoleReport::term).distinct().count() == 1,

@@ -14,7 +14,8 @@ import org.ordeal.reports.ConformanceReport.Outcome;
  * Runs cases until each has a result. A case that differs is run again, since a broker may have
  * been too slow for it once. It is run until {@value #ENOUGH} tries differ or {@value #ENOUGH} do
  * not: a broker that is always wrong still fails, and one that is wrong now and then is {@link
- * Outcome#UNSTEADY}, not the same. Not thread-safe.
+ * Outcome#UNSTEADY}, not the same. A drawn sequence has one try: its model allows for slowness. Not
+ * thread-safe.
  */
 final class CaseRetries {
 
@@ -125,6 +126,9 @@ final class CaseRetries {
     List<Try> others = tries.stream().filter(each -> !each.differs()).toList();
     if (different.isEmpty()) {
       return Optional.of(others.getFirst());
+    }
+    if (different.getFirst().transcript().conformanceCase().drawn()) {
+      return Optional.of(different.getFirst());
     }
     if (different.size() == ENOUGH) {
       return Optional.of(summary(different.getLast(), different, tries.size()));

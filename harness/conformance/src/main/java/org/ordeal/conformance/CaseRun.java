@@ -43,6 +43,7 @@ import org.ordeal.faults.FaultException;
  *   <li>{@code restart}, {@code expire}: a {@link Brokers.Event}, which closes all connections
  *   <li>{@code race}: repeats the steps after it {@code for} some milliseconds, or until their
  *       answers change. They count {@code $round}; the first and the last round are compared
+ *   <li>{@code sequence}: requests that are drawn from a {@code seed}, see {@link SequenceRun}
  * </ul>
  *
  * <p>The client {@code follower} asks a follower, if there is one.
@@ -51,7 +52,16 @@ final class CaseRun implements AutoCloseable {
 
   /** Steps that do not use a request template. */
   static final Set<String> CALLS =
-      Set.of("answer", "request", "disconnect", "frame", "mqadmin", "restart", "expire", "race");
+      Set.of(
+          "answer",
+          "request",
+          "disconnect",
+          "frame",
+          "mqadmin",
+          "restart",
+          "expire",
+          "race",
+          "sequence");
 
   private static final Seen DONE =
       new Seen(
@@ -323,6 +333,11 @@ final class CaseRun implements AutoCloseable {
       case "restart", "expire" -> {
         close();
         brokers.await(Brokers.Event.of(step).orElseThrow());
+        yield DONE;
+      }
+      case "sequence" -> {
+        new SequenceRun((AreaCluster) brokers, templates, names, patience)
+            .run(Long.parseLong(names.resolve(text(arguments, "seed"))));
         yield DONE;
       }
       case "request" -> pushed(step);

@@ -25,6 +25,11 @@ public record ConformanceCase(
     return area + "/" + name;
   }
 
+  /** Returns whether its requests are drawn, so that another try would not repeat them. */
+  boolean drawn() {
+    return steps.stream().anyMatch(step -> step.call().equals("sequence"));
+  }
+
   List<Brokers.Event> events() {
     return Stream.concat(given.stream(), steps.stream())
         .flatMap(step -> Brokers.Event.of(step).stream())

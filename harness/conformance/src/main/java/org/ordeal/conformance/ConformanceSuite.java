@@ -51,8 +51,16 @@ public final class ConformanceSuite {
   private final RequestTemplates templates = new RequestTemplates();
   private final List<Area> areas;
 
-  private ConformanceSuite(List<Area> areas) {
+  private final int seed;
+
+  private ConformanceSuite(List<Area> areas, int seed) {
     this.areas = areas;
+    this.seed = seed;
+  }
+
+  /** Returns the suite with other drawn sequences; the default seed is 0. */
+  public ConformanceSuite withSeed(int other) {
+    return new ConformanceSuite(areas, other);
   }
 
   /** Returns the names of all areas, in order of importance. */
@@ -76,7 +84,7 @@ public final class ConformanceSuite {
       }
     }
     return new ConformanceSuite(
-        (names.isEmpty() ? known : names).stream().map(CaseFiles::area).toList());
+        (names.isEmpty() ? known : names).stream().map(CaseFiles::area).toList(), 0);
   }
 
   /**
@@ -94,7 +102,7 @@ public final class ConformanceSuite {
         throw UsageException.unknownName("case", id, known);
       }
     }
-    return new ConformanceSuite(suite.areas.stream().map(area -> area.only(ids)).toList());
+    return new ConformanceSuite(suite.areas.stream().map(area -> area.only(ids)).toList(), 0);
   }
 
   /**
@@ -108,7 +116,18 @@ public final class ConformanceSuite {
     return new ConformanceSuite(
         areas.stream()
             .filter(area -> area.expires() ? knownStore : started || area.restarts().isEmpty())
-            .toList());
+            .filter(
+                area ->
+                    area.cases().stream().noneMatch(ConformanceCase::drawn) || isModelled(system))
+            .toList(),
+        seed);
+  }
+
+  /**
+   * Returns whether the model of sequences is meant for a system. Older releases have known bugs.
+   */
+  public static boolean isModelled(String system) {
+    return !Systems.traits(system).release().matches("(4|5\\.[0-4])\\..*");
   }
 
   /** Returns all cases, in order. */
@@ -186,6 +205,7 @@ public final class ConformanceSuite {
       AreaCluster.Runner runner =
           (each, brokers) -> {
             PassNames names = new PassNames(brokers.target(), pass, cases.indexOf(each));
+            names.set("seed", Long.toString(seed * 100L));
             try (CaseRun run = new CaseRun(each, templates, brokers, names, tool, patience)) {
               return run.run();
             }

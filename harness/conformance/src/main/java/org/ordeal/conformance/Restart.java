@@ -1,5 +1,6 @@
 package org.ordeal.conformance;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -18,7 +19,19 @@ enum Restart {
   /** A member loses its store, gets the state from the leader, and then leads. */
   REPLACE("a change to a leader that had lost its store", 3),
   /** A member leaves, joins with an empty store, and leads after all were killed. */
-  REJOIN("kill -9 of a group with a new member", 3);
+  REJOIN("kill -9 of a group with a new member", 3),
+  /** The leader is killed, and started when the others have elected a leader. */
+  FAIL_OVER("kill -9 of the leader", 3),
+  /** The leader is frozen until the others have elected a leader. */
+  PAUSE("a pause of the leader", 3),
+  /** The leader hands over to a member that is frozen, and so has to go on itself. */
+  FAILED_HAND_OVER("a hand-over that fails", 3),
+  /** Each restart takes the next way of {@link #IN_TURN}. */
+  ALL("several kinds of restart", 3);
+
+  /** Some ways that keep the leader's process come last, so that what they leave behind shows. */
+  static final List<Restart> IN_TURN =
+      List.of(KILL, FAIL_OVER, STOP, REPLACE, PAUSE, HAND_OVER, OUTAGE, FAILED_HAND_OVER);
 
   private final String words;
   private final int brokers;

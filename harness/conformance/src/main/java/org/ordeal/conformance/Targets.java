@@ -66,6 +66,10 @@ public final class Targets {
     return launch(system, properties, 1, directory, progress);
   }
 
+  static Path directory(RunningCluster cluster) {
+    return cluster.node("n0").directory().resolve("../..").normalize();
+  }
+
   /** Starts another cluster like one that runs, with its files below those of that one. */
   static RunningCluster launchLike(RunningCluster model, Area area, Restart restart)
       throws ClusterException, InterruptedException {
@@ -77,8 +81,7 @@ public final class Targets {
     try {
       Path directory =
           Files.createTempDirectory(
-              model.node("n0").directory().resolve("../..").normalize(),
-              "%s-%s-".formatted(area.name(), restart).toLowerCase(Locale.ROOT));
+              directory(model), "%s-%s-".formatted(area.name(), restart).toLowerCase(Locale.ROOT));
       return launch(model.system(), properties, restart.brokers(), directory, _ -> {});
     } catch (IOException e) {
       throw new EnvironmentException(

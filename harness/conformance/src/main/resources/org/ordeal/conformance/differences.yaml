@@ -60,7 +60,7 @@ differences:
   "clients/heartbeat-unknown-group": A heartbeat is answered as by 5.1.0, and the group that it creates is shown as by 5.5.0.
   "clients/consume-directly": The request to the client has only the fields that it reads.
   "transactions/half-by-flag": Only the property makes a half message.
-  "transactions/asked*": The producer is asked with the message as it was sent. Apache's broker stores it anew for each question, so there a committed message keeps `TRANSACTION_CHECK_TIMES`.
+  "transactions/asked*": The producer is asked with the message as it was sent. Apache's broker stores it anew for each question, so there a committed message keeps `TRANSACTION_CHECK_TIMES` and loses its flag.
   "pop/pop-most-0": A pop for no messages returns one.
   "pop/ack-receipt*": A receipt that names no pop is refused with a sentence, or has no effect.
   "offsets/reset-forward-false": Without `isForce`, a reset only goes back.

@@ -73,6 +73,15 @@ class CaseFilesTest {
   }
 
   @Test
+  void shouldDrawSequencesOnlyForReleasesThatTheModelDescribes() {
+    ConformanceSuite suite = ConformanceSuite.of(List.of("sequences"));
+
+    assertThat(suite.possibleFor("rocketmq:5.1.0", true).cases()).isEmpty();
+    assertThat(List.of("rocketmq:5.5.0", "reference", "exec:./mine"))
+        .allSatisfy(system -> assertThat(suite.possibleFor(system, true).cases()).isNotEmpty());
+  }
+
+  @Test
   void shouldLeaveOutWhatCannotBeDoneToABroker() {
     ConformanceSuite suite = ConformanceSuite.of(List.of("reply", "restarts", "retention"));
 

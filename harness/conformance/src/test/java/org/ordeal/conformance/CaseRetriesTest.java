@@ -96,6 +96,12 @@ class CaseRetriesTest {
   }
 
   @Test
+  void shouldNotLetAnotherTryExcuseADrawnSequence() throws Exception {
+    assertThat(verdict(results(Map.of("case", new int[] {1}), Step.read("sequence")).getFirst()))
+        .isEqualTo(Verdict.FAIL);
+  }
+
+  @Test
   void shouldFailWhereMostTriesDiffer() throws Exception {
     assertThat(verdict(result(1, 0, 0, 1, 1))).isEqualTo(Verdict.FAIL);
   }

@@ -105,6 +105,12 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
   @Option(names = "--fail-fast", description = "Stop at the first case that is different.")
   boolean failFast;
 
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Draws other requests in the area sequences. Default: 0.")
+  int seed;
+
   @Option(names = "--json", description = "Print one JSON object for each case, one a line.")
   boolean json;
 
@@ -219,16 +225,18 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       String why =
           "Not tested, since Ordeal %s: %s."
               .formatted(
-                  nameServer == null
-                      ? "does not know this broker's store"
-                      : "has not started this broker",
+                  nameServer != null
+                      ? "has not started this broker"
+                      : system == null || ConformanceSuite.isModelled(system)
+                          ? "does not know this broker's store"
+                          : "has no model of releases before 5.5",
                   String.join(", ", left));
       if (!areas.isEmpty() || !cases.isEmpty()) {
         throw new UsageException(why);
       }
       untested = " " + why;
     }
-    return possible;
+    return possible.withSeed(seed);
   }
 
   /** Applies an action to the broker behind {@code --namesrv}, or to a newly started broker. */

@@ -41,8 +41,14 @@ public final class RecordCommand extends ConformanceCommand {
               directory(Instant.now()),
               target -> {
                 try {
-                  return suite.record(
-                      target, release.isEmpty() ? name : release, PASSES, directory, err::println);
+                  return suite
+                      .possibleFor(name, nameServer == null)
+                      .record(
+                          target,
+                          release.isEmpty() ? name : release,
+                          PASSES,
+                          directory,
+                          err::println);
                 } catch (IOException e) {
                   throw new EnvironmentException(
                       "The answers could not be written to %s: %s.".formatted(directory, e), e);

@@ -125,6 +125,17 @@ cases:
     steps:
     - send: {properties: {TRAN_MSG: "true", PGROUP: $group, TAGS: a}}
     - request: {code: 39, body: messages}
+  asked-flag:
+    shows: A message with a flag is committed after a question.
+    given:
+    - topic
+    - group
+    - producerHeartbeat
+    - send: {flag: 7, properties: {TRAN_MSG: "true", PGROUP: $group}}
+    steps:
+    - {request: {code: 39, body: messages}, as: question, only: [body]}
+    - endTransaction: {producerGroup: $group, fromTransactionCheck: true, tranStateTableOffset: $question.fields.tranStateTableOffset, commitLogOffset: $question.fields.commitLogOffset}
+    - {pull: {most: 1}, until: {code: "0"}, only: [flag]}
   asked-again:
     shows: A producer that does not answer is asked again, and told how often.
     given:

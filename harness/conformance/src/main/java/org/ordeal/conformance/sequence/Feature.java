@@ -1,0 +1,12 @@
+package org.ordeal.conformance.sequence;
+
+import java.util.List;
+
+/** A part of the model. */
+interface Feature {
+  /** Returns the operations to draw from. */
+  List<Operation> operations();
+
+  /** Ends what is open, and compares all its state with the broker's. */
+  void finish() throws InterruptedException;
+}

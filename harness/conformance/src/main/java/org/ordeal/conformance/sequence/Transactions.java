@@ -1,0 +1,123 @@
+package org.ordeal.conformance.sequence;
+
+import static org.ordeal.conformance.sequence.Contradiction.requireEqual;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Transactions that their producer ends by itself, or when the broker asks. */
+final class Transactions implements Feature {
+
+  private static final int UNKNOWN = 0;
+  private static final int COMMIT = 8;
+  private static final int ROLLBACK = 12;
+  private static final int MOST_OPEN = 3;
+  private static final String PRODUCER = "producer";
+
+  private final Session session;
+  private final Dice dice;
+  private final Topics topics;
+  private final Sends sends;
+  private final List<Half> open = new ArrayList<>();
+
+  /** Each has a producer group of its own, so that the broker asks only about the one wanted. */
+  private record Half(String topic, String group, Sends.Sent sent) {}
+
+  Transactions(Session session, Dice dice, Topics topics, Sends sends) {
+    this.session = session;
+    this.dice = dice;
+    this.topics = topics;
+    this.sends = sends;
+  }
+
+  @Override
+  public List<Operation> operations() {
+    return List.of(this::begin, this::end);
+  }
+
+  private void begin() throws InterruptedException {
+    if (open.size() == MOST_OPEN) {
+      end();
+    }
+    MessageQueue queue = topics.drawWritable();
+    String group = session.transport().resolve("$group") + "-" + dice.hex(8);
+    // Apache's broker times its questions by the producer's clock, and loses the flag with them
+    // (the finding dropped-flag). Recorded cases cover both.
+    Message message = sends.draw().with("bornTimestamp", Session.now()).with("flag", 0);
+    open.add(
+        new Half(
+            queue.topic(),
+            group,
+            sends.send(
+                queue, message, Map.of("TRAN_MSG", true, "PGROUP", group), MessageQueue.NEVER)));
+  }
+
+  private void end() throws InterruptedException {
+    if (open.isEmpty()) {
+      return;
+    }
+    Half half = open.remove(dice.below(open.size()));
+    Session.Request end =
+        session
+            .request("endTransaction")
+            .with("topic", half.topic())
+            .with("producerGroup", half.group());
+    if (dice.oneIn(4)) {
+      awaitCheck(half, end);
+      if (dice.oneIn(4)) {
+        if (dice.oneIn(2)) {
+          end.with("decision", UNKNOWN).tell();
+        }
+        awaitCheck(half, end);
+      }
+      session.transport().disconnect(PRODUCER);
+    } else {
+      Reply sent = half.sent().reply();
+      end.with("tranStateTableOffset", sent.field("queueOffset"))
+          .with("commitLogOffset", String.join("", sent.find("position")));
+      if (dice.oneIn(4)) {
+        end.with("decision", UNKNOWN).tell();
+      }
+    }
+    int decision = dice.of(COMMIT, COMMIT, ROLLBACK);
+    end.with("decision", decision).ask();
+    MessageQueue.Arrival arrival = half.sent().arrival();
+    arrival.repeated = end.repeated() && !session.transport().deliversOnce();
+    arrival.heldBack = false;
+    arrival.dueMillis = decision == COMMIT ? 0 : MessageQueue.NEVER;
+  }
+
+  /** Waits for the broker's question, and makes a request its answer. */
+  private void awaitCheck(Half half, Session.Request end) throws InterruptedException {
+    Message sent = half.sent().arrival().sent;
+    Map<String, Object> heartbeat =
+        Map.of(
+            "clientID", "$client", "producerDataSet", List.of(Map.of("groupName", half.group())));
+    session.await(
+        () -> {
+          session.request("producerHeartbeat").from(PRODUCER).with("body", heartbeat).ask();
+          Optional<Reply> check =
+              session.transport().transactionCheck(PRODUCER).await(Duration.ofSeconds(1));
+          check.ifPresent(
+              asked -> {
+                requireEqual("Messages in a question", 1, asked.messages().size());
+                sent.requireIn(asked.read().getFirst());
+                end.with("fromTransactionCheck", true)
+                    .with("tranStateTableOffset", asked.field("tranStateTableOffset"))
+                    .with("commitLogOffset", asked.field("commitLogOffset"));
+              });
+          return check.isPresent();
+        },
+        () -> "the broker has not asked about the transaction of " + sent);
+  }
+
+  @Override
+  public void finish() throws InterruptedException {
+    while (!open.isEmpty()) {
+      end();
+    }
+  }
+}
