@@ -53,6 +53,11 @@ final class AreaCluster implements Brokers {
   /** Apache's broker deletes nothing in its first minute. */
   private static final Duration EXPIRY_BOUND = Duration.ofMinutes(2);
 
+  /** Apache's broker needs about 30 s. */
+  private static final Duration STOP_BOUND = Duration.ofSeconds(90);
+
+  private static final int EXIT_AFTER_SIGKILL = 137;
+
   private static final Duration BOUND = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -198,12 +203,12 @@ final class AreaCluster implements Brokers {
       case FAIL_OVER -> failOver(ClusterNode::kill, old -> restart(List.of(old), _ -> {}));
       case PAUSE -> failOver(ClusterNode::pause, ClusterNode::resume);
       case FAILED_HAND_OVER -> failedHandOver();
-      case STOP -> restart(cluster.nodes(), ClusterNode::stop);
+      case STOP -> restart(cluster.nodes(), AreaCluster::stop);
       case KILL -> restart(cluster.nodes().reversed(), ClusterNode::kill);
       case OUTAGE -> outage();
       case HAND_OVER -> {
         handOver();
-        restart(List.of(members.getLast()), ClusterNode::stop);
+        restart(List.of(members.getLast()), AreaCluster::stop);
       }
       case REPLACE -> {
         emptyNext();
@@ -234,6 +239,14 @@ final class AreaCluster implements Brokers {
       node.start();
       require(node.awaitServing(BOUND), node.name() + " does not serve again.");
     }
+  }
+
+  /** What follows a stop that ended in a kill would say nothing about a clean restart. */
+  private static void stop(ClusterNode node) throws FaultException, InterruptedException {
+    node.stop(STOP_BOUND);
+    require(
+        node.exitCode().orElse(0) != EXIT_AFTER_SIGKILL,
+        "%s does not end within %d s of SIGTERM.".formatted(node.name(), STOP_BOUND.toSeconds()));
   }
 
   private void outage() throws FaultException, InterruptedException {

@@ -38,7 +38,6 @@ import org.testcontainers.containers.GenericContainer;
 /** A node that is a container. */
 final class ContainerNode extends ServerNode {
   private static final Duration ACTION_BOUND = Duration.ofSeconds(20);
-  private static final int STOP_SECONDS = 10;
 
   private final GenericContainer<?> container;
   private final Engine engine;
@@ -215,13 +214,13 @@ final class ContainerNode extends ServerNode {
   }
 
   @Override
-  public void stop() throws FaultException, InterruptedException {
+  public void stop(Duration grace) throws FaultException, InterruptedException {
     resume();
     if (state() != NodeState.GONE) {
       act(
           "be gone after SIGTERM",
           NodeState.GONE,
-          () -> engine.client().stopContainerCmd(id()).withTimeout(STOP_SECONDS).exec());
+          () -> engine.client().stopContainerCmd(id()).withTimeout((int) grace.toSeconds()).exec());
     }
   }
 

@@ -31,7 +31,6 @@ import org.ordeal.faults.Throttle;
 final class NodeProcess extends ServerNode {
 
   private static final Duration SIGNAL_BOUND = Duration.ofSeconds(30);
-  private static final Duration TERMINATE_BOUND = Duration.ofSeconds(30);
 
   /** Variables of the harness that a node gets too; nothing else leaks in. */
   private static final List<String> INHERITED = List.of("PATH", "HOME", "LANG", "LC_ALL", "TZ");
@@ -205,10 +204,9 @@ final class NodeProcess extends ServerNode {
   }
 
   @Override
-  public synchronized void stop() throws FaultException, InterruptedException {
+  public synchronized void stop(Duration grace) throws FaultException, InterruptedException {
     signal(Signals.CONTINUE);
-    if (signal(Signals.TERMINATE)
-        && !Polling.until(TERMINATE_BOUND, () -> state() == NodeState.GONE)) {
+    if (signal(Signals.TERMINATE) && !Polling.until(grace, () -> state() == NodeState.GONE)) {
       signal(Signals.KILL);
     }
     await("be gone after SIGTERM and SIGKILL", NodeState.GONE);

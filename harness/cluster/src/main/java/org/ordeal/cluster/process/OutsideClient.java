@@ -61,7 +61,7 @@ record OutsideClient(PlannedNode member, Path directory) implements ClusterNode 
   }
 
   @Override
-  public void stop() throws FaultException {
+  public void stop(Duration grace) throws FaultException {
     throw refused();
   }
 

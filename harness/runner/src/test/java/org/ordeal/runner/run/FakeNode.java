@@ -90,7 +90,7 @@ final class FakeNode implements ClusterNode {
   }
 
   @Override
-  public void stop() throws FaultException, InterruptedException {
+  public void stop(Duration grace) throws FaultException, InterruptedException {
     try {
       stopping.await(30, TimeUnit.SECONDS);
     } catch (BrokenBarrierException | TimeoutException alone) {
