@@ -146,4 +146,12 @@ class RouteTableTest {
   private int perm() {
     return queues("topic").perm();
   }
+
+  @Test
+  void shouldKeepTheRoutesWhenAFollowerLeaves() {
+    table.register(registration("a:1", 0, 1), "c1");
+    table.register(registration("b:1", 1, 1), "c2");
+    assertThat(table.disconnected("c2")).containsExactly("b:1");
+    assertThat(addresses()).containsExactly(Map.entry(0L, "a:1"));
+  }
 }

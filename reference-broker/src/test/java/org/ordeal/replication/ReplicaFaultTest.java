@@ -195,4 +195,15 @@ class ReplicaFaultTest {
       assertThat(replica.status().writeRefusal()).isNull();
     }
   }
+
+  @Test
+  void shouldStopLeadingWhenASyncFails() throws Exception {
+    var disk = new SimulatedDisk();
+    try (var replica = single(Drafts.members(1), disk)) {
+      disk.failForces(Integer.MAX_VALUE);
+      var _ = replica.append(List.of(draft("T", 0, "m")));
+      await().until(() -> failed(replica) || replica.status().writeRefusal() != null);
+      assertThat(replica.role().leads()).isFalse();
+    }
+  }
 }
