@@ -4,7 +4,7 @@ anomalies: [group-offset-regression, not-linearizable, redelivered, nonmonotonic
 from: [rocketmq#10700, rocketmq#10988, rocketmq#1427]
 code:
   edits:
-    - file: org/ordeal/broker/consume/OffsetCommits.java
+    - file: OffsetCommits.java
       find: |
         var key = new Key(offset.group(), offset.topic(), offset.queueId());
       replace: |
@@ -13,4 +13,4 @@ code:
         if (replaced != null && replaced.queueId() != offset.queueId()) {
           org.ordeal.mutants.Reached.mark();
         }
-  proof: org.ordeal.broker.consume.OffsetCommitsTest#shouldCommitTheOffsetsOfAllQueues
+  proof: org.ordeal.broker.node.OffsetCommitsTest#shouldCommitTheOffsetsOfAllQueues

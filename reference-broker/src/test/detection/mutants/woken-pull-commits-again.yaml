@@ -14,6 +14,6 @@ code:
         if ((asked.number("sysFlag") & COMMIT_OFFSET) != 0 && carried >= 0 && node.leads()
             && carried != node.replica().consumerOffset(pull.group(), pull.topic(), pull.queueId())) {
           org.ordeal.mutants.Reached.mark();
-          var _ = commits.commit(new ConsumerOffset(pull.group(), pull.topic(), pull.queueId(), carried));
+          var _ = node.commits().commit(new ConsumerOffset(pull.group(), pull.topic(), pull.queueId(), carried));
         }
   proof: org.ordeal.broker.UncommonRequestsTest#shouldKeepAnOffsetThatWasCommittedWhileAPullWasHeld

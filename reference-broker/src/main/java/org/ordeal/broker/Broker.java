@@ -18,6 +18,7 @@ import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.BrokerSettings;
 import org.ordeal.broker.node.Clients;
 import org.ordeal.broker.node.NameServerQueries;
+import org.ordeal.broker.node.OffsetCommits;
 import org.ordeal.broker.node.OffsetLocks;
 import org.ordeal.broker.node.SubscriptionGroups;
 import org.ordeal.broker.node.Topics;
@@ -92,6 +93,7 @@ public final class Broker implements AutoCloseable {
             new SubscriptionGroups(replica, settings.autoCreateGroup()),
             new Clients(),
             new OffsetLocks(),
+            new OffsetCommits(replica),
             new BrokerCounters(settings.cluster(), config.clock()),
             readers,
             config.storeHost(),

@@ -15,9 +15,12 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.broker.node.Topics;
+import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.Fetch;
@@ -89,6 +92,65 @@ class DeliveryRulesTest extends PopCalls {
     var _ = requests.submit(leader().address().getPort(), pop);
     await().untilFalse(holdNext);
     assertThat(popOrdered("t", "b", MINUTE, Duration.ZERO)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      ints = {
+        RequestCode.UPDATE_CONSUMER_OFFSET,
+        RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
+        RequestCode.CLONE_GROUP_OFFSET,
+        RequestCode.DELETE_SUBSCRIPTIONGROUP,
+        RequestCode.DELETE_TOPIC_IN_BROKER
+      })
+  void shouldNotLetTheCommitOfAPullUndoALaterRequest(int code) throws Exception {
+    var holdNext = new AtomicBoolean();
+    var held = new CompletableFuture<CommandOutcome>();
+    start(
+        directory,
+        1,
+        Intercepted.replicas(
+            "commitOffsets",
+            call ->
+                Optional.of(held)
+                    .filter(
+                        _ ->
+                            call[0].toString().contains("group=g,") && holdNext.getAndSet(false))));
+    fill("t", 1, 3);
+    for (var group : List.of("g", "source")) {
+      requests.ask(
+          leader(),
+          toBeginning(RequestCode.UPDATE_CONSUMER_OFFSET).withField("consumerGroup", group));
+    }
+    holdNext.set(true);
+    var pull =
+        toBeginning(RequestCode.PULL_MESSAGE)
+            .withField("queueOffset", "0")
+            .withField("maxMsgNums", "1")
+            .withField("sysFlag", "5")
+            .withField("subscription", "*");
+    assertThat(requests.ask(leader(), pull.withField("commitOffset", "1")).code()).isZero();
+    await().untilFalse(holdNext);
+    assertThat(requests.ask(leader(), pull.withField("commitOffset", "2")).code()).isZero();
+
+    var answer = requests.submit(leader().address().getPort(), toBeginning(code));
+    fill("other", 1, 3); // gives it the chance to overtake
+    assertThat(answer).isNotDone();
+    held.complete(new CommandOutcome.Done());
+
+    assertThat(answer.get().code()).isZero();
+    assertThat(requests.ask(leader(), toBeginning(RequestCode.QUERY_CONSUMER_OFFSET)).fields())
+        .doesNotContainEntry("offset", "2");
+  }
+
+  /** A request with the fields of all those that set the offset of a group to 0, or delete it. */
+  private static Command toBeginning(int code) {
+    var request =
+        Requests.request(code, "topic", "t", "queueId", "0", "offset", "0", "commitOffset", "0");
+    for (var field : List.of("group", "groupName", "consumerGroup", "destGroup")) {
+      request = request.withField(field, "g");
+    }
+    return request.withField("srcGroup", "source").withField("cleanOffset", "true");
   }
 
   @Test

@@ -93,7 +93,7 @@ final class ResetHandler {
         offsets.stream()
             .map(e -> new OffsetLocks.GroupQueue(group, e.topic(), e.queueId()))
             .toList();
-    CompletableFuture<Void> locked = CompletableFuture.completedFuture(null);
+    CompletableFuture<?> locked = node.commits().earlier();
     for (var queue : queues) {
       locked = locked.thenCompose(_ -> node.offsetLocks().lock(queue));
     }
@@ -162,7 +162,9 @@ final class ResetHandler {
           if (offsets.isEmpty()) {
             return Command.success();
           }
-          AppendResponses.reply(exchange, node.replica().commitOffsets(offsets));
+          AppendResponses.reply(
+              exchange,
+              node.commits().earlier().thenCompose(_ -> node.replica().commitOffsets(offsets)));
           return null;
         });
   }

@@ -210,7 +210,9 @@ final class TopicHandler {
             .toArray(CompletableFuture[]::new);
     answerPublished(
         exchange,
-        CompletableFuture.allOf(retries).thenCompose(_ -> node.replica().deleteTopic(name)));
+        CompletableFuture.allOf(retries)
+            .thenCompose(_ -> node.commits().earlier())
+            .thenCompose(_ -> node.replica().deleteTopic(name)));
   }
 
   /** One topic: TopicConfigAndQueueMapping. */
@@ -280,8 +282,12 @@ final class TopicHandler {
       leader.forward(exchange);
       return;
     }
+    boolean clean = fields.flag("cleanOffset");
     AppendResponses.reply(
-        exchange, node.replica().deleteSubscriptionGroup(name, fields.flag("cleanOffset")));
+        exchange,
+        node.commits()
+            .earlier()
+            .thenCompose(_ -> node.replica().deleteSubscriptionGroup(name, clean)));
   }
 
   void showGroup(Exchange exchange) throws BadRequestException {

@@ -20,12 +20,11 @@ public final class ConsumeRequests {
       TimedDelivery timed,
       NameServerQueries nameServers,
       Worker deadlines) {
-    var commits = new OffsetCommits(node.replica());
-    pulling = new PullHandler(node, commits, deadlines);
+    pulling = new PullHandler(node, deadlines);
     popping = new PopHandler(node, deadlines);
     var acks = new AckHandler(node, timed, popping);
     var assignments = new AssignmentHandler(node, nameServers);
-    var offsets = new OffsetHandler(node, commits);
+    var offsets = new OffsetHandler(node);
     var locks = new QueueLocks(node);
     var clients = new ClientHandler(node);
     routes.put(RequestCode.PULL_MESSAGE, pulling::pull);

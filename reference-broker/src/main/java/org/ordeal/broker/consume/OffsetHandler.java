@@ -17,11 +17,9 @@ import org.ordeal.replication.api.ConsumerOffset;
 /** Serves offsets: of consumers (14, 15, 43), and of queues (29, 30, 31, 32). */
 final class OffsetHandler {
   private final BrokerContext node;
-  private final OffsetCommits commits;
 
-  OffsetHandler(BrokerContext node, OffsetCommits commits) {
+  OffsetHandler(BrokerContext node) {
     this.node = node;
-    this.commits = commits;
   }
 
   void queryConsumer(Exchange exchange) throws BadRequestException {
@@ -72,17 +70,18 @@ final class OffsetHandler {
             if (holds(committed)) {
               exchange.reply(Command.success());
             } else {
-              AppendResponses.reply(exchange, commits.commit(committed));
+              AppendResponses.reply(exchange, node.commits().commit(committed));
             }
           });
     } else {
-      AppendResponses.reply(exchange, commits.commit(committed));
+      AppendResponses.reply(exchange, node.commits().commit(committed));
     }
   }
 
   private boolean holds(ConsumerOffset offset) {
-    return node.replica().consumerOffset(offset.group(), offset.topic(), offset.queueId())
-        == offset.offset();
+    return node.commits().earlier().isDone()
+        && node.replica().consumerOffset(offset.group(), offset.topic(), offset.queueId())
+            == offset.offset();
   }
 
   void maxOffset(Exchange exchange) throws BadRequestException {

@@ -32,12 +32,10 @@ final class PullHandler {
   private static final long MAX_HOLD_MILLIS = 60_000;
 
   private final BrokerContext node;
-  private final OffsetCommits commits;
   private final LongPolls<Queue, Pull> held;
 
-  PullHandler(BrokerContext node, OffsetCommits commits, Worker deadlines) {
+  PullHandler(BrokerContext node, Worker deadlines) {
     this.node = node;
-    this.commits = commits;
     this.held = new LongPolls<>(node.clock(), deadlines, pull -> serve(pull, false, true));
     node.replica().onArrival(this::arrived);
   }
@@ -80,7 +78,7 @@ final class PullHandler {
     if ((sysFlag & COMMIT_OFFSET) != 0 && node.leads()) {
       long commit = fields.large("commitOffset", -1);
       if (commit > node.replica().consumerOffset(group, topicName, queueId)) {
-        var _ = commits.commit(new ConsumerOffset(group, topicName, queueId, commit));
+        var _ = node.commits().commit(new ConsumerOffset(group, topicName, queueId, commit));
       }
     }
     var polling = node.settings().polling();

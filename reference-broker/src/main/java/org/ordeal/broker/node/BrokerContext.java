@@ -38,6 +38,7 @@ public record BrokerContext(
     SubscriptionGroups groups,
     Clients clients,
     OffsetLocks offsetLocks,
+    OffsetCommits commits,
     BrokerCounters counters,
     Executor readers,
     InetSocketAddress storeHost,

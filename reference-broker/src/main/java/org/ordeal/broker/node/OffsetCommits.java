@@ -1,4 +1,4 @@
-package org.ordeal.broker.consume;
+package org.ordeal.broker.node;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.ordeal.replication.api.Replica;
  * comes meanwhile is gathered for the next. A later offset for the same queue replaces one that
  * still waits. Thread-safe.
  */
-final class OffsetCommits {
+public final class OffsetCommits {
   private record Key(String group, String topic, int queueId) {}
 
   private static final int MAX_OFFSETS = 1000;
@@ -21,20 +21,23 @@ final class OffsetCommits {
   private final Replica replica;
   private final Map<Key, ConsumerOffset> waiting = new LinkedHashMap<>();
   private CompletableFuture<CommandOutcome> next = new CompletableFuture<>();
+  private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
   private boolean running;
 
-  OffsetCommits(Replica replica) {
+  /** Commits to the log of this replica. */
+  public OffsetCommits(Replica replica) {
     this.replica = replica;
   }
 
   /** Commits an offset; the future tells what became of the entry that carries it. */
-  CompletableFuture<CommandOutcome> commit(ConsumerOffset offset) {
+  public CompletableFuture<CommandOutcome> commit(ConsumerOffset offset) {
     CompletableFuture<CommandOutcome> mine;
     synchronized (this) {
       var key = new Key(offset.group(), offset.topic(), offset.queueId());
       waiting.remove(key);
       waiting.put(key, offset);
       mine = next;
+      last = mine;
       if (running) {
         return mine;
       }
@@ -42,6 +45,14 @@ final class OffsetCommits {
     }
     flush();
     return mine;
+  }
+
+  /**
+   * Completes when all offsets given so far have an outcome. A pull is answered before its commit
+   * has one, so a later request that sets or deletes an offset must not overtake it.
+   */
+  public synchronized CompletableFuture<?> earlier() {
+    return last;
   }
 
   private void flush() {

@@ -1,4 +1,4 @@
-package org.ordeal.broker.consume;
+package org.ordeal.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
