@@ -30,10 +30,17 @@ import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.wire.OldMessages;
 import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.GroupCommands;
+import org.ordeal.faults.Injection;
 import org.ordeal.faults.NodeActions;
+import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.storage.DiskErrorFault;
+import org.ordeal.faults.storage.DiskFullFault;
+import org.ordeal.faults.storage.PowerLossFault;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.SystemTraits;
@@ -55,6 +62,11 @@ final class AreaCluster implements Brokers {
 
   /** Apache's broker needs about 30 s. */
   private static final Duration STOP_BOUND = Duration.ofSeconds(90);
+
+  /** Longer than most delays and invisible times of a sequence. */
+  private static final Duration FULL_TIME = Duration.ofSeconds(5);
+
+  private static final Duration ERROR_TIME = Duration.ofSeconds(2);
 
   private static final int EXIT_AFTER_SIGKILL = 137;
 
@@ -167,8 +179,9 @@ final class AreaCluster implements Brokers {
     return failed;
   }
 
-  Restart way() {
-    return restart;
+  /** Returns the ways that restarts take in turn. */
+  List<Restart> ways() {
+    return restart.inTurn(cluster.disks().isPresent());
   }
 
   /** Waits for so many cases, makes their event happen, and returns how many have not ended. */
@@ -181,7 +194,7 @@ final class AreaCluster implements Brokers {
       return 0;
     }
     Event event = waiting.getFirst().event();
-    Restart way = restart == Restart.ALL ? Restart.IN_TURN.get(events++) : restart;
+    Restart way = ways().get(events++ % ways().size());
     try {
       switch (event) {
         case RESTART -> restart(way);
@@ -205,6 +218,12 @@ final class AreaCluster implements Brokers {
       case FAILED_HAND_OVER -> failedHandOver();
       case STOP -> restart(cluster.nodes(), AreaCluster::stop);
       case KILL -> restart(cluster.nodes().reversed(), ClusterNode::kill);
+      case DISK_ERROR -> hitAll(new DiskErrorFault(), ERROR_TIME);
+      case FULL_DISKS -> hitAll(new DiskFullFault(), FULL_TIME);
+      case POWER_LOSS -> {
+        hitAll(new PowerLossFault(), Duration.ZERO);
+        restart(Restart.PAUSE);
+      }
       case OUTAGE -> outage();
       case HAND_OVER -> {
         handOver();
@@ -247,6 +266,15 @@ final class AreaCluster implements Brokers {
     require(
         node.exitCode().orElse(0) != EXIT_AFTER_SIGKILL,
         "%s does not end within %d s of SIGTERM.".formatted(node.name(), STOP_BOUND.toSeconds()));
+  }
+
+  private void hitAll(Fault fault, Duration time) throws FaultException, InterruptedException {
+    List<String> names = members.stream().map(ClusterNode::name).toList();
+    Injection injection =
+        fault.inject(
+            cluster, new Order("event-" + events, FaultTarget.ALL, names, Map.of(), events));
+    Thread.sleep(time);
+    injection.heal();
   }
 
   private void outage() throws FaultException, InterruptedException {

@@ -23,6 +23,7 @@ import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -128,6 +129,13 @@ public final class ConformanceSuite {
    */
   public static boolean isModelled(String system) {
     return !Systems.traits(system).release().matches("(4|5\\.[0-4])\\..*");
+  }
+
+  /** Returns whether faults of disks are left out for a system, since this machine has no FUSE. */
+  public boolean lacksDisks(String system) {
+    return Systems.traits(system).lineage() == Lineage.REFERENCE
+        && areas.stream().flatMap(area -> area.restarts().stream()).anyMatch(Restart::usesDisks)
+        && !FuseSupport.probe().available();
   }
 
   /** Returns all cases, in order. */

@@ -1,7 +1,9 @@
 package org.ordeal.conformance;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A way to take the step {@code restart}. Answers are recorded with {@link #STOP}. The reference
@@ -26,12 +28,14 @@ enum Restart {
   PAUSE("a pause of the leader", 3),
   /** The leader hands over to a member that is frozen, and so has to go on itself. */
   FAILED_HAND_OVER("a hand-over that fails", 3),
-  /** Each restart takes the next way of {@link #IN_TURN}. */
+  /** Syncs fail, and the members are rebooted. One sound disk would hide an ignored error. */
+  DISK_ERROR("failed syncs", 3),
+  /** All disks are full for seconds, and nobody is restarted. */
+  FULL_DISKS("full disks", 3),
+  /** All members lose power, and the followers go on with what they had synced. */
+  POWER_LOSS("a power loss", 3),
+  /** Each restart takes the next way of {@link #inTurn}. */
   ALL("several kinds of restart", 3);
-
-  /** Some ways that keep the leader's process come last, so that what they leave behind shows. */
-  static final List<Restart> IN_TURN =
-      List.of(KILL, FAIL_OVER, STOP, REPLACE, PAUSE, HAND_OVER, OUTAGE, FAILED_HAND_OVER);
 
   private final String words;
   private final int brokers;
@@ -43,6 +47,36 @@ enum Restart {
 
   static Restart named(Object name) {
     return valueOf(name.toString().toUpperCase(Locale.ROOT).replace('-', '_'));
+  }
+
+  /**
+   * Returns the ways that this stands for. Some that keep the leader's process come last, so that
+   * what they leave behind shows.
+   *
+   * @param disks whether the brokers have fault disks
+   */
+  List<Restart> inTurn(boolean disks) {
+    if (this != ALL) {
+      return List.of(this);
+    }
+    return Stream.of(
+            KILL,
+            FAIL_OVER,
+            STOP,
+            REPLACE,
+            DISK_ERROR,
+            POWER_LOSS,
+            PAUSE,
+            HAND_OVER,
+            OUTAGE,
+            FULL_DISKS,
+            FAILED_HAND_OVER)
+        .filter(way -> disks || !way.usesDisks())
+        .toList();
+  }
+
+  boolean usesDisks() {
+    return EnumSet.of(DISK_ERROR, FULL_DISKS, POWER_LOSS, ALL).contains(this);
   }
 
   String words() {

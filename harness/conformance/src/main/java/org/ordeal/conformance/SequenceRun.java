@@ -161,12 +161,12 @@ final class SequenceRun implements Transport {
 
   @Override
   public int restarts() {
-    return cluster.way() == Restart.ALL ? Restart.IN_TURN.size() : 1;
+    return cluster.ways().size();
   }
 
   @Override
   public Future<?> restart() throws InterruptedException {
-    if (cluster.way() == Restart.ALL) {
+    if (restarts() > 1) {
       return cluster.ask(Brokers.Event.RESTART);
     }
     disconnectAll();

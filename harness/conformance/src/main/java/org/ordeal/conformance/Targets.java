@@ -18,11 +18,13 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.StoreDisks;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
@@ -63,7 +65,7 @@ public final class Targets {
       Path directory,
       Consumer<String> progress)
       throws ClusterException, InterruptedException {
-    return launch(system, properties, 1, directory, progress);
+    return launch(system, properties, Restart.STOP, directory, progress);
   }
 
   static Path directory(RunningCluster cluster) {
@@ -82,7 +84,7 @@ public final class Targets {
       Path directory =
           Files.createTempDirectory(
               directory(model), "%s-%s-".formatted(area.name(), restart).toLowerCase(Locale.ROOT));
-      return launch(model.system(), properties, restart.brokers(), directory, _ -> {});
+      return launch(model.system(), properties, restart, directory, _ -> {});
     } catch (IOException e) {
       throw new EnvironmentException(
           "The area %s has no cluster: %s".formatted(area.name(), e.getMessage()), e);
@@ -92,10 +94,13 @@ public final class Targets {
   private static RunningCluster launch(
       SystemUnderTest system,
       Map<String, String> properties,
-      int brokers,
+      Restart restart,
       Path directory,
       Consumer<String> progress)
       throws ClusterException, InterruptedException {
+    int brokers = restart.brokers();
+    boolean disks = restart.usesDisks() && FuseSupport.probe().available();
+    Flush flush = disks ? Flush.SYNC : Flush.ASYNC;
     Topology topology = brokers == 1 ? Topology.SINGLE : Topology.DLEDGER;
     Map<String, String> settings = new TreeMap<>(SETTINGS);
     if (brokers > 1) {
@@ -107,14 +112,13 @@ public final class Targets {
         .launch(
             new Launch(
                 system,
-                new ClusterSpec(
-                    topology, Flush.ASYNC, 1, brokers, 1, 0, 0, settings, Map.of(), true),
+                new ClusterSpec(topology, flush, 1, brokers, 1, 0, 0, settings, Map.of(), true),
                 (client, addresses) -> {
                   throw new IllegalStateException("There are no client nodes.");
                 },
                 directory,
                 System.nanoTime(),
-                Provisions.NONE,
+                disks ? new Provisions(StoreDisks.PLAIN, false, null) : Provisions.NONE,
                 progress));
   }
 

@@ -78,4 +78,27 @@ class DetectionChaosIT {
     assertThat(code).as(said.toString()).isBetween(1, id.startsWith("races/") ? 2 : 1);
     assertThat(said.toString()).containsPattern("answer \\d+, ");
   }
+
+  @ParameterizedTest
+  @EnabledIfSystemProperty(
+      named = "ordeal.scenarios",
+      matches = "full",
+      disabledReason = "It takes minutes: give -Dordeal.scenarios=full.")
+  @CsvSource({"fsync-error-ignored", "unsynced-followers", "disk-full-until-restart"})
+  void shouldCatchAMutantByASequenceUnderFaultsOfDisks(String mutant) {
+    assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+
+    int code =
+        Main.execute(
+            out,
+            out,
+            "conformance",
+            "--system=mutant:" + mutant,
+            "--area=sequences",
+            "--store=" + directory);
+
+    assertThat(code).as(said.toString()).isOne();
+  }
 }

@@ -41,10 +41,10 @@ import picocli.CommandLine.Option;
     name = "conformance",
     description = {
       "Compares a broker's answers with those of Apache RocketMQ.",
-      "Sends raw requests of the remoting protocol to one broker and its NameServer. Each answer must"
-          + " be like the recorded one of 5.1.0, 5.5.0 or 5.5.1.",
-      "Exit code: 0 all alike; 1 a difference; 2 a case that differs in some tries, or has no recorded"
-          + " answers; 64 wrong usage; 75 no broker."
+      "Sends raw requests of the remoting protocol to one broker and its NameServer. Each answer"
+          + " must be like the recorded one of 5.1.0, 5.5.0 or 5.5.1.",
+      "Exit code: 0 all alike; 1 a difference; 2 a case that differs in some tries, or has no"
+          + " recorded answers; 64 wrong usage; 75 no broker."
     },
     footer = {
       "  ordeal conformance --system rocketmq:5.5.0",
@@ -65,7 +65,8 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       names = "--namesrv",
       paramLabel = "HOST:PORT",
       description =
-          "Compare the broker that this NameServer knows. The cases create hundreds of topics there.")
+          "Compare the broker that this NameServer knows. The cases create hundreds of topics"
+              + " there.")
   @Nullable String nameServer;
 
   @Option(
@@ -99,7 +100,8 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       names = "--baseline",
       paramLabel = "SYSTEM|DIR",
       description =
-          "An earlier build, or the directory of its result. Only differences that it does not have count.")
+          "An earlier build, or the directory of its result. Only differences that it does not have"
+              + " count.")
   @Nullable String baseline;
 
   @Option(names = "--fail-fast", description = "Stop at the first case that is different.")
@@ -235,6 +237,9 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
         throw new UsageException(why);
       }
       untested = " " + why;
+    }
+    if (possible.lacksDisks(system == null ? "reference" : system)) {
+      untested += " Not tested, since this machine has no FUSE: faults of disks.";
     }
     return possible.withSeed(seed);
   }
