@@ -230,7 +230,12 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           && switch (hits) {
             case BROKER -> brokers > 0;
             case LEADER -> proof.hitLeader();
-            case FAIL_OVER -> proof.failedOver();
+            // Roles are those at the start of a fault, when a group may have had no leader.
+            case FAIL_OVER ->
+                proof.failedOver()
+                    || (proof.leaderChanged()
+                        && fault.traits().has(Trait.IN_TURN)
+                        && brokers >= proof.groupSize());
             case MAJORITY ->
                 proof.groupSize() > 1
                     && brokers > 0

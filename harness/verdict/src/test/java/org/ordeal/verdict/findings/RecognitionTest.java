@@ -183,6 +183,28 @@ class RecognitionTest {
         .containsExactly("new");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "in-turn, true, 3, vanished-topic",
+    "in-turn, false, 3, new",
+    "in-turn, true, 5, new",
+    "silences, true, 3, new"
+  })
+  void shouldSeeAFailOverInARollingRestartThatBeganWithoutALeader(
+      String trait, boolean changed, int groupSize, String id) throws IOException {
+    List<Failure> back = List.of(new Failure("Back.", Map.of(AnomalyKind.RESURRECTED, 1L)));
+    Files.copy(RUNS.resolve("epoch-file/run.json"), directory.resolve("run.json"));
+    Files.writeString(
+        directory.resolve("results.json"),
+        Documents.text(results("epoch-file").withFailures(back))
+            .replace("drops-unsynced", trait)
+            .replace("\"role\" : \"leader", "\"role\" : \"follower")
+            .replace("\"groupSize\" : 3", "\"groupSize\" : " + groupSize)
+            .replaceAll("(\"leaderChanged\" : )\\w+", "$1" + changed));
+
+    assertThat(changedIds()).containsExactly(id);
+  }
+
   @Test
   void shouldBlamePopForThePushConsumersOfAProxyOnly() throws IOException {
     Results dropped =
