@@ -39,6 +39,7 @@ class FaultNamesTest {
       Set.of(
           "Signals kill",
           "CaseRun restart",
+          "Offsets reset",
           "NodeClock clock",
           "LatencySection latency",
           "RunTimeline latency",
