@@ -50,7 +50,7 @@ final class ResetHandler {
     if (topic == null) {
       throw AppendResponses.refusal(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
     }
-    node.readAsLeader(
+    node.readAfterCommits(
         exchange,
         () -> {
           var offsets = new ArrayList<ConsumerOffset>();
@@ -93,7 +93,7 @@ final class ResetHandler {
         offsets.stream()
             .map(e -> new OffsetLocks.GroupQueue(group, e.topic(), e.queueId()))
             .toList();
-    CompletableFuture<?> locked = node.commits().earlier();
+    CompletableFuture<Void> locked = CompletableFuture.completedFuture(null);
     for (var queue : queues) {
       locked = locked.thenCompose(_ -> node.offsetLocks().lock(queue));
     }
@@ -150,7 +150,7 @@ final class ResetHandler {
     var to = fields.required("destGroup");
     SubscriptionGroups.checkChangeable(to);
     var only = fields.text("topic", "");
-    node.readAsLeader(
+    node.readAfterCommits(
         exchange,
         () -> {
           var offsets =
@@ -162,9 +162,7 @@ final class ResetHandler {
           if (offsets.isEmpty()) {
             return Command.success();
           }
-          AppendResponses.reply(
-              exchange,
-              node.commits().earlier().thenCompose(_ -> node.replica().commitOffsets(offsets)));
+          AppendResponses.reply(exchange, node.replica().commitOffsets(offsets));
           return null;
         });
   }

@@ -79,7 +79,7 @@ final class OffsetHandler {
   }
 
   private boolean holds(ConsumerOffset offset) {
-    return node.commits().earlier().isDone()
+    return !node.commits().isPending(offset)
         && node.replica().consumerOffset(offset.group(), offset.topic(), offset.queueId())
             == offset.offset();
   }

@@ -165,6 +165,12 @@ public record BrokerContext(
     confirm(exchange, () -> read(exchange, source));
   }
 
+  /** Answers like {@link #readAsLeader}, but only after {@link OffsetCommits#earlier}. */
+  public void readAfterCommits(Exchange exchange, AnswerSource source) throws BadRequestException {
+    requireLeader();
+    var _ = commits.earlier().thenRun(() -> confirm(exchange, () -> read(exchange, source)));
+  }
+
   /**
    * Answers as the leader where this member leads, confirmed; as a follower, from what it has,
    * where it follows.

@@ -3,6 +3,7 @@ package org.ordeal.broker.node;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
@@ -22,6 +23,7 @@ public final class OffsetCommits {
   private final Map<Key, ConsumerOffset> waiting = new LinkedHashMap<>();
   private CompletableFuture<CommandOutcome> next = new CompletableFuture<>();
   private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+  private Set<Key> underWay = Set.of();
   private boolean running;
 
   /** Commits to the log of this replica. */
@@ -55,10 +57,17 @@ public final class OffsetCommits {
     return last;
   }
 
+  /** Returns whether a commit for the same group and queue may still have no outcome. */
+  public synchronized boolean isPending(ConsumerOffset other) {
+    var same = new Key(other.group(), other.topic(), other.queueId());
+    return waiting.containsKey(same) || underWay.contains(same);
+  }
+
   private void flush() {
     List<ConsumerOffset> batch;
     CompletableFuture<CommandOutcome> told;
     synchronized (this) {
+      underWay = Set.copyOf(waiting.keySet());
       if (waiting.isEmpty()) {
         running = false;
         return;
