@@ -53,7 +53,8 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    * @param examples is found in the summary of every example of these anomalies
    * @param log is found in the last log lines of each node that did not come back, which the run's
    *     reason quotes
-   * @param trace is found in the log files of a node, and of each that did not come back
+   * @param trace is found in the log files of a node, and of each that did not come back. If it has
+   *     named groups, every example needs a match whose values are words of its summary
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
    * @param keepsSynced whether a master with SYNC_FLUSH must still have all that it acknowledged
@@ -105,6 +106,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           .filter(hit -> logged.contains(hit.node()))
           .forEach(hit -> down.add(hit.group()));
       return !logged.isEmpty()
+          && namesEachExample(trace, failure, run, traces)
           && down.containsAll(failure.unrecovered())
           && run.checks().values().stream()
               .flatMap(result -> result.anomalies().stream())
@@ -114,6 +116,21 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
                           && failure.anomalies().containsKey(one.kind()))
               .allMatch(
                   one -> logged.stream().anyMatch(node -> one.summary().startsWith(node + " ")));
+    }
+
+    private static boolean namesEachExample(
+        Pattern trace, Failure failure, Results run, Map<String, List<String>> traces) {
+      List<List<String>> named =
+          traces.values().stream()
+              .flatMap(List::stream)
+              .flatMap(line -> trace.matcher(line).results())
+              .map(match -> trace.namedGroups().values().stream().map(match::group).toList())
+              .toList();
+      return run.checks().values().stream()
+          .flatMap(result -> result.anomalies().stream())
+          .filter(example -> failure.anomalies().containsKey(example.kind()))
+          .map(example -> List.of(example.summary().split("[ ,]+")))
+          .allMatch(words -> named.stream().anyMatch(words::containsAll));
     }
 
     /** A broker that does not answer for a queue has not recovered either. */

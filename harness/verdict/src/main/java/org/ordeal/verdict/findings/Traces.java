@@ -18,10 +18,13 @@ import java.util.stream.Stream;
 /** The words that known defects leave in the log files of a node. Thread-safe. */
 public final class Traces {
 
+  private static final int MOST = 1000;
+
   private Traces() {}
 
   /**
-   * Returns the first match of each signature's trace; a log that cannot be read has none.
+   * Returns the first match of each signature's trace, or up to {@value #MOST} of one with named
+   * groups. A log that cannot be read has none.
    *
    * @param node its directory
    */
@@ -56,11 +59,12 @@ public final class Traces {
     return List.copyOf(found);
   }
 
+  /** Keeps a match, and returns whether the search for this trace is over. */
   private static boolean take(Matcher trace, Set<String> found) {
     boolean matches = trace.find();
     if (matches) {
       found.add(trace.group());
     }
-    return matches;
+    return matches && (trace.namedGroups().isEmpty() || found.size() >= MOST);
   }
 }

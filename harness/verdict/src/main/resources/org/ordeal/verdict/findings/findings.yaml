@@ -221,13 +221,13 @@
       - anomalies: [never-delivered]
         examples: left unfinished by ordeal-(push-)?pop,
         most: 200
-        trace: revive error, msg is
+        trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
       # A proxy pops for every consumer.
       - anomalies: [never-delivered]
         proxied: true
         examples: left unfinished by
         most: 200
-        trace: revive error, msg is
+        trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
   remedy:
     text: No remedy is known. With minInSyncReplicas=2, never stop both slaves at once.
   analysis:
