@@ -37,6 +37,7 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.faults.storage.DiskErrorFault;
 import org.ordeal.faults.storage.DiskFullFault;
 import org.ordeal.faults.storage.PowerLossFault;
@@ -270,9 +271,17 @@ final class AreaCluster implements Brokers {
 
   private void hitAll(Fault fault, Duration time) throws FaultException, InterruptedException {
     List<String> names = members.stream().map(ClusterNode::name).toList();
-    Injection injection =
-        fault.inject(
-            cluster, new Order("event-" + events, FaultTarget.ALL, names, Map.of(), events));
+    if (!cluster.canaries().stream().allMatch(DiskCanary::trusted)) {
+      throw new EnvironmentException("A fault disk has failed its self-test.");
+    }
+    Injection injection;
+    try {
+      injection =
+          fault.inject(
+              cluster, new Order("event-" + events, FaultTarget.ALL, names, Map.of(), events));
+    } catch (FaultException ours) {
+      throw new EnvironmentException(String.valueOf(ours.getMessage()), ours);
+    }
     Thread.sleep(time);
     injection.heal();
   }

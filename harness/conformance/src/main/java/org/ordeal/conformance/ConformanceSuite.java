@@ -23,7 +23,6 @@ import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.CaseFiles.Area;
-import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -131,11 +130,14 @@ public final class ConformanceSuite {
     return !Systems.traits(system).release().matches("(4|5\\.[0-4])\\..*");
   }
 
-  /** Returns whether faults of disks are left out for a system, since this machine has no FUSE. */
-  public boolean lacksDisks(String system) {
-    return Systems.traits(system).lineage() == Lineage.REFERENCE
-        && areas.stream().flatMap(area -> area.restarts().stream()).anyMatch(Restart::usesDisks)
-        && !FuseSupport.probe().available();
+  /** Returns why faults of disks that these cases would have are left out; empty if none are. */
+  public Optional<String> whyNoDisks(String system, Map<String, String> properties) {
+    boolean wanted =
+        Systems.traits(system).lineage() == Lineage.REFERENCE
+            && areas.stream()
+                .flatMap(area -> area.restarts().stream())
+                .anyMatch(Restart::usesDisks);
+    return wanted ? Targets.whyNoDisks(properties) : Optional.empty();
   }
 
   /** Returns all cases, in order. */

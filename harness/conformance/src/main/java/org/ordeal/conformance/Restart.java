@@ -32,7 +32,7 @@ enum Restart {
   DISK_ERROR("failed syncs", 3),
   /** All disks are full for seconds, and nobody is restarted. */
   FULL_DISKS("full disks", 3),
-  /** All members lose power, and the followers go on with what they had synced. */
+  /** All members lose power, and the old leader is frozen as soon as they run again. */
   POWER_LOSS("a power loss", 3),
   /** Each restart takes the next way of {@link #inTurn}. */
   ALL("several kinds of restart", 3);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,15 @@ public final class Targets {
     return launch(system, properties, Restart.STOP, directory, progress);
   }
 
+  /** Returns why brokers with these properties get no faults of disks; empty if they get them. */
+  static Optional<String> whyNoDisks(Map<String, String> properties) {
+    if (Flush.ASYNC.property().equalsIgnoreCase(properties.get("flushDiskType"))) {
+      return Optional.of("ASYNC_FLUSH may lose what is not synced.");
+    }
+    FuseSupport fuse = FuseSupport.probe();
+    return fuse.available() ? Optional.empty() : Optional.of(fuse.reason());
+  }
+
   static Path directory(RunningCluster cluster) {
     return cluster.node("n0").directory().resolve("../..").normalize();
   }
@@ -99,7 +109,7 @@ public final class Targets {
       Consumer<String> progress)
       throws ClusterException, InterruptedException {
     int brokers = restart.brokers();
-    boolean disks = restart.usesDisks() && FuseSupport.probe().available();
+    boolean disks = restart.usesDisks() && whyNoDisks(properties).isEmpty();
     Flush flush = disks ? Flush.SYNC : Flush.ASYNC;
     Topology topology = brokers == 1 ? Topology.SINGLE : Topology.DLEDGER;
     Map<String, String> settings = new TreeMap<>(SETTINGS);

@@ -84,7 +84,7 @@ class DetectionChaosIT {
       named = "ordeal.scenarios",
       matches = "full",
       disabledReason = "It takes minutes: give -Dordeal.scenarios=full.")
-  @CsvSource({"fsync-error-ignored", "unsynced-followers", "disk-full-until-restart"})
+  @CsvSource({"fsync-error-ignored", "ack-before-fsync", "disk-full-until-restart"})
   void shouldCatchAMutantByASequenceUnderFaultsOfDisks(String mutant) {
     assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
     StringWriter said = new StringWriter();

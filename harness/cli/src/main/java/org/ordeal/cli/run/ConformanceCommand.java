@@ -238,9 +238,9 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       }
       untested = " " + why;
     }
-    if (possible.lacksDisks(system == null ? "reference" : system)) {
-      untested += " Not tested, since this machine has no FUSE: faults of disks.";
-    }
+    possible
+        .whyNoDisks(system == null ? "reference" : system, properties)
+        .ifPresent(why -> untested += " Faults of disks were not tested: " + why);
     return possible.withSeed(seed);
   }
 
