@@ -45,7 +45,7 @@ final class Transactions implements Feature {
     MessageQueue queue = topics.drawWritable();
     String group = session.transport().resolve("$group") + "-" + dice.hex(8);
     // Apache's broker times its questions by the producer's clock, and loses the flag with them
-    // (the finding dropped-flag). Recorded cases cover both.
+    // (the finding half-message-flag). Recorded cases cover both.
     Message message = sends.draw().with("bornTimestamp", Session.now()).with("flag", 0);
     open.add(
         new Half(

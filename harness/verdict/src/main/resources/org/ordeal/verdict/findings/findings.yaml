@@ -777,7 +777,7 @@
 
 - id: half-message-flag
   title: A checked transaction loses its flag
-  releases: {since: 4.3.0, seen: [5.5.1]}
+  releases: {since: 4.3.0, seen: [5.1.0, 5.5.0, 5.5.1]}
   configuration: {}
   signatures: {}
   remedy:
@@ -786,7 +786,7 @@
   analysis:
     effect: A message that is committed after a check-back has `getFlag()` 0.
     cause: "`TransactionalMessageBridge.renewHalfMessageInner` does not copy it."
-    seen: No run fails for it.
+    seen: The case `transactions/asked-flag` shows it; no run fails for it.
     diagram: |
       Producer->>Broker: half message, flag 7
       Note over Broker: stores it again to check back
@@ -795,7 +795,7 @@
       title: 被回查的事务消息丢失 flag
       effect: 回查之后才提交的消息，其 `getFlag()` 为 0。
       cause: "`TransactionalMessageBridge.renewHalfMessageInner` 没有复制它。"
-      seen: 运行不会因此失败。
+      seen: 用例 `transactions/asked-flag` 可以显示它；运行不会因此失败。
       remedy: 用属性代替 flag。
       trial: 属性能够送达。
 
@@ -910,25 +910,3 @@
       seen: 2 次运行全部出现。
       remedy: 升级。
       trial: 5.5.0 的 16 次运行均未出现。
-
-- id: dropped-flag
-  title: A checked transaction loses its message's flag
-  releases: {since: 5.1.0, orEarlier: true, seen: [5.1.0, 5.5.0, 5.5.1]}
-  configuration: {}
-  signatures: {}
-  remedy:
-    text: No remedy is known.
-  analysis:
-    effect: If the producer commits in answer to a check, consumers get the flag 0.
-    cause: "`TransactionalMessageBridge.renewHalfMessageInner` does not copy the flag."
-    seen: Seen in 9 of 9 passes of the case `transactions/asked-flag`.
-    diagram: |
-      Broker->>Producer: check
-      Producer->>Broker: commit
-      Broker->>Consumer: flag 0
-    chinese:
-      title: 经过回查的事务消息丢失 flag
-      effect: 若生产者在回查时提交，消费者收到的 flag 为 0。
-      cause: "`TransactionalMessageBridge.renewHalfMessageInner` 没有复制 flag。"
-      seen: 用例 `transactions/asked-flag` 执行 9 次，全部出现。
-      remedy: 尚无已知对策。
