@@ -201,7 +201,7 @@ public final class BatchCheck extends DescribedCheck {
                   found.inOnePiece ? "" : ", not at consecutive offsets"),
           Map.of("value", found.batch, "offset", found.first),
           sent.acknowledged,
-          DeliveryAnomalies.only(drain, "%d messages of it".formatted(found.served)));
+          drain.withValue("%d messages of it".formatted(found.served)));
       long stored = sent.acknowledged.index();
       anomalies.explain(
           AnomalyKind.TORN_BATCH,

@@ -172,7 +172,7 @@ public final class DelayCheck extends DescribedCheck {
             read.key(),
             "Message %s was read, but nobody sent it.".formatted(value),
             Map.of("value", value),
-            DeliveryAnomalies.only(read, List.of(pair)));
+            read.withValue(List.of(pair)));
         return;
       }
       if (delay >= 0 && clocks.between(send.time(), read.time())) {
@@ -183,7 +183,7 @@ public final class DelayCheck extends DescribedCheck {
         return;
       }
       long due = send.time() + delay * 1_000_000;
-      Operation witness = DeliveryAnomalies.only(read, List.of(pair));
+      Operation witness = read.withValue(List.of(pair));
       if (read.time() < due - EARLY_TOLERANCE.toNanos()) {
         String what =
             "was seen %s before its delay of %d ms was over"

@@ -155,7 +155,7 @@ final class DeliveryHistory {
     // Groups go on consuming during the drain.
     if (value != null
         && (Subscription.groupOf(read.key()).isEmpty() || !stored.containsKey(value))) {
-      received.put(value, DeliveryAnomalies.only(read, List.of(message)));
+      received.put(value, read.withValue(List.of(message)));
     }
   }
 

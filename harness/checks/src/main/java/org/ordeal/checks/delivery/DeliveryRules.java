@@ -43,6 +43,14 @@ final class DeliveryRules {
   /** The interval at which our consumers share out their queues. */
   private static final long REBALANCING = 3 * SECOND;
 
+  /** Time in which a retry comes: a client may need 50 s to find and take a new retry queue. */
+  private static final long RETRY_PROMPT = 60 * SECOND;
+
+  /** Repeats of a stored copy that one cause explains: it may be retried twice. */
+  private static final int REPEATS = 3;
+
+  private static final String TOO_OFTEN = "came to %s more often than faults and rebalancing explain";
+
   /** Late messages that make a failure: a single one may have slipped in before a poll waited. */
   private static final int LATE_MESSAGES = 3;
 
@@ -105,13 +113,7 @@ final class DeliveryRules {
         || !subscription.wants(message.value, message.send.key())) {
       return false;
     }
-    // A reset skips what a group that lags has not come to.
-    if (!group.deliveries.containsKey(message)
-        && group.resets.stream()
-            .anyMatch(
-                reset ->
-                    message.send.time() < reset.target() + TOLERANCE
-                        || model.clocks.between(message.send.time(), reset.nanos()))) {
+    if (!group.deliveries.containsKey(message) && mayBeSkippedByReset(message)) {
       return false;
     }
     // Where the end was shows by the first message. A member that a fault made start anew may have
@@ -125,12 +127,43 @@ final class DeliveryRules {
                 .noneMatch(join -> join.nanos() + PROMPT > message.send.time()));
   }
 
+  /** A reset skips what a group that lags has not come to, but not what it had passed over. */
+  private boolean mayBeSkippedByReset(Message message) {
+    return group.resets.stream()
+        .filter(
+            reset ->
+                message.send.time() < reset.target() + TOLERANCE
+                    || model.clocks.between(message.send.time(), reset.nanos()))
+        .findFirst()
+        .filter(reset -> !wasPassedOver(message, reset.begun().time() - REBALANCING))
+        .isPresent();
+  }
+
+  /** Returns whether a later message of the queue came by a time, and no fault broke its batch. */
+  private boolean wasPassedOver(Message message, long by) {
+    return group.deliveries.entrySet().stream()
+        .filter(one -> one.getKey().offset > message.offset)
+        .filter(one -> one.getKey().queue.equals(message.queue) && one.getKey().copies.size() == 1)
+        .mapToLong(one -> one.getValue().steps.get(0).nanos())
+        .filter(at -> message.visibleNanos < at && at < by)
+        .anyMatch(at -> !model.faults.within(at, at + REBALANCING));
+  }
+
+  /** Returns whether a message came long after the start, and its queue has delivered nothing. */
+  private boolean isInSilentQueue(Message message) {
+    return !arrivals.containsKey(message.queue)
+        && model.messages.offers(message)
+        && subscription.wants(message.value, message.send.key())
+        && group.joins.stream().allMatch(join -> join.nanos() + PROMPT < message.send.time());
+  }
+
   /** Judges every message, and returns why that proves nothing; null if it does. */
   @Nullable String judge(DeliveryHistory history, Map<String, Long> sums) {
     for (Message message : model.messages.all()) {
       Delivery delivery = group.deliveries.get(message);
       if (delivery != null) {
         tally(delivery);
+        timelyRetry(message, delivery);
         if (subscription.kind() == Kind.POP) {
           poppedAgain(message, delivery, history);
         } else {
@@ -153,6 +186,10 @@ final class DeliveryRules {
     counts.forEach((what, count) -> sums.merge(what, count, Long::sum));
     if (counted("finished") == 0) {
       return "No message was consumed by %s, so nothing was tested.".formatted(name);
+    }
+    if (subscription.fromEnd() && model.messages.all().stream().anyMatch(this::isInSilentQueue)) {
+      return "A queue with new messages gave none to %s, so nobody knows where it began."
+          .formatted(name);
     }
     if (group.spent.size() > counted("finished")) {
       return "%d messages became dead letters of %s without a delivery, more than it consumed: lost pops may explain some, hardly all."
@@ -308,6 +345,24 @@ final class DeliveryRules {
     }
   }
 
+  /** A calm group gets its first retry soon after the delay. Later delays are the broker's choice. */
+  private void timelyRetry(Message message, Delivery delivery) {
+    if (delivery.steps.size() < 2 || delivery.split || subscription.retryMillis() == 0) {
+      return;
+    }
+    Step first = delivery.steps.get(0);
+    Step again = delivery.steps.get(1);
+    long due = first.nanos() + subscription.retryMillis() * 1_000_000;
+    if ((first.is(DeliveryOperations.POP) || !first.ok())
+        && again.nanos() > due + RETRY_PROMPT
+        && isCalm(first.nanos(), due + RETRY_PROMPT)
+        && !model.overload.within(first.nanos(), due + RETRY_PROMPT)
+        && !hadBacklog(due + RETRY_PROMPT - PROMPT, due + RETRY_PROMPT)) {
+      String what = "came again to %%s %d s late".formatted((again.nanos() - due) / SECOND);
+      late.add(new Late(message, what, again.witness(message)));
+    }
+  }
+
   /** A dead letter is one as soon as its last retry has failed, and not before. */
   private void deadLetter(Message message, Delivery delivery) {
     Operation dead = delivery.deadLetter;
@@ -386,6 +441,7 @@ final class DeliveryRules {
    */
   private void consumedAgain(Message message, Delivery delivery, DeliveryHistory history) {
     Step done = finishing(delivery.steps);
+    int repeats = 0;
     // A history without joins does not tell when members changed.
     for (int i = 1; i < delivery.steps.size() && !group.joins.isEmpty(); i++) {
       Step again = delivery.steps.get(i);
@@ -399,7 +455,10 @@ final class DeliveryRules {
           "replayed",
           group.resets.stream()
               .anyMatch(r -> r.ok() && before.nanos() < r.nanos() && r.nanos() < again.nanos()));
-      if (message.copies.size() > 1
+      if (again.ok() && isTooOften(++repeats, message, delivery, again)) {
+        redelivered(message, TOO_OFTEN, before, null, again, history);
+        return;
+      } else if (message.copies.size() > 1
           || (repeat && isOwedRetry(delivery.steps.subList(0, i + 1)))
           || delivery.steps.subList(0, i).stream().anyMatch(s -> isExposed(s, again))) {
         count("repeated", true);
@@ -421,6 +480,15 @@ final class DeliveryRules {
         return;
       }
     }
+  }
+
+  /** Each disturbance explains a further repeat, and one for each rebalancing while it lasts. */
+  private boolean isTooOften(int repeats, Message message, Delivery delivery, Step again) {
+    long from = delivery.steps.get(0).nanos() - UNCOMMITTED;
+    long causes =
+        model.faults.periods(from, again.nanos(), REBALANCING)
+            + group.changes.periods(from, again.nanos(), REBALANCING);
+    return repeats > Math.max(1, message.copies.size()) * (REPEATS + causes);
   }
 
   /** Returns whether the last step is a retry that is due: two members may both have failed. */
@@ -449,6 +517,7 @@ final class DeliveryRules {
       anomalies.end(acknowledged.ended(), Ending.MET);
     }
     int pops = 1;
+    int repeats = 0;
     Step popped = delivery.steps.get(0);
     for (int i = 1; i < delivery.steps.size(); i++) {
       Step again = delivery.steps.get(i);
@@ -464,7 +533,10 @@ final class DeliveryRules {
       if (!done && again.nanos() >= before.hiddenUntil() - TOLERANCE) {
         continue;
       }
-      if (delivery.split
+      if (isTooOften(++repeats, message, delivery, again)) {
+        redelivered(message, TOO_OFTEN, before, done ? undone : null, again, history);
+        return;
+      } else if (delivery.split
           || message.copies.size() > 1
           || twice
           || model.clocks.between(undone.begun().time(), again.nanos())) {

@@ -74,6 +74,6 @@ final class Destinations {
         "Message %s was sent to %s and delivered to %s.".formatted(value, send.key(), read.key()),
         Map.of("value", value),
         send,
-        DeliveryAnomalies.only(read, List.of(pair)));
+        read.withValue(List.of(pair)));
   }
 }

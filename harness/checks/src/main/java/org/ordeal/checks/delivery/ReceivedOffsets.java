@@ -58,7 +58,7 @@ final class ReceivedOffsets {
         && offset.longValue() >= 0
         && pair.get(1) instanceof String value) {
       Place place = new Place(Subscription.placeOf(read.key()), offset.longValue());
-      Sighting now = new Sighting(value, DeliveryAnomalies.only(read, List.of(pair)), position);
+      Sighting now = new Sighting(value, read.withValue(List.of(pair)), position);
       // Drains are compared with each other as replicas.
       Sighting before =
           read.f().equals(LogOperations.DRAIN) ? received.remove(place) : received.put(place, now);

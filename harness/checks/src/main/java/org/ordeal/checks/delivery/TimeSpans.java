@@ -39,6 +39,14 @@ class TimeSpans {
         .anyMatch(span -> span.from <= to && span.to >= from);
   }
 
+  /** Returns how many periods of a length begin in the stretches, between two times. */
+  long periods(long from, long to, long length) {
+    return Stream.concat(ended.stream(), open.values().stream())
+        .filter(span -> span.from <= to && span.to >= from)
+        .mapToLong(span -> 1 + (Math.min(to, span.to) - Math.max(from, span.from)) / length)
+        .sum();
+  }
+
   /** Returns whether one has begun by a time. */
   boolean before(long nanos) {
     return within(Long.MIN_VALUE, nanos);

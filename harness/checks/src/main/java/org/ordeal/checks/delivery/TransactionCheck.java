@@ -155,7 +155,7 @@ public final class TransactionCheck extends DescribedCheck {
           "Message %s was seen %s.".formatted(value, why),
           Map.of("value", value),
           witness,
-          DeliveryAnomalies.only(read, List.of(pair)));
+          read.withValue(List.of(pair)));
     }
 
     /** Ends the obligation of a half message that nobody has seen. */

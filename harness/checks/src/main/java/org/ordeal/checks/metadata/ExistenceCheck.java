@@ -162,7 +162,7 @@ public final class ExistenceCheck extends DescribedCheck {
           Map.of(
               "value", name(acknowledged), "seconds", (listing.time() - acknowledged.time()) / 1e9),
           acknowledged,
-          DeliveryAnomalies.only(listing, told.size() + " names"));
+          listing.withValue(told.size() + " names"));
       long stored = acknowledged.index();
       long present = Math.max(stored, listedAt.getOrDefault(group(listing), stored));
       anomalies.explain(

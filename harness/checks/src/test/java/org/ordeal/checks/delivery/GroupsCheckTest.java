@@ -265,6 +265,82 @@ class GroupsCheckTest {
     assertFinds(anomaly);
   }
 
+  @ParameterizedTest
+  @CsvSource({"kill, 1, 4,", "kill, 1, 5, redelivered", "kill, 30, 14,", "kill, 30, 15, redelivered", "leave, 0, 4,", "leave, 0, 5, redelivered"})
+  void shouldLetADisturbanceExplainOnlySomeRepeats(String event, int lasts, int repeats, String anomaly) {
+    join();
+    send(20, "a");
+    consume(20.1, "a");
+    if (event.equals("kill")) {
+      kill(21, 21 + lasts);
+    } else {
+      change(21, event);
+    }
+    IntStream.range(0, repeats).forEach(i -> consume(22 + lasts + i / 10.0, "a"));
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,", "20, redelivered"})
+  void shouldLetALostPopExplainOnlySomeRepeats(int repeats, String anomaly) {
+    join(Kind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    send(1, "calm");
+    pop(1.1, "calm");
+    acknowledge("calm");
+    kill(10, 11);
+    send(12, "a");
+    script.on(group.key("t0-b")).invoke(3, "pop", 3_000L).info(3, null, "timeout");
+    for (int i = 0; i <= repeats; i++) {
+      pop(13 + 4 * i, "a");
+      acknowledge("a");
+    }
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PUSH, 60, false,", "PUSH, 140, false, late-delivery", "PUSH, 140, true,", "POP, 60, false,", "POP, 140, false, late-delivery", "POP, 140, true,"})
+  void shouldWantARetryInTime(Kind kind, int comes, boolean fault, String anomaly) {
+    join(kind, Filter.ALL, false, Subscription.ENDLESS);
+    send(1, "a", "b", "c");
+    queue.forEach(kind == Kind.POP ? value -> pop(2, value) : value -> giveBack(2, value));
+    if (fault) {
+      kill(5, 6);
+    }
+    for (String value : queue) {
+      if (kind == Kind.POP) {
+        pop(comes, value);
+        acknowledge(value);
+      } else {
+        consume(comes, value);
+      }
+    }
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"11, false, never-delivered", "11, true,", "19, false,"})
+  void shouldLetNoResetExcuseWhatWasPassedOverBefore(int passed, boolean fault, String anomaly) {
+    join();
+    send(10, "skipped", "a");
+    consume(passed, "a");
+    if (fault) {
+      kill(passed + 0.1, passed + 1);
+    }
+    at(20).on(group.group()).done("reset-offsets", 4_000L, 4_000L);
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, PASS", "20, UNKNOWN"})
+  void shouldNotPassAGroupThatStartsAtTheEndAndNeverReadsAQueue(int sent, Verdict verdict) {
+    join(Kind.PUSH, Filter.ALL, true, 1);
+    at(1).on("t0-b-1").sent("other", 0);
+    consume(2, "other");
+    send(sent, "a");
+    at(299).on("t0-b-1").drained("other");
+    assertThat(settled().verdict()).isEqualTo(verdict);
+  }
+
   @Test
   void shouldNotTakeABacklogForLateness() {
     join();

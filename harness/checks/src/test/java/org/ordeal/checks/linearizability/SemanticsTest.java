@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
-import org.ordeal.checks.file.FileCheck;
 import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Operation;
@@ -194,23 +193,6 @@ class SemanticsTest {
         .isInstanceOf(ModelMismatchException.class);
     assertThatThrownBy(() -> check("log", "0 invoke read a"))
         .isInstanceOf(ModelMismatchException.class);
-  }
-
-  @Test
-  void shouldShowAStaleReadAtAGlance() {
-    StringBuilder lines = new StringBuilder();
-    for (int i = 0; i < 30; i++) {
-      lines.append("0 invoke write ").append(i).append("\n0 ok write ").append(i).append('\n');
-      lines.append("1 invoke read\n1 ok read ").append(i).append('\n');
-    }
-    CheckResult result = check("register", lines + "1 invoke read\n1 ok read 28");
-    FileCheck shown = new FileCheck("h.jsonl", "register", List.of(result));
-    assertThat(result.anomalies().get(0).operations()).hasSizeLessThanOrEqualTo(10);
-    assertThat(shown.text())
-        .contains("read -> 28")
-        .contains("<-- no order of the operations explains this")
-        .contains("the register holds 29");
-    assertThat(shown.json()).contains("\"verdict\":\"fail\"").contains("\"witness\":[");
   }
 
   @Test

@@ -1,5 +1,5 @@
 /** Checks of a history file against a model, as {@code ordeal check FILE --model M} runs them. */
 @NullMarked
-package org.ordeal.checks.file;
+package org.ordeal.verdict.file;
 
 import org.jspecify.annotations.NullMarked;

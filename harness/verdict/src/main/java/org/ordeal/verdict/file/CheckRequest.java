@@ -1,4 +1,4 @@
-package org.ordeal.checks.file;
+package org.ordeal.verdict.file;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

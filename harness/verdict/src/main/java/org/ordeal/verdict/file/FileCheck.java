@@ -1,4 +1,4 @@
-package org.ordeal.checks.file;
+package org.ordeal.verdict.file;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;

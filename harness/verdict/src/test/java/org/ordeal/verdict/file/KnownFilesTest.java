@@ -1,4 +1,4 @@
-package org.ordeal.checks.file;
+package org.ordeal.verdict.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -37,6 +37,25 @@ class KnownFilesTest {
             null)
         .run(answers::add);
     return answers.getFirst();
+  }
+
+  @Test
+  void shouldShowAStaleReadAtAGlance(@TempDir Path directory) throws IOException {
+    String operation =
+        """
+        {"process":%1$d,"type":"invoke","f":"%2$s","value":%3$s}
+        {"process":%1$d,"type":"ok","f":"%2$s","value":%4$d}
+        """;
+    StringBuilder lines = new StringBuilder();
+    for (int i = 0; i < 30; i++) {
+      lines.append(operation.formatted(0, "write", i, i)).append(operation.formatted(1, "read", "null", i));
+    }
+    lines.append(operation.formatted(1, "read", "null", 28));
+    FileCheck shown = check(Files.writeString(directory.resolve("h.jsonl"), lines), "register", null);
+    assertThat(shown.results().getFirst().anomalies().getFirst().operations()).hasSizeLessThanOrEqualTo(10);
+    assertThat(shown.text())
+        .contains("read -> 28", "<-- no order of the operations explains this", "the register holds 29");
+    assertThat(shown.json()).contains("\"verdict\":\"fail\"", "\"witness\":[");
   }
 
   @ParameterizedTest

@@ -1,4 +1,4 @@
-package org.ordeal.checks.file;
+package org.ordeal.verdict.file;
 
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.IndependentHistory;

@@ -1,4 +1,4 @@
-package org.ordeal.checks.file;
+package org.ordeal.verdict.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package org.ordeal.checks.file;
+package org.ordeal.verdict.file;
 
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Verdict;
