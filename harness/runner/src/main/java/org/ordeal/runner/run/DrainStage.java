@@ -162,9 +162,12 @@ record DrainStage(
       recovery.restartBrokers(false); // consumers still run, and a kill would be a fault to them
       findings.recovered(recovery.await(bound));
       findings.drained(drainOnce(bound, true));
-    } else if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
+      return;
+    }
+    if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
       searchFiles();
-    } else if (sound && !Series.hidesDamage(plan.schedule().faults())) {
+    }
+    if (sound && !Series.hidesDamage(plan.schedule().faults())) {
       killAndReadAgain(recovery, bound);
     }
   }
