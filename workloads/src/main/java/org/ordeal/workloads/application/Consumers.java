@@ -34,7 +34,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
 /**
  * The members that one client node has in the consumer groups. They outlive each load, as an
  * application outlives a fault, and record all that they do. What they do with a message follows
- * from its value.
+ * from its value and the seed.
  */
 public final class Consumers implements AutoCloseable {
 
@@ -47,6 +47,7 @@ public final class Consumers implements AutoCloseable {
   private final ClientEnvironment environment;
   private final ClientLibrary library;
   private final Groups groups;
+  private final long seed;
   private final BooleanSupplier loaded;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final List<Thread> members = new ArrayList<>();
@@ -65,11 +66,13 @@ public final class Consumers implements AutoCloseable {
       ClientEnvironment environment,
       ClientLibrary library,
       Groups groups,
+      long seed,
       boolean first,
       BooleanSupplier loaded) {
     this.environment = environment;
     this.library = library;
     this.groups = groups;
+    this.seed = seed;
     this.loaded = loaded;
     groups.subscriptions().forEach((feature, subscription) -> start(feature, subscription, first));
   }
@@ -188,7 +191,7 @@ public final class Consumers implements AutoCloseable {
     process.invoke(DeliveryOperations.CONSUME, subscription.key(message.place()), null, held);
     int fate =
         Filter.draw(
-            message.value(), 3, subscription.kind() == Subscription.Kind.ORDERLY_POP ? 8 : 30);
+            seed + message.value(), 3, subscription.kind() == Subscription.Kind.ORDERLY_POP ? 8 : 30);
     if (subscription.kind().isOrderly()) {
       // A queue that changes its owner too early is then in two hands for long enough to be seen.
       LockSupport.parkNanos(Duration.ofMillis(fate == 2 ? 200 : 1).toNanos());
@@ -236,7 +239,7 @@ public final class Consumers implements AutoCloseable {
   private void finish(
       RecordedProcess process, String key, Popped popped, Received message, long longer)
       throws Exception {
-    int fate = message.retries() > 1 ? -1 : Filter.draw(message.value(), 4 + message.retries(), 12);
+    int fate = message.retries() > 1 ? -1 : Filter.draw(seed + message.value(), 4 + message.retries(), 12);
     if ((fate == 0 || fate == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
       List<Object> asked = List.of(message.value(), longer);
       process.invoke(DeliveryOperations.HIDE, key, popped.node(), asked);
