@@ -7,7 +7,8 @@
 #
 # The page is STORE/reach.md (store/reach). STORE/best keeps the highest share so far, in percent.
 # JaCoCo can show single lines from STORE/jacoco.exec.
-# Exit code 1 if the share is more than 2 points below that: timing moves it a little.
+# Exit code 1 if the share is more than 2 points below that (timing moves it a little),
+# or below 80 % for the reference broker.
 set -euo pipefail
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)"
 store="${STORE:-store/reach}"
@@ -36,4 +37,5 @@ share="$("${bin}java" -cp "$lib/*" "$root/benchmarks/reach/Reach.java" \
 best="$(cat "$store/best" 2>/dev/null || echo 0)"
 echo "$share % of the lines were executed, at best $best % before; see $store/reach.md."
 [ "$share" -le "$best" ] || echo "$share" >"$store/best"
+[ "${SYSTEM:-reference}" != reference ] || [ "$share" -ge 80 ]
 [ "$share" -ge $((best - 2)) ]

@@ -167,6 +167,8 @@ public final class TestCommand extends Subcommand {
                     .toList();
     List<String> caveats = new ArrayList<>(mistakes.stream().map(Finding::text).toList());
     notes(plan, trials).forEach(note -> caveats.add(note.sentence()));
+    caveats.add(
+        "Only plain messages are tested. For consumer groups, timers and transactions, use 'ordeal run' with --like.");
     int brokers = size.groups * RunPlan.groups(plan.spec()).getFirst().size();
     return new TestReport.Subject(
         "%s, %s mode, %d broker%s%s, %s%s"

@@ -59,7 +59,7 @@ public record StoreChoice(List<Topology> topologies, List<Map<String, String>> a
             IntStream.range(0, 24).mapToObj("%02d"::formatted).collect(joining(";"))));
     // Recovery looks back only so many files of the log: minutes here, hours in a real store.
     choices.add(among("commitLogRecoverMaxNum", 100_000));
-    if (release.matches("5\\.5\\..*")) {
+    if (release.matches("(5\\.([5-9]|\\d\\d)|[6-9])\\..*")) {
       Map<String, String> rocksDb = Map.of("storeType", "defaultRocksDB");
       choices.add(
           new StoreChoice(
