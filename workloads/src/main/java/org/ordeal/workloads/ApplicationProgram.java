@@ -101,7 +101,7 @@ final class ApplicationProgram implements ClientProgram {
               environment,
               library,
               new Groups(environment, load.layout(), features),
- load.seed(),
+              load.seed(),
               new LoadOptions(load.options()).whole(QueueTraffic.CLIENT_INDEX, 0) == 0,
               () -> System.nanoTime() - drawnNanos < TimeUnit.SECONDS.toNanos(1));
     }

@@ -191,7 +191,9 @@ public final class Consumers implements AutoCloseable {
     process.invoke(DeliveryOperations.CONSUME, subscription.key(message.place()), null, held);
     int fate =
         Filter.draw(
-            seed + message.value(), 3, subscription.kind() == Subscription.Kind.ORDERLY_POP ? 8 : 30);
+            seed + message.value(),
+            3,
+            subscription.kind() == Subscription.Kind.ORDERLY_POP ? 8 : 30);
     if (subscription.kind().isOrderly()) {
       // A queue that changes its owner too early is then in two hands for long enough to be seen.
       LockSupport.parkNanos(Duration.ofMillis(fate == 2 ? 200 : 1).toNanos());
@@ -239,7 +241,8 @@ public final class Consumers implements AutoCloseable {
   private void finish(
       RecordedProcess process, String key, Popped popped, Received message, long longer)
       throws Exception {
-    int fate = message.retries() > 1 ? -1 : Filter.draw(seed + message.value(), 4 + message.retries(), 12);
+    int fate =
+        message.retries() > 1 ? -1 : Filter.draw(seed + message.value(), 4 + message.retries(), 12);
     if ((fate == 0 || fate == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
       List<Object> asked = List.of(message.value(), longer);
       process.invoke(DeliveryOperations.HIDE, key, popped.node(), asked);

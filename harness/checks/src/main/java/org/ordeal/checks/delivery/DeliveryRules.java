@@ -49,7 +49,8 @@ final class DeliveryRules {
   /** Repeats of a stored copy that one cause explains: it may be retried twice. */
   private static final int REPEATS = 3;
 
-  private static final String TOO_OFTEN = "came to %s more often than faults and rebalancing explain";
+  private static final String TOO_OFTEN =
+      "came to %s more often than faults and rebalancing explain";
 
   /** Late messages that make a failure: a single one may have slipped in before a poll waited. */
   private static final int LATE_MESSAGES = 3;
@@ -345,7 +346,9 @@ final class DeliveryRules {
     }
   }
 
-  /** A calm group gets its first retry soon after the delay. Later delays are the broker's choice. */
+  /**
+   * A calm group gets its first retry soon after the delay. Later delays are the broker's choice.
+   */
   private void timelyRetry(Message message, Delivery delivery) {
     if (delivery.steps.size() < 2 || delivery.split || subscription.retryMillis() == 0) {
       return;

@@ -28,7 +28,8 @@ import org.ordeal.history.messaging.Subscription.Kind;
  *   <li>{@code early-delivery}: a retry came before its delay was over;
  *   <li>{@code redelivered}: a message came again that was finished or hidden, and nothing explains
  *       it. A fault explains those that were consumed from 12 s before it until 150 s after it; a
- *       change of members likewise, for 8 s. Of pops, only one without an answer explains any. Beyond three repeats, each needs 3 s of disturbance or a new one;
+ *       change of members likewise, for 8 s. Of pops, only one without an answer explains any.
+ *       Beyond three repeats, each needs 3 s of disturbance or a new one;
  *   <li>{@code unexpected}: a message came that nobody sent or that the group does not want, or is
  *       a dead letter before its last retry;
  *   <li>{@code order-violation}: an orderly group got a message before it had finished the one that

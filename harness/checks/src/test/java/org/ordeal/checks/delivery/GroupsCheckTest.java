@@ -266,8 +266,16 @@ class GroupsCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"kill, 1, 4,", "kill, 1, 5, redelivered", "kill, 30, 14,", "kill, 30, 15, redelivered", "leave, 0, 4,", "leave, 0, 5, redelivered"})
-  void shouldLetADisturbanceExplainOnlySomeRepeats(String event, int lasts, int repeats, String anomaly) {
+  @CsvSource({
+    "kill, 1, 4,",
+    "kill, 1, 5, redelivered",
+    "kill, 30, 14,",
+    "kill, 30, 15, redelivered",
+    "leave, 0, 4,",
+    "leave, 0, 5, redelivered"
+  })
+  void shouldLetADisturbanceExplainOnlySomeRepeats(
+      String event, int lasts, int repeats, String anomaly) {
     join();
     send(20, "a");
     consume(20.1, "a");
@@ -298,7 +306,14 @@ class GroupsCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PUSH, 60, false,", "PUSH, 140, false, late-delivery", "PUSH, 140, true,", "POP, 60, false,", "POP, 140, false, late-delivery", "POP, 140, true,"})
+  @CsvSource({
+    "PUSH, 60, false,",
+    "PUSH, 140, false, late-delivery",
+    "PUSH, 140, true,",
+    "POP, 60, false,",
+    "POP, 140, false, late-delivery",
+    "POP, 140, true,"
+  })
   void shouldWantARetryInTime(Kind kind, int comes, boolean fault, String anomaly) {
     join(kind, Filter.ALL, false, Subscription.ENDLESS);
     send(1, "a", "b", "c");

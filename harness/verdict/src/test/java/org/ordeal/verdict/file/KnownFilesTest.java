@@ -48,13 +48,18 @@ class KnownFilesTest {
         """;
     StringBuilder lines = new StringBuilder();
     for (int i = 0; i < 30; i++) {
-      lines.append(operation.formatted(0, "write", i, i)).append(operation.formatted(1, "read", "null", i));
+      lines
+          .append(operation.formatted(0, "write", i, i))
+          .append(operation.formatted(1, "read", "null", i));
     }
     lines.append(operation.formatted(1, "read", "null", 28));
-    FileCheck shown = check(Files.writeString(directory.resolve("h.jsonl"), lines), "register", null);
-    assertThat(shown.results().getFirst().anomalies().getFirst().operations()).hasSizeLessThanOrEqualTo(10);
+    FileCheck shown =
+        check(Files.writeString(directory.resolve("h.jsonl"), lines), "register", null);
+    assertThat(shown.results().getFirst().anomalies().getFirst().operations())
+        .hasSizeLessThanOrEqualTo(10);
     assertThat(shown.text())
-        .contains("read -> 28", "<-- no order of the operations explains this", "the register holds 29");
+        .contains(
+            "read -> 28", "<-- no order of the operations explains this", "the register holds 29");
     assertThat(shown.json()).contains("\"verdict\":\"fail\"", "\"witness\":[");
   }
 
