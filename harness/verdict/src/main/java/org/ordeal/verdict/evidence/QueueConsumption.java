@@ -42,6 +42,8 @@ final class QueueConsumption {
       acknowledgedNanos = operation.time();
     } else if (operation.f().equals(LogOperations.DRAIN) && ok) {
       servedEnd = Math.max(servedEnd, value.isEmpty() ? 0 : end(value.getLast()));
+    } else if (operation.f().equals(LogOperations.DRAIN_END) && value.equals(List.of(0L, 0L))) {
+      servedEnd = Math.max(servedEnd, 0);
     } else if (operation.f().equals(LogOperations.POLL) && ok) {
       empty = value.isEmpty();
       position = empty ? position : end(value.getLast());

@@ -104,6 +104,14 @@ class ServiceTest {
     assertThat(doubts(truncated.read(30, "drain", 0, 3), true)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 0", "5, 1"})
+  void shouldMissNothingOfAQueueThatAFaultEmptied(long end, int doubts) throws Exception {
+    Histories history = sent(5).read(6, "poll", 0, 0).read(7, "poll", 0, 0).read(8, "poll", 0, 0);
+    history.add(30, "drain-end", null, OperationType.OK, List.of(end, end));
+    assertThat(doubts(history, false)).hasSize(doubts);
+  }
+
   @Test
   void shouldAskThatOffsetsWereCommitted() throws Exception {
     Histories done = sent(1).read(5, "poll", 0, 1).committed(6, 1);
