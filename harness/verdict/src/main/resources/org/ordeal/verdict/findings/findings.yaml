@@ -344,6 +344,27 @@
       seen: 使用小文件和空闲队列时，193 条消息中有 65 条无法读取。
       remedy: 尚无已知对策。从源码看，启动前执行 sync 可以避免。
 
+- id: empty-first-entry
+  title: A new queue does not answer after a power loss
+  releases: {since: 5.5.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
+  configuration: {}
+  signatures: {}
+  remedy:
+    text: No remedy is known. By the source, moving the group's offset forward by one helps.
+  analysis:
+    effect: If a queue's new file survives and none of its messages does, pulls from its first offset time out.
+    cause: "`ConsumeQueue.truncateDirtyLogicFiles` takes a first entry of zeros for a message."
+    seen: Seen in one run of 5.5.0, and in none of four of 5.5.1. Given such a file, the store class of 5.5.1 serves that entry.
+    diagram: |
+      Note over Queue: power loss, only zeros
+      Consumer-xQueue: pull
+    chinese:
+      title: 断电后，新队列不再应答
+      effect: 若队列的新文件保留下来，而其中的消息全部丢失，从第一个位点开始的拉取会超时。
+      cause: "`ConsumeQueue.truncateDirtyLogicFiles` 把全零的首个条目当作消息。"
+      seen: 在 5.5.0 的一次运行中出现，5.5.1 的四次运行均未出现。给定这样的文件，5.5.1 的存储类会返回该条目。
+      remedy: 尚无已知对策。从源码看，把消费组的位点加一即可恢复。
+
 - id: torn-queue-entry
   title: A tag's consumer skips an acknowledged message
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
@@ -401,6 +422,31 @@
       cause: "`AutoSwitchHAClient` 的握手没有时限，也不理会新的地址。"
       seen: 出现过一次，持续 215 秒。
       remedy: 尚无已知对策。原 Master 退出后，等待才结束。
+
+- id: slow-demotion
+  title: A former master needs a minute to become a slave
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [controller]}
+  signatures:
+    runs:
+      - anomalies: []
+        trace: '(ReplicasManager|AdminBroker)\S* - join thread\[TransactionalMessageCheckService], elapsed time: [4-9]\d{4}'
+        fault: {effects: [deposes-leader, cuts-network, silences], hits: FAIL_OVER}
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: A slave may follow it meanwhile. The new master then refuses sends if minInSyncReplicas=2.
+    cause: "`changeToSlave` forbids writes, and then waits for the check of transactions, which repeats a refused write for 60 s."
+    seen: Seen once, with a check every 2 s.
+    diagram: |
+      Controller->>Former master: become a slave
+      Note over Former master: the check spins
+    chinese:
+      title: 原 Master 需要一分钟才能变为 Slave
+      effect: 期间 Slave 可能仍跟随它。若 minInSyncReplicas=2，新 Master 会拒绝发送。
+      cause: "`changeToSlave` 先禁止写入，再等待事务回查结束，而回查会把被拒绝的写入重复 60 秒。"
+      seen: 出现过一次，回查间隔为 2 秒。
+      remedy: 尚无已知对策。
 
 - id: slave-ahead
   title: A slave that was ahead never catches up

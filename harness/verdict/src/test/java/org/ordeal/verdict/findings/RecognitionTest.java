@@ -127,6 +127,8 @@ class RecognitionTest {
           """
           unsynced-retries | "time":195 | "time":295
           unsynced-retries | by ordeal-push, | by ordeal-pop,
+          slow-demotion    | 59686ms | 596ms
+          slow-demotion    | ReplicasManager_ScheduledService_3 | Thread-19
           dropped-pops     | ordeal:426#62 | ordeal:426#6
           dropped-pops     | %ordeal-push-pop | %ordeal-push
           torn-message     | differs in KEYS | differs in body, KEYS
