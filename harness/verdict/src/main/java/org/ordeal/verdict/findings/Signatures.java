@@ -58,7 +58,6 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
    * @param keepsSynced whether a master with SYNC_FLUSH must still have all that it acknowledged
-   * @param proxied whether the clients must have used a proxy
    */
   public record OfRun(
       Set<AnomalyKind> anomalies,
@@ -69,8 +68,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
       @Nullable Pattern trace,
       @Nullable Trigger fault,
       @Nullable Integer most,
-      boolean keepsSynced,
-      boolean proxied) {
+      boolean keepsSynced) {
 
     boolean fits(Failure failure, Results run, RunInfo info) {
       Set<AnomalyKind> kinds = new HashSet<>(failure.anomalies().keySet());
@@ -85,7 +83,6 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
               .allMatch(result -> fits(result, kinds))
           && (beside == null || run.broken().contains(beside.id()))
           && (most == null || failure.anomalies().values().stream().allMatch(n -> n <= most))
-          && (!proxied || info.spec().cluster().proxies() > 0)
           && !(keepsSynced && info.flush() == Flush.SYNC && run.followerOnly() > 0)
           && (log == null || logged(run).containsAll(failure.unrecovered()))
           && (fault == null || fault.explains(failure, kinds, run));
@@ -129,7 +126,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
       return run.checks().values().stream()
           .flatMap(result -> result.anomalies().stream())
           .filter(example -> failure.anomalies().containsKey(example.kind()))
-          .map(example -> List.of(example.summary().split("[ ,]+")))
+          .map(example -> List.of(example.summary().split("[ ,]+|\\.$")))
           .allMatch(words -> named.stream().anyMatch(words::containsAll));
     }
 

@@ -219,13 +219,7 @@
   signatures:
     runs:
       - anomalies: [never-delivered]
-        examples: left unfinished by ordeal-(push-)?pop,
-        most: 200
-        trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
-      # A proxy pops for every consumer.
-      - anomalies: [never-delivered]
-        proxied: true
-        examples: left unfinished by
+        examples: left unfinished by|never came to
         most: 200
         trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
   remedy:

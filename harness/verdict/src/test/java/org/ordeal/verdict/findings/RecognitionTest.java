@@ -210,15 +210,23 @@ class RecognitionTest {
   }
 
   @Test
-  void shouldBlamePopForThePushConsumersOfAProxyOnly() throws IOException {
+  void shouldBlamePopForTheGroupsThatTheLogNames() throws IOException {
     Results dropped =
         results("torn-message")
             .withFailures(List.of(new Failure("Never.", Map.of(AnomalyKind.NEVER_DELIVERED, 9L))));
-    assertThat(ids("torn-message", "\"proxies\":1", "\"proxies\":0"))
+    assertThat(ids("torn-message", "%ordeal-push_", "%ordeal-other_"))
         .containsExactly("torn-message");
 
     assertThat(ids(RUNS.resolve("torn-message"), dropped)).containsExactly("dropped-pops");
     assertThat(ids(directory, dropped)).containsExactly("new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ordeal-pop, dropped-pops", "ordeal-push, new"})
+  void shouldKnowADroppedRetryOfAPopWhoseAnswerWasLost(String group, String id) throws IOException {
+    String summary = "is in its queue and never came to %s.".formatted(group);
+    assertThat(ids("dropped-pops", "was left unfinished by ordeal-pop,[^.]*\\.", summary))
+        .containsExactly(id);
   }
 
   @Test
