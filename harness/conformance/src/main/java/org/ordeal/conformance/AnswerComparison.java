@@ -59,7 +59,7 @@ final class AnswerComparison {
   /** Returns the reasons of the reference broker's chosen differences by id of the case. */
   static Map<String, String> chosen() {
     Map<String, String> chosen = new LinkedHashMap<>();
-    Tree.map(CaseFiles.document("differences.yaml").get("differences"))
+    CaseFiles.map(CaseFiles.document("differences.yaml").get("differences"))
         .forEach((id, reason) -> chosen.put(id, String.valueOf(reason).strip()));
     return chosen;
   }

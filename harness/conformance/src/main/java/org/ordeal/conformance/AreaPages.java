@@ -128,7 +128,7 @@ final class AreaPages {
   }
 
   private static String meanings(Set<String> seen) {
-    Map<String, Object> codes = Tree.map(CaseFiles.document("areas.yaml").get("codes"));
+    Map<String, Object> codes = CaseFiles.map(CaseFiles.document("areas.yaml").get("codes"));
     return codes.entrySet().stream()
         .filter(code -> seen.contains(code.getKey()))
         .map(code -> code.getKey() + " " + code.getValue())

@@ -23,6 +23,26 @@ public final class CaseFiles {
 
   private CaseFiles() {}
 
+  /** Returns a map with the names as text; an empty one for anything that is no map. */
+  public static Map<String, Object> map(@Nullable Object source) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    if (source instanceof Map<?, ?> given) {
+      given.forEach(
+          (name, value) -> map.put(String.valueOf(name), value == null ? Absent.VALUE : value));
+    }
+    return map;
+  }
+
+  /** Marks a value that a case removes: {@code null} in its file. */
+  enum Absent {
+    VALUE;
+
+    @Override
+    public String toString() {
+      return "null";
+    }
+  }
+
   /**
    * One area.
    *
@@ -93,7 +113,7 @@ public final class CaseFiles {
   static Map<String, Object> document(String name) {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(Integer.MAX_VALUE); // the files are our own
-    return Tree.map(new Yaml(new SafeConstructor(options)).load(resource(name)));
+    return map(new Yaml(new SafeConstructor(options)).load(resource(name)));
   }
 
   /** Returns the text of a file of this package. */
@@ -112,11 +132,9 @@ public final class CaseFiles {
   public static Area area(String name) {
     Map<String, Object> document = document("cases/" + name + ".yaml");
     List<Entry> entries = new ArrayList<>();
-    Tree.map(document.get("cases"))
-        .forEach((title, body) -> entries.add(entry(name, title, Tree.map(body))));
+    map(document.get("cases")).forEach((title, body) -> entries.add(entry(name, title, map(body))));
     Map<String, String> properties = new TreeMap<>();
-    Tree.map(document.get("properties"))
-        .forEach((key, value) -> properties.put(key, value.toString()));
+    map(document.get("properties")).forEach((key, value) -> properties.put(key, value.toString()));
     return new Area(
         name,
         String.valueOf(document.get("title")),
@@ -132,10 +150,9 @@ public final class CaseFiles {
     List<ConformanceCase> cases = new ArrayList<>();
     if (source.remove("each") instanceof List<?> rows) {
       for (Object row : rows) {
-        Map<String, Object> values =
-            row instanceof Map<?, ?> ? Tree.map(row) : Map.of("value", row);
+        Map<String, Object> values = row instanceof Map<?, ?> ? map(row) : Map.of("value", row);
         Object suffix = values.getOrDefault("name", values.get("value"));
-        cases.add(read(area, title + "-" + suffix, Tree.map(replace(source, values))));
+        cases.add(read(area, title + "-" + suffix, map(replace(source, values))));
       }
     } else {
       cases.add(read(area, title, source));
@@ -164,7 +181,7 @@ public final class CaseFiles {
     return switch (source) {
       case Map<?, ?> map -> {
         Map<String, Object> replaced = new LinkedHashMap<>();
-        Tree.map(map)
+        map(map)
             .forEach(
                 (key, value) ->
                     replaced.put(String.valueOf(replace(key, values)), replace(value, values)));

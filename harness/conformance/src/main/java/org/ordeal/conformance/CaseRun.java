@@ -444,7 +444,7 @@ final class CaseRun implements AutoCloseable {
     Observation observation = Observation.of(connection.request(code, patience));
     WireAnswer request = observation.answer();
     if (request != null && step.arguments().containsKey("reply")) {
-      Map<String, Object> reply = Tree.map(step.arguments().get("reply"));
+      Map<String, Object> reply = CaseFiles.map(step.arguments().get("reply"));
       connection.send(
           WireFormat.frame(
               Map.of(

@@ -60,14 +60,14 @@ final class RequestTemplates {
     CaseFiles.document("requests.yaml")
         .forEach(
             (name, body) -> {
-              Map<String, Object> source = Tree.map(body);
+              Map<String, Object> source = CaseFiles.map(body);
               templates.put(
                   name,
                   new Template(
                       (Integer) source.getOrDefault("code", 0),
                       "nameserver".equals(source.get("to")) ? Receiver.NAMESERVER : Receiver.BROKER,
-                      Tree.map(source.get("fields")),
-                      Tree.map(source.get("names")),
+                      CaseFiles.map(source.get("fields")),
+                      CaseFiles.map(source.get("names")),
                       source.getOrDefault("body", ""),
                       BodyKind.named(source.getOrDefault("answer", BodyKind.JSON))));
             });

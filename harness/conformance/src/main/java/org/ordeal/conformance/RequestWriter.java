@@ -46,7 +46,7 @@ record RequestWriter(PassNames names) {
    * @param opaque its number on its connection
    */
   Request request(Template template, Map<String, Object> arguments, int opaque) {
-    Map<String, Object> header = Tree.map(arguments.get("header"));
+    Map<String, Object> header = CaseFiles.map(arguments.get("header"));
     boolean binary = Boolean.TRUE.equals(arguments.get("binary"));
     header.putIfAbsent("code", template.code());
     header.putIfAbsent("language", "JAVA");
@@ -69,11 +69,11 @@ record RequestWriter(PassNames names) {
           if (List.of("body", "header", "binary").contains(name)) {
             return;
           }
-          if (value instanceof Tree.Absent) {
+          if (value instanceof CaseFiles.Absent) {
             fields.remove(field);
           } else if (value instanceof Map<?, ?> && fields.get(field) instanceof Map<?, ?> given) {
-            Map<String, Object> merged = Tree.map(given);
-            merged.putAll(Tree.map(value));
+            Map<String, Object> merged = CaseFiles.map(given);
+            merged.putAll(CaseFiles.map(value));
             fields.put(field, merged);
           } else {
             fields.put(field, value);
@@ -87,8 +87,8 @@ record RequestWriter(PassNames names) {
   /** Returns the text of a field: a map is a property string, as messages have it. */
   private String field(Object value) {
     if (value instanceof Map<?, ?> map && !map.containsKey("size")) {
-      return Tree.map(map).entrySet().stream()
-          .filter(property -> !(property.getValue() instanceof Tree.Absent))
+      return CaseFiles.map(map).entrySet().stream()
+          .filter(property -> !(property.getValue() instanceof CaseFiles.Absent))
           .map(property -> property.getKey() + VALUE + field(property.getValue()) + END)
           .collect(Collectors.joining());
     }
@@ -104,7 +104,7 @@ record RequestWriter(PassNames names) {
    *     batch}, or any other map as JSON
    */
   byte[] bytes(Object source) {
-    if (source instanceof Tree.Absent) {
+    if (source instanceof CaseFiles.Absent) {
       return new byte[0];
     }
     if (!(source instanceof Map<?, ?> map)) {
@@ -129,7 +129,7 @@ record RequestWriter(PassNames names) {
   private byte[] batch(List<?> messages) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (Object each : messages) {
-      Map<String, Object> source = Tree.map(each);
+      Map<String, Object> source = CaseFiles.map(each);
       byte[] message =
           StoredMessages.forBatch(
               (Integer) source.getOrDefault("flag", 0),
@@ -147,10 +147,10 @@ record RequestWriter(PassNames names) {
           "x".repeat(size);
       case Map<?, ?> map -> {
         Map<String, Object> resolved = new LinkedHashMap<>();
-        Tree.map(map)
+        CaseFiles.map(map)
             .forEach(
                 (name, entry) -> {
-                  if (!(entry instanceof Tree.Absent)) {
+                  if (!(entry instanceof CaseFiles.Absent)) {
                     resolved.put(names.resolve(name), resolved(entry));
                   }
                 });

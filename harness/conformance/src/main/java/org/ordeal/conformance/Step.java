@@ -80,7 +80,7 @@ record Step(String call, Map<String, Object> arguments, Options options) {
     if (source instanceof String name) {
       return new Step(name, Map.of(), options(Map.of()));
     }
-    Map<String, Object> given = Tree.map(source);
+    Map<String, Object> given = CaseFiles.map(source);
     List<String> calls = given.keySet().stream().filter(key -> !OPTIONS.contains(key)).toList();
     if (calls.size() != 1) {
       throw new IllegalArgumentException("A step has one call, this one has " + calls + ".");
@@ -88,13 +88,14 @@ record Step(String call, Map<String, Object> arguments, Options options) {
     Object arguments = given.get(calls.getFirst());
     return new Step(
         calls.getFirst(),
-        arguments instanceof String text ? Map.of("text", text) : Tree.map(arguments),
+        arguments instanceof String text ? Map.of("text", text) : CaseFiles.map(arguments),
         options(given));
   }
 
   private static Options options(Map<String, Object> given) {
     Map<String, String> until = new LinkedHashMap<>();
-    Tree.map(given.get("until")).forEach((name, value) -> until.put(name, String.valueOf(value)));
+    CaseFiles.map(given.get("until"))
+        .forEach((name, value) -> until.put(name, String.valueOf(value)));
     return new Options(
         String.valueOf(given.getOrDefault("as", "")),
         String.valueOf(given.getOrDefault("client", "main")),

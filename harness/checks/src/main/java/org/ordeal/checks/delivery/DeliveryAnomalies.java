@@ -149,4 +149,9 @@ public final class DeliveryAnomalies {
         doubt,
         endings);
   }
+
+  /** An operation with one of its many values only, so that a witness can be read. */
+  public static Operation only(Operation operation, Object value) {
+    return operation.withValue(value);
+  }
 }

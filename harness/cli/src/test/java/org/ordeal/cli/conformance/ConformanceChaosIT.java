@@ -32,7 +32,6 @@ import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.conformance.RecordedAnswers;
 import org.ordeal.conformance.Target;
 import org.ordeal.conformance.Targets;
-import org.ordeal.conformance.Tree;
 import org.ordeal.model.failure.ExitCode;
 
 /**
@@ -142,7 +141,7 @@ public class ConformanceChaosIT {
             Map.of(),
             new byte[0],
             Duration.ofSeconds(10));
-    return Tree.map(Tree.map(LenientJson.parse(answer.text())).get("clusterAddrTable"));
+    return CaseFiles.map(CaseFiles.map(LenientJson.parse(answer.text())).get("clusterAddrTable"));
   }
 
   /** Leaves out the hundreds of cases that passed: reports of a build cut long messages. */
