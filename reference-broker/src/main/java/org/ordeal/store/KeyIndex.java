@@ -6,10 +6,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +50,21 @@ public final class KeyIndex implements Closeable {
   private final List<Active> full = new ArrayList<>();
   private Active active = new Active();
 
-  private record Run(long firstPosition, int count, Path path, DiskFile file) {}
+  /**
+   * A run in a file.
+   *
+   * @param filter has the {@link #bit} of each hash, so that a search reads few of many small runs
+   */
+  private record Run(long firstPosition, int count, Path path, DiskFile file, BitSet filter) {}
+
+  /** Returns the place of a hash in a Bloom filter of 8 KiB with one hash function. */
+  private static int bit(long hash) {
+    return Long.hashCode(hash) & 0xffff;
+  }
+
+  private static BitSet filter(LongStream hashes) {
+    return hashes.mapToInt(KeyIndex::bit).collect(BitSet::new, BitSet::set, BitSet::or);
+  }
 
   /** Size of a run: the position of its first message, and the number of its entries. */
   public record Extent(long firstPosition, int entries) {}
@@ -159,7 +175,8 @@ public final class KeyIndex implements Closeable {
       }
     }
     if (active.count > 0) {
-      written.addFirst(new Run(firstPosition, count, path, disk.open(path)));
+      var filter = filter(kept.stream().mapToLong(entry -> entry[0]));
+      written.addFirst(new Run(firstPosition, count, path, disk.open(path), filter));
       return;
     }
     // The newest run is loaded first, and goes on growing in memory.
@@ -216,7 +233,8 @@ public final class KeyIndex implements Closeable {
     }
     for (var run : complete) {
       var path = write(run);
-      var opened = new Run(run.positions[0], run.count, path, disk.open(path));
+      var filter = filter(Arrays.stream(run.hashes, 0, run.count));
+      var opened = new Run(run.positions[0], run.count, path, disk.open(path), filter);
       synchronized (lock) {
         full.remove(run);
         written.add(opened);
@@ -263,6 +281,9 @@ public final class KeyIndex implements Closeable {
   }
 
   private static void search(Run run, long hash, List<Long> found) throws IOException {
+    if (!run.filter.get(bit(hash))) {
+      return;
+    }
     var low = 0;
     var high = run.count;
     while (low < high) { // The first entry with a greater hash.

@@ -186,4 +186,19 @@ class DerivedFilesTest {
       assertThat(queue.maxOffset()).isEqualTo(PER_FILE);
     }
   }
+
+  @Test
+  void shouldReadOnlyTheRunThatHasAKey() throws IOException {
+    var disk = new SimulatedDisk();
+    try (var index = KeyIndex.open(disk, INDEX, 100, 0)) {
+      for (var i = 0; i < 10_000; i++) {
+        index.add(KeyIndex.hash("T", "k" + i), i);
+      }
+      index.save();
+      long before = disk.reads();
+
+      assertThat(index.find(KeyIndex.hash("T", "k7"), 10)).containsExactly(7L);
+      assertThat(disk.reads() - before).isLessThan(30);
+    }
+  }
 }

@@ -40,6 +40,7 @@ public final class SimulatedDisk implements Disk {
   private final Map<Path, Content> durableNames = new TreeMap<>();
   private final Set<Path> directories = new HashSet<>();
   private long operations;
+  private long reads;
   private long powerLossAt = Long.MAX_VALUE;
   private long room = Long.MAX_VALUE;
   private int forcesToFail;
@@ -253,6 +254,7 @@ public final class SimulatedDisk implements Disk {
         if (position + target.remaining() > content.cached.length) {
           throw new EOFException("The file ends at " + content.cached.length + ".");
         }
+        reads++;
         target.put(content.cached, (int) position, target.remaining());
       }
     }
@@ -319,5 +321,9 @@ public final class SimulatedDisk implements Disk {
     public void close() {
       closed = true;
     }
+  }
+
+  public synchronized long reads() {
+    return reads;
   }
 }

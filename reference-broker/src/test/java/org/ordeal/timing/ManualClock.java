@@ -54,4 +54,9 @@ public final class ManualClock implements ServerClock {
               return condition.call();
             });
   }
+
+  /** Queues each periodic task once on its own thread, and does not wait. */
+  public void queueTasks() {
+    tasks.forEach(each -> each.thread().execute(each.task()));
+  }
 }

@@ -267,11 +267,18 @@ public final class TimedDelivery implements AutoCloseable {
       String topic, String id, Predicate<StoredMessage> meant, Successor successor) {
     var ending = new Ending(topic, id, meant, successor, new CompletableFuture<>());
     endings.add(ending);
-    if (!worker.offer(this::endAll)) {
+    if (!worker.offer(() -> endUpTo(ending))) {
       ending.outcome.complete(
           new AppendOutcome.NotStored(Cause.UNAVAILABLE, "This member is shutting down."));
     }
     return ending.outcome;
+  }
+
+  /** Does nothing for an ending of an earlier batch, or later batches would starve the tick. */
+  private void endUpTo(Ending ending) {
+    while (!ending.outcome.isDone() && !endings.isEmpty()) {
+      endAll();
+    }
   }
 
   private void endAll() {

@@ -237,6 +237,43 @@ class TimedDeliveryTest {
     }
   }
 
+  @Test
+  void shouldDeliverWhileAcknowledgementsKeepComing(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "timerWheelEnable=false\n");
+        var timed = new TimedDelivery(cluster.node(0))) {
+      var node = cluster.node(0);
+      timed.start();
+      append(node, "due", node.clock().millis() - 5_000);
+      for (var id : List.of("first", "second", "third")) {
+        append(node, id, node.clock().millis() + 3_600_000);
+      }
+      var delivered = new CompletableFuture<Long>();
+      Runnable third = () -> delivered.complete(node.replica().maxOffset("target", 0));
+
+      whileEnding(
+          timed,
+          "first",
+          () -> {
+            whileEnding(timed, "second", () -> whileEnding(timed, "third", third));
+            whileEnding(timed, "in the batch of the second", () -> {});
+            cluster.clock().queueTasks();
+          });
+
+      assertThat(delivered.get(20, TimeUnit.SECONDS)).isOne();
+    }
+  }
+
+  private static void whileEnding(TimedDelivery timed, String id, Runnable action) {
+    var _ =
+        timed.replace(
+            "target",
+            id,
+            _ -> {
+              action.run();
+              return null;
+            });
+  }
+
   private static void append(BrokerContext node, String id, long outMillis) throws Exception {
     var properties =
         Map.of(
