@@ -1,5 +1,6 @@
 package org.ordeal.cluster;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
 
   /** Returns the roles that the brokers report now, in order of {@link #nodes}. */
   List<RoleReport> roles() throws InterruptedException;
+
+  /** Waits until every NameServer names a leader of every group, or until the bound is over. */
+  default void awaitRoutes(Duration bound) throws InterruptedException {}
 
   /** Returns the brokers that lack one of these topics, or do not answer within a second. */
   default List<String> unawareOf(Collection<String> topics) throws InterruptedException {

@@ -427,4 +427,14 @@ public final class ServingCluster implements RunningCluster {
         .findFirst()
         .orElseThrow();
   }
+
+  @Override
+  public void awaitRoutes(Duration bound) throws InterruptedException {
+    Polling.until(
+        bound, () -> spec().members(NodeKind.NAMESERVER).stream().allMatch(this::namesEveryLeader));
+  }
+
+  private boolean namesEveryLeader(PlannedNode server) {
+    return groups().stream().allMatch(group -> namedLeader(server, group).isPresent());
+  }
 }

@@ -115,6 +115,11 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     } catch (IOException ours) {
       harness = "The client nodes could not ask whether the cluster is back: " + ours.getMessage();
     }
+    if (unrecovered.isEmpty()) {
+      // Clients use old routes until a restarted NameServer gives new ones, which lack the master
+      // if a slave registers first. Routes that never come are found by the closing inspection.
+      cluster.awaitRoutes(left(deadline));
+    }
     journal.write(
         new RecoveryEnded(
             unrecovered.isEmpty(), unrecovered, reasons.isEmpty() ? null : reasons.getFirst()));

@@ -195,4 +195,9 @@ final class FakeCluster implements RunningCluster {
   public void close() {
     world.closed.incrementAndGet();
   }
+
+  @Override
+  public void awaitRoutes(Duration bound) {
+    world.routedNanos.compareAndSet(0, nanos());
+  }
 }

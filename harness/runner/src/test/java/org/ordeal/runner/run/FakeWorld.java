@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterException;
@@ -53,6 +54,7 @@ public final class FakeWorld {
 
   final RunClock clock = new SimulatedClock();
   final AtomicInteger closed = new AtomicInteger();
+  final AtomicLong routedNanos = new AtomicLong();
 
   /** Number of requests for topics until a load began. */
   final AtomicInteger asked = new AtomicInteger();

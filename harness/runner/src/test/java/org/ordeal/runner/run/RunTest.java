@@ -81,6 +81,9 @@ class RunTest {
         .isEqualTo(results.messages().attempted());
     assertThat(results.faults()).singleElement().matches(f -> f.took() && f.endNanos() != null);
     assertThat(world.closed).hasValue(1);
+    assertThat(world.routedNanos.get())
+        .as("wait for routes")
+        .isGreaterThan(results.faults().getFirst().startNanos());
 
     RunDirectory run = outcome.directory();
     assertThat(store.resolve("latest").toRealPath()).isEqualTo(run.path().toRealPath());
