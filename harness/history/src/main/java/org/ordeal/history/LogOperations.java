@@ -72,6 +72,11 @@ public final class LogOperations {
   /** Start of the description of a queue's end in {@link #IDLE_STATE}. */
   public static final String END_OF = "the end of ";
 
+  /**
+   * Follows the id in the value of a damaged message, before the parts that its reader found wrong.
+   */
+  public static final String DIFFERS_IN = " differs in ";
+
   /** Topic of the old messages with which a log begins, and the group that had read some. */
   public static final String PAST = "ordeal-past";
 

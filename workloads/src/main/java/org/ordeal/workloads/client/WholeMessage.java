@@ -17,6 +17,7 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.ordeal.history.LogOperations;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -152,7 +153,8 @@ public record WholeMessage(String value, int bytes) {
     return wrong.isEmpty()
         ? sent.value
         : bare(start, body)
-            .orElseGet(() -> CORRUPT + sent.value + " differs in " + String.join(", ", wrong));
+            .orElseGet(
+                () -> CORRUPT + sent.value + LogOperations.DIFFERS_IN + String.join(", ", wrong));
   }
 
   /** Returns the message whose head is in a text. */

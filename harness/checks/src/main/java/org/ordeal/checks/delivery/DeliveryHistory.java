@@ -151,7 +151,7 @@ final class DeliveryHistory {
   }
 
   private void received(Operation read, Object message) {
-    String value = valueOf(message);
+    String value = identity(message);
     // Groups go on consuming during the drain.
     if (value != null
         && (Subscription.groupOf(read.key()).isEmpty() || !stored.containsKey(value))) {
@@ -160,13 +160,21 @@ final class DeliveryHistory {
   }
 
   private void returned(Operation drain, Object message) {
-    String value = valueOf(message);
+    String value = identity(message);
     if (value != null && ((List<?>) message).get(0) instanceof Number offset) {
       stored
           .computeIfAbsent(value, any -> new HashSet<>(2))
           .add(new Place(String.valueOf(drain.key()), offset.longValue()));
       received.remove(value);
     }
+  }
+
+  /** Clients see different parts of a message, so they describe one damaged message differently. */
+  private static @Nullable String identity(Object message) {
+    String value = valueOf(message);
+    return value == null || !value.contains(LogOperations.DIFFERS_IN)
+        ? value
+        : value.substring(0, value.indexOf(LogOperations.DIFFERS_IN));
   }
 
   static @Nullable String valueOf(@Nullable Object message) {

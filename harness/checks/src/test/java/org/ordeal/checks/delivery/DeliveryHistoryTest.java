@@ -218,4 +218,17 @@ class DeliveryHistoryTest {
       }
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"corrupt:b differs in flag, 0", "corrupt:c differs in TAGS, 1", "b, 1"})
+  void shouldFindADamagedMessageWhateverPartsItsReaderSaw(
+      String stored, long gone, @TempDir Path directory) throws IOException {
+    String polled = POLLED.replace("0,\"0ms-a", "1,\"corrupt:b differs in TAGS");
+    String drain = drained("n0", "[[0,\"0ms-a\"],[1,\"%s\"]]".formatted(stored), 2);
+
+    CheckResult result = check(new DelayCheck(), directory, LINES + polled + drain);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(result.counts().getOrDefault("consumed-then-lost", 0L)).isEqualTo(gone);
+  }
 }
