@@ -23,8 +23,8 @@ public @interface Faults {
    */
   String schedule() default "";
 
-  /** Workload. */
-  String workload() default "durability";
+  /** Workload; {@code durability} tests only plain messages, and ends minutes sooner. */
+  String workload() default "application";
 
   /** Duration of the load, such as {@code 30s}. Property {@code ordeal.time}. */
   String time() default "30s";

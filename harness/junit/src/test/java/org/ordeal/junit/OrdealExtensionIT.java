@@ -250,7 +250,9 @@ class OrdealExtensionIT {
   @Cluster(flush = "async")
   static class Runs {
     @Test
-    @Faults({"kill:leader", "partition"})
+    @Faults(
+        value = {"kill:leader", "partition"},
+        workload = "durability")
     void run(TestRun run) {
       run.assertPassed();
     }
