@@ -20,9 +20,15 @@ import org.ordeal.reports.html.Templates;
  * @param startedAt wall-clock time of its start, ISO 8601
  * @param seconds how long it took
  * @param cases all cases, in order
+ * @param untested a sentence for each part that was asked for and left out
  */
 public record ConformanceReport(
-    String system, String build, String startedAt, double seconds, List<Case> cases) {
+    String system,
+    String build,
+    String startedAt,
+    double seconds,
+    List<Case> cases,
+    List<String> untested) {
 
   /** The name of the document. */
   public static final String FILE = "conformance.json";
@@ -30,6 +36,7 @@ public record ConformanceReport(
   public ConformanceReport {
     build = build == null ? "" : build; // absent before version 2
     cases = List.copyOf(cases);
+    untested = untested == null ? List.of() : List.copyOf(untested);
   }
 
   /** Result of a case. */
@@ -183,7 +190,8 @@ public record ConformanceReport(
         build,
         startedAt,
         seconds,
-        cases.stream().map(each -> each.since(baseline)).toList());
+        cases.stream().map(each -> each.since(baseline)).toList(),
+        untested);
   }
 
   public List<Case> with(Outcome outcome) {

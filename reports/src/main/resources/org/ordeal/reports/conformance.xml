@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 {# Pebble drops the line end after a value, so an empty line ends the line. #}
-<testsuite name="ordeal.conformance.{{ report.system.replace(".", "_") }}" tests="{{ report.cases | length }}"
+<testsuite name="ordeal.conformance.{{ report.system.replace(".", "_") }}" tests="{{ (report.cases | length) + (report.untested | length) }}"
+    skipped="{{ report.untested | length }}"
     failures="{{ report.cases | where("outcome=DIFFERENT") | length }}"
     errors="{{ (report.cases | where("outcome=UNRECORDED") | length) + (report.cases | where("outcome=UNSTEADY") | length) }}"
     time="{{ report.seconds | fixed }}">
@@ -16,5 +17,8 @@
 {% endfor %}</{{ element }}>
   {% endif %}
   </testcase>
+{% endfor %}
+{% for sentence in report.untested %}
+  <testcase classname="ordeal.conformance" name="left out {{ loop.index + 1 }}"><skipped message="{{ sentence }}"/></testcase>
 {% endfor %}
 </testsuite>

@@ -21,7 +21,7 @@ class ConformanceReportTest {
 
   @TempDir private Path directory;
 
-  private static ConformanceReport report(Outcome outcome) {
+  private static ConformanceReport report(Outcome outcome, String... untested) {
     Case steady =
         new Case(
             "timers",
@@ -42,7 +42,8 @@ class ConformanceReportTest {
                 4,
                 1),
             1);
-    return new ConformanceReport("broker", "", "2026-01-01T00:00:00Z", 2, List.of(steady, other));
+    return new ConformanceReport(
+        "broker", "", "2026-01-01T00:00:00Z", 2, List.of(steady, other), List.of(untested));
   }
 
   @Test
@@ -84,5 +85,15 @@ class ConformanceReportTest {
     assertThat(xml)
         .contains("failures=\"1\"", "<failure message=\"Another case.\">" + TRIES, DIFFERENCE)
         .doesNotContain("<error");
+  }
+
+  @Test
+  void shouldSayWhatWasLeftOutOfAPass() throws Exception {
+    Path page = report(Outcome.SAME, "No <disks>.").since(report(Outcome.SAME)).write(directory);
+
+    assertThat(page).content().contains("No &lt;disks&gt;.");
+    assertThat(page.resolveSibling("junit.xml"))
+        .content()
+        .contains("tests=\"3\"", "skipped=\"1\"", "<skipped message=\"No &lt;disks&gt;.\"/>");
   }
 }

@@ -37,6 +37,7 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.faults.storage.DiskErrorFault;
 import org.ordeal.faults.storage.DiskFullFault;
@@ -95,6 +96,9 @@ final class AreaCluster implements Brokers {
   /** The leader first, then the member that leads next. */
   private final List<ClusterNode> members;
 
+  /** Faults that were injected and met no operation. */
+  private final List<String> idleFaults = new ArrayList<>();
+
   private volatile Target target;
   private volatile boolean failed;
   private int events;
@@ -138,6 +142,11 @@ final class AreaCluster implements Brokers {
         List<Transcript> transcripts = new ArrayList<>();
         for (Future<Transcript> each : running) {
           transcripts.add(each.get().after(restart));
+        }
+        if (!failed && !idleFaults.isEmpty()) {
+          throw new EnvironmentException(
+              "The cases prove nothing about %s: there is no evidence that the fault acted on a disk."
+                  .formatted(String.join(", ", idleFaults)));
         }
         return transcripts;
       } finally {
@@ -269,7 +278,8 @@ final class AreaCluster implements Brokers {
         "%s does not end within %d s of SIGTERM.".formatted(node.name(), STOP_BOUND.toSeconds()));
   }
 
-  private void hitAll(Fault fault, Duration time) throws FaultException, InterruptedException {
+  /** Injects a fault of disks, and heals it. If it did not act, {@link #run} cannot pass. */
+  void hitAll(Fault fault, Duration time) throws FaultException, InterruptedException {
     List<String> names = members.stream().map(ClusterNode::name).toList();
     if (!cluster.canaries().stream().allMatch(DiskCanary::trusted)) {
       throw new EnvironmentException("A fault disk has failed its self-test.");
@@ -283,7 +293,29 @@ final class AreaCluster implements Brokers {
       throw new EnvironmentException(String.valueOf(ours.getMessage()), ours);
     }
     Thread.sleep(time);
+    if (time.isPositive() && !anyOperationFailed(names)) {
+      OldMessages.send(target.broker(), 0); // a few cases may all have been reading
+    }
+    // A follower may have nothing to write while its leader cannot, so one disk is enough.
+    boolean hit = anyOperationFailed(names);
     injection.heal();
+    if (!hit && !injection.took()) {
+      idleFaults.add(fault.name());
+    }
+  }
+
+  private boolean anyOperationFailed(List<String> nodes) {
+    try {
+      for (String node : nodes) {
+        if (cluster.disks().orElseThrow().evidence(node).stream()
+            .anyMatch(seen -> seen.hits() > 0)) {
+          return true;
+        }
+      }
+      return false;
+    } catch (DiskException ours) {
+      throw new EnvironmentException(String.valueOf(ours.getMessage()), ours);
+    }
   }
 
   private void outage() throws FaultException, InterruptedException {

@@ -101,7 +101,7 @@ public final class Targets {
     }
   }
 
-  private static RunningCluster launch(
+  static RunningCluster launch(
       SystemUnderTest system,
       Map<String, String> properties,
       Restart restart,

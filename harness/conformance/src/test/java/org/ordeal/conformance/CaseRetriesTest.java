@@ -76,7 +76,7 @@ class CaseRetriesTest {
   }
 
   private static Verdict verdict(Case result) {
-    return new ConformanceReport("", "", "", 0, List.of(result)).verdict();
+    return new ConformanceReport("", "", "", 0, List.of(result), List.of()).verdict();
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.ordeal.campaigns.gate.Gate.Finding;
 import org.ordeal.conformance.CaseFiles;
 import org.ordeal.conformance.ConformanceCase;
@@ -49,16 +50,25 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
         new Finding(
             scope.entry().line(),
             alike + old < cases.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK,
-            "conformance: %d of %d cases pass%s.%s"
+            "conformance: %d of %d cases pass%s.%s%s"
                 .formatted(
                     alike,
                     cases.size(),
                     old == 0 ? "" : ", and %d differ as in the baseline".formatted(old),
                     impossible == 0
                         ? ""
-                        : " %d more cannot be run on this system.".formatted(impossible)),
+                        : " %d more cannot be run on this system.".formatted(impossible),
+                    untested(release)),
             null));
     return findings;
+  }
+
+  private static String untested(Tested build) {
+    return build.conformance().values().stream()
+        .flatMap(report -> report.untested().stream())
+        .distinct()
+        .map(" "::concat)
+        .collect(Collectors.joining());
   }
 
   /** An area that the policy names is demanded even where it cannot be run. */

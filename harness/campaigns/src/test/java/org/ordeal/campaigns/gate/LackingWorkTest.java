@@ -199,7 +199,8 @@ class LackingWorkTest {
   }
 
   /** Stores results whose cases all answer with a wrong code; with the right one if it is empty. */
-  private static ConformanceReport answers(Path below, String build, String code) {
+  private static ConformanceReport answers(
+      Path below, String build, String code, String... untested) {
     var comparison =
         new ConformanceReport.Comparison(
             code.isEmpty() ? ConformanceReport.Outcome.SAME : ConformanceReport.Outcome.DIFFERENT,
@@ -214,7 +215,7 @@ class LackingWorkTest {
         ConformanceSuite.of(List.of("reply")).cases().stream()
             .map(each -> new Case(each.area(), each.name(), "", comparison, 0))
             .toList();
-    ConformanceReport report = new ConformanceReport("s", build, "", 0, cases);
+    ConformanceReport report = new ConformanceReport("s", build, "", 0, cases, List.of(untested));
     Documents.save(below.resolve("conformance").resolve(ConformanceReport.FILE), report);
     return report;
   }
@@ -260,10 +261,19 @@ class LackingWorkTest {
               .toList();
       Documents.save(
           store.resolve(outcome.word()).resolve(ConformanceReport.FILE),
-          new ConformanceReport("s", "aa11", "", 0, cases));
+          new ConformanceReport("s", "aa11", "", 0, cases, List.of()));
     }
 
     assertThat(decide("promises: [{}]\nconformance: [{areas: [%s]}]".formatted(area), OLD).open())
         .isEqualTo(open);
+  }
+
+  @Test
+  void shouldRepeatWhatAComparisonLeftOut() throws IOException {
+    new FakeRun().writeTo(store);
+    answers(store, "aa11", "", "Faults of disks were not tested.");
+
+    assertThat(decide("promises: [{}]\nconformance: [{areas: [reply]}]", OLD).toString())
+        .contains("cases pass. Faults of disks were not tested.");
   }
 }

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -118,8 +119,8 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
 
   @Mixin private StoreOption store;
 
-  /** A sentence about the areas that are left out, if any. */
-  private String untested = "";
+  /** Sentences about the areas and faults that this system or machine cannot have. */
+  private final List<String> impossible = new ArrayList<>();
 
   /** An action on a broker. */
   interface Work<T> {
@@ -142,10 +143,6 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
     Path directory = directory(Instant.now());
     ConformanceReport report =
         compare(suite, name, directory, each -> print(each.since(before))).since(before);
-    int left = suite.cases().size() - report.cases().size();
-    if (failFast && left > 0) {
-      untested += " --fail-fast left out %s.".formatted(Gate.counted(left, "case"));
-    }
     write(report, directory);
     if (baseline != null) {
       long all = report.cases().stream().filter(each -> !each.passed()).count();
@@ -161,7 +158,7 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
   private ConformanceReport baseline(ConformanceSuite suite) throws InterruptedException {
     String name = baseline;
     if (name == null) {
-      return new ConformanceReport("", "", "", 0, List.of());
+      return new ConformanceReport("", "", "", 0, List.of(), List.of());
     }
     if (!Gate.isSystem(name)) {
       return Documents.read(Path.of(name, ConformanceReport.FILE), ConformanceReport.class);
@@ -188,13 +185,19 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
                 failFast
                     ? possible.runUntilDifferent(target, progress)
                     : possible.run(target, progress));
+    List<String> untested = new ArrayList<>(impossible);
+    int left = possible.cases().size() - results.size();
+    if (failFast && left > 0) {
+      untested.add("--fail-fast left out %s.".formatted(Gate.counted(left, "case")));
+    }
     ConformanceReport report =
         new ConformanceReport(
             name.isEmpty() ? String.valueOf(nameServer) : name,
             build,
             begun.toString(),
             begun.until(Instant.now(), ChronoUnit.MILLIS) / 1e3,
-            results);
+            results,
+            untested);
     Documents.save(directory.resolve(ConformanceReport.FILE), report);
     return report;
   }
@@ -236,11 +239,11 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       if (!areas.isEmpty() || !cases.isEmpty()) {
         throw new UsageException(why);
       }
-      untested = " " + why;
+      impossible.add(why);
     }
     possible
         .whyNoDisks(system == null ? "reference" : system, properties)
-        .ifPresent(why -> untested += " Faults of disks were not tested: " + why);
+        .ifPresent(why -> impossible.add("Faults of disks were not tested: " + why));
     return possible.withSeed(seed);
   }
 
@@ -286,7 +289,8 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       Path page = report.write(directory);
       PrintWriter summary = json ? err() : out();
       summary.println();
-      summary.println(report.headline() + " " + report.versions() + untested);
+      summary.println(report.headline() + " " + report.versions());
+      report.untested().forEach(summary::println);
       summary.println("report " + page);
     } catch (IOException e) {
       throw new EnvironmentException(
