@@ -86,6 +86,10 @@ public final class DelayCheck extends DescribedCheck {
     private long onTime;
     private long worstLateNanos;
     private long lastDrainBegin;
+
+    /** The closing restart follows the drain, and explains nothing that the drain missed. */
+    private long disturbedBeforeDrainNanos;
+
     private long acrossWrongClocks;
 
     /** By process: the invocation of its poll. */
@@ -129,6 +133,7 @@ public final class DelayCheck extends DescribedCheck {
             polled(operation);
           } else if (lastDrainBegin == 0 && operation.type() == OperationType.INVOKE) {
             lastDrainBegin = operation.time();
+            disturbedBeforeDrainNanos = disturbedNanos;
           }
         }
         default -> {
@@ -257,7 +262,7 @@ public final class DelayCheck extends DescribedCheck {
     /** Ends the obligation of a message that nobody has seen. */
     private void absent(DeliveryHistory history, String value, Operation send) {
       long delay = Math.max(0, delayMillis(value));
-      long due = Math.max(send.time() + delay * 1_000_000, disturbedNanos);
+      long due = Math.max(send.time() + delay * 1_000_000, disturbedBeforeDrainNanos);
       if (clocks.between(send.time(), Long.MAX_VALUE)) {
         history.end(value, Ending.untested("the clock of a node was wrong, so they may come yet"));
       } else if (due + LATE_BOUND.toNanos() >= lastDrainBegin) {

@@ -170,6 +170,16 @@ class DelayCheckTest {
   }
 
   @Test
+  void shouldLetOnlyARestartBeforeTheDrainExplainAMissingMessage() {
+    Script before = sent().at(99_000).nemesis(OperationType.INFO, "restart-brokers", Map.of());
+    assertThat(drained(before).verdict()).isEqualTo(Verdict.UNKNOWN);
+
+    Script after =
+        sent().at(100_000).drained().nemesis(OperationType.INFO, "restart-brokers", Map.of());
+    assertThat(after.check(check).counts()).containsOnlyKeys("never-delivered");
+  }
+
+  @Test
   void shouldNotMissWhatIsNotDueForLong() {
     assertThat(sent().at(2_000).drained().check(check).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
