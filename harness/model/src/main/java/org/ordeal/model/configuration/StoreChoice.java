@@ -17,6 +17,16 @@ import java.util.stream.IntStream;
  */
 public record StoreChoice(List<Topology> topologies, List<Map<String, String>> alternatives) {
 
+  /** Keys, transactions and pops. Timers there would fail every run: see {@code early-timers}. */
+  private static final Map<String, String> FEATURES_IN_ROCKSDB =
+      Map.of(
+          "indexRocksDBEnable", "true",
+          "indexFileReadEnable", "false",
+          "transRocksDBEnable", "true",
+          "transWriteOriginTransHalfEnable", "false",
+          "popConsumerKVServiceInit", "true",
+          "popConsumerKVServiceEnable", "true");
+
   public StoreChoice {
     topologies = List.copyOf(topologies);
     alternatives = alternatives.stream().map(Map::copyOf).toList();
@@ -65,6 +75,10 @@ public record StoreChoice(List<Topology> topologies, List<Map<String, String>> a
           new StoreChoice(
               Arrays.stream(Topology.values()).filter(each -> each != Topology.DLEDGER).toList(),
               List.of(Map.of(), Map.of(), rocksDb)));
+      // No slave gets the RocksDB of pops.
+      choices.add(
+          new StoreChoice(
+              List.of(Topology.SINGLE), List.of(Map.of(), Map.of(), FEATURES_IN_ROCKSDB)));
     }
     return choices;
   }

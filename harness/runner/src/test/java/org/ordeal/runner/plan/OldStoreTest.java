@@ -42,6 +42,8 @@ class OldStoreTest {
         .isEqualTo(drawn(APACHE.withRate(RunPlan.MODEST_RATE)))
         .anyMatch(store -> store.containsKey("storeType"))
         .anyMatch(store -> !store.containsKey("storeType"))
+        .anyMatch(store -> store.containsKey("transRocksDBEnable"))
+        .anyMatch(store -> !store.containsKey("transRocksDBEnable"))
         .extracting(store -> store.get(FILES))
         .contains("1048576", "67108864");
     RunPlan plan = plan(APACHE);
