@@ -19,6 +19,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Occurrences;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.model.configuration.Unpromised.When;
 import org.ordeal.model.run.Promise;
@@ -159,9 +160,8 @@ public record Excuses(
       for (Unpromised entry : unpromised(result.check(), when)) {
         if (entry.anomalies().contains(anomaly)
             && (when == When.ALWAYS || showedUnder(faults, entry.window(), result, anomaly))) {
-          // Apache RocketMQ serves only what its slaves have confirmed, so a slave can delay reads.
           return when == When.ALWAYS
-                  || entry == Unpromised.READS_ACROSS_FAULTS
+                  || dependsOnSlaves(entry, result)
                   || showedUnder(atMasters, entry.window(), result, anomaly)
               ? new Ruling(State.WAIVED, entry.reason())
               : new Ruling(
@@ -171,6 +171,17 @@ public record Excuses(
       }
     }
     return new Ruling(State.BROKEN, "");
+  }
+
+  /**
+   * Apache RocketMQ serves only what its slaves have confirmed, so a slave can delay reads. That
+   * includes the master's own reads of acknowledged pops, for which it waits only three seconds.
+   */
+  private boolean dependsOnSlaves(Unpromised entry, CheckResult result) {
+    return entry == Unpromised.READS_ACROSS_FAULTS
+        || (result.check().equals("pops")
+            && run.configuration().topology() == Topology.CONTROLLER
+            && run.configuration().acknowledgesInAllReplicas());
   }
 
   /** Returns whether every occurrence has a time, during one of some faults or shortly after it. */

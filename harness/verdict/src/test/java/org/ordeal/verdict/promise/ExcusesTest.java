@@ -93,6 +93,23 @@ class ExcusesTest {
     assertThat(state("rocketmq:5.5.0", false, check, found, KILL)).isEqualTo(state);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "pops, true, 11, WAIVED",
+    "pops, true, 9, BROKEN",
+    "pops, false, 11, UNDECIDED",
+    "deliveries, true, 11, UNDECIDED"
+  })
+  void shouldExcuseRepeatedPopsIfTheMasterWaitsForEverySlave(
+      String check, String waits, int second, Ruling.State state) {
+    cluster =
+        RunSpec.Cluster.of(Topology.CONTROLLER, Flush.SYNC)
+            .withProperties(Map.of("allAckInSyncStateSet", waits));
+    spared = List.of(KILL);
+    List<Anomaly> found = List.of(anomaly(AnomalyKind.REDELIVERED, second));
+    assertThat(state("rocketmq:5.5.1", false, check, found, KILL)).isEqualTo(state);
+  }
+
   @Test
   void shouldNotExcuseApacheInQuietTimesAfterAFault() {
     for (AnomalyKind kind : List.of(AnomalyKind.STALE_READ, AnomalyKind.END_OFFSET_REGRESSION)) {
