@@ -10,6 +10,10 @@
     runs:
       - anomalies: [lost]
         fault: {effects: [cuts-network], hits: FAIL_OVER, lostSinceSeconds: -3}
+      - anomalies: [consumed-then-lost, truncated, inconsistent-offset] # alone, it also delivers at once
+        most: 5
+        trace: 'Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
+        fault: {effects: [cuts-network, silences], hits: FAIL_OVER}
   remedy:
     text: No setting is known to prevent it. minInSyncReplicas=2 limits the loss to the sends in flight.
     properties: {minInSyncReplicas: "2"}
@@ -179,6 +183,32 @@
       seen: 两次运行各丢弃了 26 条。
       remedy: 设置 timerEnableRetryUntilSuccess=true。
       trial: 一次运行投递了全部 1,097 条。
+
+- id: early-timers
+  title: Timers in RocksDB fire early
+  releases: {since: 5.4.0, seen: [5.5.1]}
+  configuration: {"on": timerRocksDBEnable}
+  signatures:
+    runs:
+      - anomalies: [early-delivery]
+        check: delay
+        examples: 'seen 1?\d{1,3} ms before its delay'
+  remedy:
+    text: No remedy is known. Keep the default timer store.
+  analysis:
+    effect: A message is delivered before its time, without any fault.
+    cause: Its time is rounded down to a second. `Timeline` then reads a second ahead, where the default store waits for a second.
+    seen: In one run, 168 of 203 came early.
+    command: ordeal run timers --system rocketmq:5.5.1 --topology single --faults none --time 10s --rate 20 --nameservers 1 --clients 1 --seed 1 --property timerRocksDBEnable=true --property timerStopEnqueue=true
+    diagram: |
+      Producer->>Broker: deliver at 5.9
+      Broker->>Consumer: at 5.0
+    chinese:
+      title: RocksDB 中的定时消息提前触发
+      effect: 没有任何故障，消息也会在到期之前被投递。
+      cause: 到期时间被向下取整到秒。`Timeline` 又提前一秒读取，而默认存储会等待一秒。
+      seen: 一次运行中，203 条里有 168 条提前。
+      remedy: 尚无已知对策。请保留默认的定时消息存储。
 
 - id: timer-loop
   title: After a power loss, timers stop and the broker runs out of memory

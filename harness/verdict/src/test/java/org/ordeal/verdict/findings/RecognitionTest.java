@@ -41,6 +41,11 @@ class RecognitionTest {
     }
   }
 
+  /** A second run of a finding is named {@code ID.WORD}. */
+  private static String id(String run) {
+    return run.split("\\.")[0];
+  }
+
   private static Results results(String run) {
     return Documents.read(RUNS.resolve(run).resolve("results.json"), Results.class);
   }
@@ -83,14 +88,14 @@ class RecognitionTest {
     Results known = recognise(RUNS.resolve(run), results(run));
     Documents.write(directory.resolve("results.json"), known);
 
-    assertThat(ids(RUNS.resolve(run), results(run))).containsExactly(run);
+    assertThat(ids(RUNS.resolve(run), results(run))).containsExactly(id(run));
     assertThat(known.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(known.exitCode()).isOne();
     assertThat(Documents.read(directory.resolve("results.json"), Results.class).recognition())
         .singleElement()
         .asString()
         .startsWith("Known: ")
-        .contains("(" + run + "). What to do: ");
+        .contains("(" + id(run) + "). What to do: ");
   }
 
   @ParameterizedTest
@@ -114,7 +119,7 @@ class RecognitionTest {
       both.add(other);
       Results results = results(run).withFailures(both);
 
-      assertThat(ids(RUNS.resolve(run), results)).containsExactly(run, "new");
+      assertThat(ids(RUNS.resolve(run), results)).containsExactly(id(run), "new");
       assertThat(recognise(RUNS.resolve(run), results).recognition().getFirst())
           .startsWith("New: ");
     }
@@ -127,6 +132,10 @@ class RecognitionTest {
           """
           unsynced-retries | "time":195 | "time":295
           unsynced-retries | by ordeal-push, | by ordeal-pop,
+          early-timers     | seen 1207 ms | seen 2207 ms
+          early-timers     | RocksDBEnable":"true | RocksDBEnable":"false
+          separated-master.delivers | Set:\\[3] | Set:[1, 3]
+          separated-master.delivers | "leaderChanged":true | "leaderChanged":false
           slow-demotion    | 59686ms | 596ms
           slow-demotion    | ReplicasManager_ScheduledService_3 | Thread-19
           dropped-pops     | ordeal:426#62 | ordeal:426#6
