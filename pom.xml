@@ -367,7 +367,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.flags} -Xmx1g -XX:+UseSerialGC</argLine>
+            <argLine>${jvm.flags} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
@@ -476,6 +476,8 @@
                     <include>**/*Test.java</include>
                   </includes>
                   <groups>generated</groups>
+                  <!-- Only these tests compute long enough for the optimizing compiler. -->
+                  <argLine>${jvm.flags} -Xmx1g -XX:+UseSerialGC</argLine>
                   <failIfNoTests>false</failIfNoTests>
                   <systemPropertyVariables>
                     <ordeal.exhaustive>true</ordeal.exhaustive>

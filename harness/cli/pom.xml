@@ -117,6 +117,26 @@
 
   <profiles>
     <profile>
+      <id>chaos</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>chaos</id>
+                <configuration>
+                  <!-- All later modules wait for this one, so no other tests run meanwhile. -->
+                  <forkCount>2</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>analysis</id>
       <build>
         <plugins>
