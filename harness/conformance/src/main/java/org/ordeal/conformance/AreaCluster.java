@@ -284,6 +284,7 @@ final class AreaCluster implements Brokers {
     if (!cluster.canaries().stream().allMatch(DiskCanary::trusted)) {
       throw new EnvironmentException("A fault disk has failed its self-test.");
     }
+    long before = failedOperations(names);
     Injection injection;
     try {
       injection =
@@ -293,26 +294,28 @@ final class AreaCluster implements Brokers {
       throw new EnvironmentException(String.valueOf(ours.getMessage()), ours);
     }
     Thread.sleep(time);
-    if (time.isPositive() && !anyOperationFailed(names)) {
+    if (time.isPositive() && failedOperations(names) == before) {
       OldMessages.send(target.broker(), 0); // a few cases may all have been reading
     }
     // A follower may have nothing to write while its leader cannot, so one disk is enough.
-    boolean hit = anyOperationFailed(names);
+    boolean hit = failedOperations(names) > before;
     injection.heal();
     if (!hit && !injection.took()) {
       idleFaults.add(fault.name());
     }
   }
 
-  private boolean anyOperationFailed(List<String> nodes) {
+  /** Counts what all faults so far have hit. */
+  private long failedOperations(List<String> nodes) {
     try {
+      long hits = 0;
       for (String node : nodes) {
-        if (cluster.disks().orElseThrow().evidence(node).stream()
-            .anyMatch(seen -> seen.hits() > 0)) {
-          return true;
-        }
+        hits +=
+            cluster.disks().orElseThrow().evidence(node).stream()
+                .mapToLong(seen -> seen.hits())
+                .sum();
       }
-      return false;
+      return hits;
     } catch (DiskException ours) {
       throw new EnvironmentException(String.valueOf(ours.getMessage()), ours);
     }
