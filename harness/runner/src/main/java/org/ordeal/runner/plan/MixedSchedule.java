@@ -113,7 +113,8 @@ final class MixedSchedule {
   /**
    * Returns whether a sound system must survive a fault; any other would excuse a broken one. Full
    * disks are left to the patterns, and a link to the storage would slow down every round. Only
-   * brokers have work enough to miss their processor.
+   * brokers have work enough to miss their processor, and a NameServer may never read its wall
+   * clock.
    */
   private boolean fair(FaultRequest fault) {
     FaultTraits traits = traits(fault);
@@ -121,6 +122,7 @@ final class MixedSchedule {
     return !traits.has(Trait.UNKNOWN, Trait.FILLS_DISK, Trait.STOPS_WRITES)
         && !needs(fault).contains(FaultRequirement.DISK_LINK)
         && (!traits.has(Trait.SLOWS_PROCESS) || target(fault).hitsBrokers())
+        && (!traits.has(Trait.SHIFTS_CLOCK) || target(fault).kind() != NodeKind.NAMESERVER)
         && (!target(fault).needsControllers() || configuration.topology() == Topology.CONTROLLER)
         && Promises.documented(SAFEST, alone, groups).keeps()
         && (!traits.has(Trait.LOSES_DISK)

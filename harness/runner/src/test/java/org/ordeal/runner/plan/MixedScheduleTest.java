@@ -217,4 +217,13 @@ class MixedScheduleTest {
         .containsSequence("kill:nameservers", "kill:all");
     assertThat(FaultPattern.BROKERS_FIRST.fits(3, Topology.CONTROLLER)).isFalse();
   }
+
+  @Test
+  void shouldShiftNoClockThatMayNeverBeRead() {
+    assertThat(faults(planner(3, ALL), 1, 40))
+        .filteredOn(entry -> entry.fault().equals("clock"))
+        .extracting(entry -> entry.target().kind())
+        .contains(NodeKind.BROKER)
+        .doesNotContain(NodeKind.NAMESERVER);
+  }
 }
