@@ -2,6 +2,7 @@ package org.ordeal.verdict.evidence;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryAnomalies;
+import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
@@ -83,6 +85,11 @@ public final class Inspection {
   /** Hashes of the messages that were sent later, and so must stay. */
   private final Set<Integer> young = new HashSet<>();
 
+  /** A Bloom filter of the messages that were sent, of at most 8 MiB. */
+  private final BitSet sent = new BitSet();
+
+  private final Set<Object> rolledBack = new HashSet<>();
+
   /** By node: its idle state before the first fault, less what has been reported. */
   private final Map<String, Map<?, ?>> idle = new HashMap<>();
 
@@ -134,6 +141,13 @@ public final class Inspection {
       return;
     }
     if (operation.type() == OperationType.INVOKE) {
+      if (LogOperations.appends(operation.f())) {
+        sent.set(bit(operation.value()));
+      } else if (operation.value() instanceof List<?> told
+          && told.size() == 2
+          && DeliveryOperations.ROLLBACK.equals(told.getLast())) {
+        rolledBack.add(told.getFirst());
+      }
       if (expiredUntilNanos != NO_EXPIRY
           && operation.time() > expiredUntilNanos
           && LogOperations.appends(operation.f())) {
@@ -154,6 +168,9 @@ public final class Inspection {
         }
       }
       case LogOperations.REVIEW, LogOperations.REVIEW_END -> {
+        if (restarted && operation.value() instanceof List<?> messages) {
+          messages.forEach(message -> judgeIfNew(operation, message));
+        }
         if (restarted && read(operation, readAgain).ended) {
           compare(operation);
         }
@@ -304,6 +321,31 @@ public final class Inspection {
       }
     }
     return served;
+  }
+
+  /** A restart may bring a message that was held back, but none that must never be seen. */
+  private void judgeIfNew(Operation read, @Nullable Object message) {
+    Served before = drained.get(replica(read));
+    if (before != null
+        && message instanceof List<?> pair
+        && pair.size() == 2
+        && pair.getFirst() instanceof Number offset
+        && before.at(offset.longValue()) == 0) {
+      boolean undone = rolledBack.contains(pair.getLast());
+      if (undone || !sent.get(bit(pair.getLast()))) {
+        anomalies.add(
+            undone ? AnomalyKind.ROLLED_BACK_VISIBLE : AnomalyKind.UNEXPECTED,
+            read.key(),
+            "Since all brokers were restarted, %s serves %s, which %s."
+                .formatted(read.node(), pair.getLast(), undone ? "was rolled back" : "nobody sent"),
+            Map.of("offset", offset),
+            read.withValue(List.of(pair)));
+      }
+    }
+  }
+
+  private static int bit(@Nullable Object value) {
+    return String.valueOf(value).hashCode() & ((1 << 26) - 1);
   }
 
   private void compare(Operation end) {

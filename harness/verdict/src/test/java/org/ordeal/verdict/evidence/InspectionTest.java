@@ -138,7 +138,7 @@ class InspectionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, abc, 0", "0, abcd, 0", "0, ab, 1", "0, axc, 1", "1, bc, 1", "0, '', 3"})
+  @CsvSource({"0, abc, 0", "0, ab, 1", "0, axc, 1", "1, bc, 1", "0, '', 3"})
   void shouldWantEveryMessageAgainAfterTheRestart(int first, String values, long gone)
       throws IOException {
     drainAndRestart();
@@ -212,5 +212,20 @@ class InspectionTest {
 
   private CheckResult result() throws IOException {
     return inspection().result().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"d, commit,", "d, rollback, ROLLED_BACK_VISIBLE", "e, commit, UNEXPECTED"})
+  void shouldJudgeWhatAppearsAtTheRestart(String sent, String decision, @Nullable AnomalyKind kind)
+      throws IOException {
+    history.add(new Operation(0, 0, 2, OperationType.INVOKE, "send", sent, "q0", "n0", null));
+    history.add(
+        new Operation(
+            1, 1, 3, OperationType.INVOKE, "end", List.of(sent, decision), "q0", "n0", null));
+    drainAndRestart();
+    read(LogOperations.REVIEW, 0, "abcd");
+
+    assertThat(result().anomalies().stream().map(found -> found.kind()).toList())
+        .isEqualTo(kind == null ? List.of() : List.of(kind));
   }
 }
