@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.ordeal.history.messaging.Subscription;
 import org.ordeal.workloads.application.ClientLibrary.Popped;
 import org.ordeal.workloads.application.ClientLibrary.Received;
 
@@ -14,7 +15,7 @@ import org.ordeal.workloads.application.ClientLibrary.Received;
  * requests, but no such consumer.
  */
 final class OrderedPops implements AutoCloseable {
-  private static final long HIDDEN_MILLIS = 6_000;
+  private static final long HIDDEN_MILLIS = Subscription.ORDERLY_HOLD_MILLIS;
   private static final long RETRY_MILLIS = 100;
 
   /** Long enough for several messages to gather, so that a part of a batch can fail. */

@@ -95,16 +95,8 @@ public final class DelayCheck extends DescribedCheck {
     /** By process: the invocation of its poll. */
     private final Map<Integer, Operation> polling = new HashMap<>();
 
-    /** By queue: the last poll that found nothing. */
-    private final Map<String, EmptyPoll> nothing = new HashMap<>();
-
-    /**
-     * A poll that found nothing.
-     *
-     * @param invoked its invocation, with the offset
-     * @param disturbedNanos when something had happened to the cluster before
-     */
-    private record EmptyPoll(Operation invoked, long disturbedNanos) {}
+    /** By queue and beginning of a long quiet time: the invocation of its last empty poll. */
+    private final Map<String, Map<Long, Operation>> nothing = new HashMap<>();
 
     private final WrongClocks clocks = new WrongClocks();
     private final Disturbances faults = new Disturbances();
@@ -157,8 +149,11 @@ public final class DelayCheck extends DescribedCheck {
       if (invoked != null
           && poll.type() == OperationType.OK
           && poll.value() instanceof List<?> pairs
-          && pairs.isEmpty()) {
-        nothing.put(String.valueOf(poll.key()), new EmptyPoll(invoked, disturbedNanos));
+          && pairs.isEmpty()
+          && invoked.time() - disturbedNanos > LATE_BOUND.toNanos()) {
+        nothing
+            .computeIfAbsent(String.valueOf(poll.key()), any -> new TreeMap<>())
+            .put(disturbedNanos, invoked);
       }
     }
 
@@ -203,7 +198,7 @@ public final class DelayCheck extends DescribedCheck {
       }
       long dueAtLatest = completed.time() + delay * 1_000_000;
       if (read.f().equals(LogOperations.DRAIN)) {
-        drained(value, pair.get(0), dueAtLatest, send, completed, witness);
+        wasMissed(value, pair.get(0), dueAtLatest, send, completed, witness);
         return;
       }
       long itsTurn = Math.max(dueAtLatest, backlog.floorEntry(dueAtLatest).getValue());
@@ -213,7 +208,7 @@ public final class DelayCheck extends DescribedCheck {
       if (late > LATE_BOUND.toNanos()) {
         String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
         broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, witness);
-      } else {
+      } else if (!wasMissed(value, pair.get(0), itsTurn, send, completed, witness)) {
         onTime++;
         if (due <= disturbedNanos) {
           backlog.tailMap(due).clear();
@@ -225,26 +220,27 @@ public final class DelayCheck extends DescribedCheck {
       }
     }
 
-    /** Judges a message that no consumer received: had one asked for it in vain? */
-    private void drained(
+    /** Reports a message for which a consumer asked in vain, whatever fault came afterwards. */
+    private boolean wasMissed(
         String value,
         @Nullable Object offset,
-        long dueAtLatest,
+        long dueNanos,
         Operation send,
         Operation completed,
-        Operation drain) {
-      EmptyPoll found = nothing.get(String.valueOf(drain.key()));
-      if (found == null
-          || !(offset instanceof Number there)
-          || !(found.invoked.value() instanceof Number asked)
-          || asked.longValue() > there.longValue()) {
-        return;
+        Operation read) {
+      for (var quiet : nothing.getOrDefault(String.valueOf(read.key()), Map.of()).entrySet()) {
+        Operation poll = quiet.getValue();
+        long late = poll.time() - Math.max(dueNanos, quiet.getKey());
+        if (late > LATE_BOUND.toNanos()
+            && offset instanceof Number there
+            && poll.value() instanceof Number asked
+            && asked.longValue() <= there.longValue()) {
+          String what = "was not there %s after it was due, in quiet times".formatted(millis(late));
+          broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, poll, read);
+          return true;
+        }
       }
-      long late = found.invoked.time() - Math.max(dueAtLatest, found.disturbedNanos);
-      if (late > LATE_BOUND.toNanos()) {
-        String what = "was not there %s after it was due, in quiet times".formatted(millis(late));
-        broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, found.invoked, drain);
-      }
+      return false;
     }
 
     /** Reports a message that came at a wrong time; the last witness is the read. */
@@ -263,7 +259,8 @@ public final class DelayCheck extends DescribedCheck {
     private void absent(DeliveryHistory history, String value, Operation send) {
       long delay = Math.max(0, delayMillis(value));
       long due = Math.max(send.time() + delay * 1_000_000, disturbedBeforeDrainNanos);
-      if (clocks.between(send.time(), Long.MAX_VALUE)) {
+      long lastStart = lastDrainBegin - LATE_BOUND.toNanos() - delay * 1_000_000;
+      if (clocks.between(Math.max(send.time(), lastStart), Long.MAX_VALUE)) {
         history.end(value, Ending.untested("the clock of a node was wrong, so they may come yet"));
       } else if (due + LATE_BOUND.toNanos() >= lastDrainBegin) {
         history.end(value, Ending.untested("they were not due long enough to be missed"));

@@ -46,6 +46,9 @@ final class DeliveryRules {
   /** Time in which a retry comes: a client may need 50 s to find and take a new retry queue. */
   private static final long RETRY_PROMPT = 60 * SECOND;
 
+  /** Shortest time for which any of our pops hides a message. */
+  private static final long LEAST_HIDDEN = 3 * SECOND;
+
   /** Repeats of a stored copy that one cause explains: it may be retried twice. */
   private static final int REPEATS = 3;
 
@@ -107,9 +110,16 @@ final class DeliveryRules {
     return awaited;
   }
 
+  /** A send without an answer may be stored at any time, even as the group comes to the end. */
+  private boolean isOffered(Message message) {
+    return model.messages.offers(message)
+        && (message.acknowledgement != null
+            || message.visibleNanos <= model.now - (model.settled ? HELD : 0));
+  }
+
   private boolean isOwed(Message message) {
     if ((group.joins.isEmpty() && !subscription.group().isEmpty())
-        || !model.messages.offers(message)
+        || !isOffered(message)
         || group.spent.contains(message)
         || !subscription.wants(message.value, message.send.key())) {
       return false;
@@ -153,7 +163,7 @@ final class DeliveryRules {
   /** Returns whether a message came long after the start, and its queue has delivered nothing. */
   private boolean isInSilentQueue(Message message) {
     return !arrivals.containsKey(message.queue)
-        && model.messages.offers(message)
+        && isOffered(message)
         && subscription.wants(message.value, message.send.key())
         && group.joins.stream().allMatch(join -> join.nanos() + PROMPT < message.send.time());
   }
@@ -248,7 +258,7 @@ final class DeliveryRules {
         message.queue,
         sentence(message, what),
         Map.of("value", message.value),
-        message.acknowledgement,
+        message.witness(),
         shown);
   }
 
@@ -266,11 +276,7 @@ final class DeliveryRules {
     if (delivery == null) {
       String summary = sentence(message, "is in its queue and never came to %s");
       history.missing(
-          AnomalyKind.NEVER_DELIVERED,
-          message.queue,
-          summary,
-          message.value,
-          message.acknowledgement);
+          AnomalyKind.NEVER_DELIVERED, message.queue, summary, message.value, message.witness());
     } else if (delivery.finished) {
       Step reset = skippedReset(message, delivery);
       if (reset != null && reset.nanos() + PROMPT < model.now) {
@@ -280,7 +286,8 @@ final class DeliveryRules {
             "did not come again after the offsets of %s were reset",
             reset.ended());
       }
-    } else if (model.clocks.between(delivery.last().begun().time(), Long.MAX_VALUE)) {
+    } else if (model.clocks.between(
+        Math.max(delivery.last().begun().time(), model.now - 2 * RETRY_PROMPT), Long.MAX_VALUE)) {
       undecided++;
     } else {
       Step last = delivery.last();
@@ -292,7 +299,7 @@ final class DeliveryRules {
           message.value,
           last.goneAt(Long.MAX_VALUE),
           message.acknowledgement,
-          message.acknowledgement,
+          message.witness(),
           last.witness(message));
     }
   }
@@ -377,7 +384,9 @@ final class DeliveryRules {
     long last = failures.isEmpty() ? dead.time() : failures.get(failures.size() - 1).nanos();
     if (failures.size() <= subscription.retries()
         && !model.mayHaveSpent(subscription, message, dead.time())
-        && (failures.isEmpty() || isCalm(failures.get(0).nanos(), dead.time()))) {
+        && (failures.isEmpty()
+            || isCalm(failures.get(0).nanos(), dead.time())
+            || showsEveryAttempt(message, dead.time()))) {
       report(
           AnomalyKind.UNEXPECTED,
           message,
@@ -395,6 +404,16 @@ final class DeliveryRules {
                   .formatted((dead.time() - last) / SECOND),
               dead));
     }
+  }
+
+  /**
+   * Returns whether no attempt at a message can have been lost to an earlier fault. Pops get lost
+   * long after one, but each hides its message for seconds.
+   */
+  private boolean showsEveryAttempt(Message message, long until) {
+    long sent = message.send.time();
+    return !model.faults.within(sent - GroupsCheck.AFTERMATH.toNanos(), until)
+        && (subscription.kind() == Kind.PUSH || until - sent < LEAST_HIDDEN);
   }
 
   /** Returns whether a message waited for its first delivery during all of a time. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.SentMessages.Message;
 import org.ordeal.checks.explanation.Disappearance;
@@ -348,9 +349,10 @@ final class GroupModel {
     // One that never gives its message back was killed, which proves nothing.
     Step other = group.lastConsumed.put(String.valueOf(step.begun.key()), step);
     Kind kind = group.subscription.kind();
-    // A pop hides its queue for a time only, which a fault can outlast while the member goes on.
-    boolean lapsed = kind == Kind.ORDERLY_POP && faults.within(now - 60 * SECOND, now);
-    if (kind.isOrderly() && !lapsed && other != null && other.endedAt > step.begunAt) {
+    if (kind.isOrderly()
+        && other != null
+        && other.endedAt > step.begunAt
+        && !(kind == Kind.ORDERLY_POP && mayHaveLapsed(other, step))) {
       anomalies.add(
           AnomalyKind.DOUBLE_OWNERSHIP,
           step.begun.key(),
@@ -360,6 +362,19 @@ final class GroupModel {
           other.begun,
           step.begun);
     }
+  }
+
+  /**
+   * A pop hides its queue for a time only, which a fault or a slow member can outlast. That time
+   * cannot begin before the message was sent.
+   */
+  private boolean mayHaveLapsed(Step one, Step other) {
+    long poppedBy =
+        Math.max(one.nanos(), other.nanos()) - Subscription.ORDERLY_HOLD_MILLIS * 1_000_000;
+    return faults.within(now - 60 * SECOND, now)
+        || Stream.of(one, other)
+            .map(step -> messages.get(DeliveryHistory.valueOf(step.begun.value())))
+            .anyMatch(message -> message != null && message.send.time() <= poppedBy);
   }
 
   private void popped(Step step) {

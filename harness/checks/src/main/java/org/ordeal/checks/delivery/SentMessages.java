@@ -47,6 +47,11 @@ final class SentMessages {
       this.before = before;
       this.queue = String.valueOf(send.key());
     }
+
+    /** Returns the acknowledgement, or else the send. */
+    Operation witness() {
+      return acknowledgement == null ? send : acknowledgement;
+    }
   }
 
   private record Sighting(Message message, long offset, long nanos) {}
@@ -123,8 +128,7 @@ final class SentMessages {
    */
   boolean offers(Message message) {
     Sighting former = message.former;
-    return message.acknowledgement != null
-        && (drained ? message.drained : isAt(message, message.queue, message.offset))
+    return (drained ? message.drained : isAt(message, message.queue, message.offset))
         && (former == null
             || (isAt(former.message, message.queue, former.offset)
                 && former.message.drained == drained));

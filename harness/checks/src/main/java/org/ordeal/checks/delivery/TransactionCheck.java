@@ -32,9 +32,9 @@ import org.ordeal.history.messaging.MessageType;
  *       that it is committed;
  *   <li>{@code rolled-back-visible}: a message was seen whose transaction was rolled back;
  *   <li>{@code unexpected}: a message was seen in another topic than it was sent to;
- *   <li>{@code committed-missing}: the half message was acknowledged, the decision to commit was
- *       told, every queue was drained, the clients had waited for the broker, and the message is
- *       not there;
+ *   <li>{@code committed-missing}: the half message was acknowledged or asked about, the decision
+ *       to commit was told, every queue was drained, the clients had waited for the broker, and the
+ *       message is not there;
  *   <li>{@code never-asked}: the same of a half message on which no decision was told.
  * </ul>
  *
@@ -66,11 +66,21 @@ public final class TransactionCheck extends DescribedCheck {
     private final Map<String, Operation> committed = new HashMap<>();
     private final Map<String, Operation> rolledBack = new HashMap<>();
     private final Set<String> seen = new HashSet<>();
+    private final Disturbances faults = new Disturbances();
+
+    /** By value: the send of a half message that got no answer. */
+    private final Map<String, Operation> unanswered = new LinkedHashMap<>();
+
+    /** By value: the last commit that the broker had asked for. */
+    private final Map<String, Operation> askedCommits = new HashMap<>();
+
     private boolean settled;
+    private long settledNanos;
     private long asked;
 
     void take(Operation operation) {
       if (operation.byNemesis()) {
+        faults.take(operation);
         return;
       }
       destinations.take(operation);
@@ -80,17 +90,22 @@ public final class TransactionCheck extends DescribedCheck {
             decided(operation);
           }
         }
-        case DeliveryOperations.SETTLE -> settled |= operation.type() == OperationType.OK;
+        case DeliveryOperations.SETTLE -> {
+          settled |= operation.type() == OperationType.OK;
+          settledNanos = operation.time();
+        }
         case LogOperations.POLL, LogOperations.DRAIN -> {
           if (operation.type() == OperationType.OK) {
             seen(operation);
           }
         }
         default -> {
-          if (LogOperations.appends(operation.f())
-              && operation.type() == OperationType.OK
-              && operation.value() instanceof String value) {
-            acknowledged.put(value, operation);
+          if (LogOperations.appends(operation.f()) && operation.value() instanceof String value) {
+            if (operation.type() == OperationType.OK) {
+              acknowledged.put(value, operation);
+            } else if (operation.type() == OperationType.INFO) {
+              unanswered.put(value, operation);
+            }
           }
         }
       }
@@ -105,6 +120,9 @@ public final class TransactionCheck extends DescribedCheck {
       asked += operation.f().equals(DeliveryOperations.ANSWER) ? 1 : 0;
       if (DeliveryOperations.COMMIT.equals(pair.get(1))) {
         committed.putIfAbsent(value, operation);
+        if (operation.f().equals(DeliveryOperations.ANSWER)) {
+          askedCommits.put(value, operation);
+        }
       } else if (DeliveryOperations.ROLLBACK.equals(pair.get(1))) {
         rolledBack.putIfAbsent(value, operation);
       }
@@ -179,7 +197,29 @@ public final class TransactionCheck extends DescribedCheck {
       }
     }
 
+    /** A question in a calm time shows that the broker has a half message, as an answer would. */
+    private void askedAbout(DeliveryHistory history, String value, Operation half) {
+      Operation commit = askedCommits.get(value);
+      if (commit == null
+          || !settled
+          || seen.contains(value)
+          || history.unread(half.key()).isPresent()) {
+        return;
+      }
+      long storedBy = commit.time() + GroupsCheck.AFTERMATH.toNanos();
+      if (storedBy < settledNanos && !faults.within(commit.time(), storedBy)) {
+        history.undelivered(
+            AnomalyKind.COMMITTED_MISSING,
+            half.key(),
+            "Message %s was committed when the broker asked, and is in no queue.".formatted(value),
+            value,
+            half,
+            commit);
+      }
+    }
+
     CheckResult result(String check, DeliveryHistory history) throws IOException {
+      unanswered.forEach((value, half) -> askedAbout(history, value, half));
       String doubt =
           history.endHeldMessages((value, half) -> absent(history, value, half)).orElse(null);
       if (!settled) {

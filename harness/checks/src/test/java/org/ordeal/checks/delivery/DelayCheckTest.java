@@ -126,7 +126,10 @@ class DelayCheckTest {
             .done("send", VALUE, VALUE)
             .at(300)
             .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
-    CheckResult result = seenMillis < 0 ? drained(wrong) : drained(seen(wrong, seenMillis), VALUE);
+    CheckResult result =
+        seenMillis < 0
+            ? wrong.at(70_000).drained().check(check)
+            : drained(seen(wrong, seenMillis), VALUE);
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.UNKNOWN);
   }
 
@@ -215,5 +218,29 @@ class DelayCheckTest {
 
     assertThat(seen(script.on("t0-b-1"), 1_200).check(check).counts())
         .containsOnlyKeys("unexpected", "delay-levels");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10000, PASS", "20000, FAIL"})
+  void shouldLetNoLaterFaultExcuseWhatWasLateAlready(long askedMillis, Verdict verdict) {
+    Script script =
+        nothingAt(sent(), askedMillis, 0)
+            .at(21_000)
+            .nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
+    assertThat(drained(seen(nothingAt(script, 22_000, 0), 23_000), VALUE).verdict())
+        .isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5000, FAIL", "90000, UNKNOWN"})
+  void shouldMissAMessageOnceTheClockHasCaughtUp(long offsetMillis, Verdict verdict) {
+    Script script =
+        sent()
+            .nemesis(
+                OperationType.INVOKE,
+                "clock",
+                Map.of("stage", "inject", "attributes", Map.of("offset_ms", offsetMillis)))
+            .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
+    assertThat(drained(script).verdict()).isEqualTo(verdict);
   }
 }

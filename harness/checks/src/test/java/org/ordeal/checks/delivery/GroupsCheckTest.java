@@ -596,4 +596,57 @@ class GroupsCheckTest {
     bury(45, "a", "b", "c");
     assertFinds(anomaly);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PUSH, 20, 4, unexpected",
+    "PUSH, 4, 4,",
+    "PUSH_POP, 20, 1, unexpected",
+    "PUSH_POP, 20, 6,"
+  })
+  void shouldWantRetriesSoonAfterAFault(Kind kind, int sent, int failsAfter, String anomaly) {
+    join(kind, Filter.ALL, false, 1);
+    kill(2, 3);
+    send(sent, "a");
+    giveBack(sent + failsAfter, "a");
+    bury(sent + failsAfter + 1, "a");
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, never-delivered", "299,"})
+  void shouldOweAStoredMessageWhoseSendGotNoAnswer(int seen, String anomaly) {
+    join();
+    send(1, "a");
+    consume(1.5, "a");
+    at(2).on(QUEUE).invoke(7, "send", "b").info(7, "b", "timeout");
+    queue.add("b");
+    at(seen).done("poll", 1L, List.of(List.of(1L, "b")));
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, FAIL", "200, UNKNOWN"})
+  void shouldMissARetryOnceTheClockHasCaughtUp(int wrongAt, Verdict verdict) {
+    join();
+    send(1, "a", "b");
+    consume(1.5, "a");
+    giveBack(1.5, "b");
+    at(wrongAt)
+        .nemesis(OperationType.INVOKE, "clock", Map.of("stage", "inject"))
+        .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
+    assertThat(settled().verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6.5, 1", "7.5, 0"})
+  void shouldLetASlowMemberOutlastTheHoldOfItsPop(double second, long twice) {
+    join(Kind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
+    send(1, "a");
+    List<Object> held = List.of(-1L, "a");
+    at(6).on(group.key("t0-b")).invoke(7, "consume", held);
+    consume(second, "a");
+    at(8).ok(7, held);
+    assertThat(settled().count(AnomalyKind.DOUBLE_OWNERSHIP)).isEqualTo(twice);
+  }
 }

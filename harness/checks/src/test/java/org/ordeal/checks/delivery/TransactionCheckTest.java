@@ -160,4 +160,13 @@ class TransactionCheckTest {
 
     assertThat(settled(script).on(queue).drained("a").check(check).verdict()).isEqualTo(verdict);
   }
+
+  @ParameterizedTest
+  @CsvSource({"answer, 20, 1", "answer, 2, 0", "end, 20, 0"})
+  void shouldMissAnUnansweredHalfThatTheBrokerAskedAbout(String f, int killedAt, long missing) {
+    Script script = told(three().invoke(7, "send", "d").info(7, "d", "timeout"), f, "d", "commit");
+    CheckResult result =
+        settled(killed(script.at(killedAt * 1_000L)).at(60_000)).drained("a", "c").check(check);
+    assertThat(result.count(AnomalyKind.COMMITTED_MISSING)).isEqualTo(missing);
+  }
 }

@@ -25,6 +25,9 @@ public record Subscription(
   /** The retries of a group that has no dead letters. */
   public static final int ENDLESS = Integer.MAX_VALUE;
 
+  /** Least time for which an orderly pop hides its queue. */
+  public static final long ORDERLY_HOLD_MILLIS = 6_000;
+
   /** Kinds of consumers. */
   public enum Kind {
     /** A listener that gets messages side by side. */
