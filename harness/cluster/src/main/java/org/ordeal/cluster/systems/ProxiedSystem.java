@@ -107,6 +107,8 @@ public final class ProxiedSystem implements SystemUnderTest {
       return system.program(spec, node, addresses);
     }
     Map<String, Object> settings = new TreeMap<>(TIMES);
+    // By default, a message that was lost on its way to a consumer stays hidden for three hours.
+    settings.put("renewMaxTimeMillis", 30_000);
     settings.put("rocketMQClusterName", BrokerProperties.CLUSTER);
     settings.put("proxyName", node.name());
     settings.put("localServeAddr", addresses.bindAddress(node));
