@@ -37,6 +37,12 @@ class ConformanceSuiteChaosIT {
   private AnswerComparison judge;
   private Transcript untimely;
 
+  /** These areas take three minutes, and the area {@code sequences} restarts brokers too. */
+  private static boolean isLeftForTheNight(String area) {
+    return area.matches("restarts|retention")
+        && !"full".equals(System.getProperty("ordeal.scenarios"));
+  }
+
   @BeforeAll
   void run(@TempDir Path directory) throws Exception {
     assumeThat(ReferenceProvider.home().resolve("reference-broker/target/lib"))
@@ -45,7 +51,7 @@ class ConformanceSuiteChaosIT {
     ConformanceSuite suite =
         ConformanceSuite.of(
             ConformanceSuite.areaNames().stream()
-                .filter(area -> !area.matches("mqadmin|leases"))
+                .filter(area -> !area.matches("mqadmin|leases") && !isLeftForTheNight(area))
                 .toList());
     try (RunningCluster cluster =
         Targets.launch(Systems.resolve("reference", line -> {}), Map.of(), directory, line -> {})) {
@@ -110,7 +116,9 @@ class ConformanceSuiteChaosIT {
       }
     }
     for (String pattern : AnswerComparison.chosen().keySet()) {
-
+      if (isLeftForTheNight(pattern.split("/")[0])) {
+        continue;
+      }
       assertThat(
               chosen.removeIf(id -> AnswerComparison.reason(Map.of(pattern, ""), id).isPresent()))
           .as("a case is left for %s", pattern)
