@@ -85,7 +85,7 @@ public final class DelayCheck extends DescribedCheck {
     private final Map<String, Long> features = new HashMap<>();
     private long onTime;
     private long worstLateNanos;
-    private long lastDrainBegin;
+    private long drainBeginNanos;
 
     /** The closing restart follows the drain, and explains nothing that the drain missed. */
     private long disturbedBeforeDrainNanos;
@@ -123,8 +123,8 @@ public final class DelayCheck extends DescribedCheck {
           }
           if (operation.f().equals(LogOperations.POLL)) {
             polled(operation);
-          } else if (lastDrainBegin == 0 && operation.type() == OperationType.INVOKE) {
-            lastDrainBegin = operation.time();
+          } else if (drainBeginNanos == 0 && operation.type() == OperationType.INVOKE) {
+            drainBeginNanos = operation.time();
             disturbedBeforeDrainNanos = disturbedNanos;
           }
         }
@@ -198,7 +198,7 @@ public final class DelayCheck extends DescribedCheck {
       }
       long dueAtLatest = completed.time() + delay * 1_000_000;
       if (read.f().equals(LogOperations.DRAIN)) {
-        wasMissed(value, pair.get(0), dueAtLatest, send, completed, witness);
+        reportIfMissed(value, pair.get(0), dueAtLatest, send, completed, witness);
         return;
       }
       long itsTurn = Math.max(dueAtLatest, backlog.floorEntry(dueAtLatest).getValue());
@@ -208,7 +208,7 @@ public final class DelayCheck extends DescribedCheck {
       if (late > LATE_BOUND.toNanos()) {
         String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
         broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, witness);
-      } else if (!wasMissed(value, pair.get(0), itsTurn, send, completed, witness)) {
+      } else if (!reportIfMissed(value, pair.get(0), itsTurn, send, completed, witness)) {
         onTime++;
         if (due <= disturbedNanos) {
           backlog.tailMap(due).clear();
@@ -221,7 +221,7 @@ public final class DelayCheck extends DescribedCheck {
     }
 
     /** Reports a message for which a consumer asked in vain, whatever fault came afterwards. */
-    private boolean wasMissed(
+    private boolean reportIfMissed(
         String value,
         @Nullable Object offset,
         long dueNanos,
@@ -259,10 +259,10 @@ public final class DelayCheck extends DescribedCheck {
     private void absent(DeliveryHistory history, String value, Operation send) {
       long delay = Math.max(0, delayMillis(value));
       long due = Math.max(send.time() + delay * 1_000_000, disturbedBeforeDrainNanos);
-      long lastStart = lastDrainBegin - LATE_BOUND.toNanos() - delay * 1_000_000;
-      if (clocks.between(Math.max(send.time(), lastStart), Long.MAX_VALUE)) {
+      long latestJudgedSend = drainBeginNanos - LATE_BOUND.toNanos() - delay * 1_000_000;
+      if (clocks.between(Math.max(send.time(), latestJudgedSend), Long.MAX_VALUE)) {
         history.end(value, Ending.untested("the clock of a node was wrong, so they may come yet"));
-      } else if (due + LATE_BOUND.toNanos() >= lastDrainBegin) {
+      } else if (due + LATE_BOUND.toNanos() >= drainBeginNanos) {
         history.end(value, Ending.untested("they were not due long enough to be missed"));
       } else {
         history.undelivered(
