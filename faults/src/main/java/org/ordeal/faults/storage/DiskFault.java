@@ -2,6 +2,7 @@ package org.ordeal.faults.storage;
 
 import java.nio.file.FileSystems;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,7 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Selection;
+import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.history.FaultTraits;
@@ -54,6 +56,23 @@ abstract class DiskFault extends DescribedFault {
       }
     }
     return complete;
+  }
+
+  /**
+   * Returns the nodes for which a fault lacks evidence. A disk shows a fault only when it has work,
+   * and it gets none once the fault has stopped a majority of its group.
+   *
+   * @param struck the nodes whose disks held back or failed an operation
+   */
+  static List<String> spared(FaultEnvironment environment, List<String> nodes, Set<String> struck) {
+    Map<String, Integer> lead = new HashMap<>();
+    for (TargetNode node : environment.targets()) {
+      lead.merge(node.member().group(), struck.contains(node.name()) ? 1 : -1, Integer::sum);
+    }
+    return nodes.stream()
+        .filter(node -> !struck.contains(node))
+        .filter(node -> lead.getOrDefault(environment.target(node).member().group(), 0) <= 0)
+        .toList();
   }
 
   static DiskControl disks(FaultEnvironment environment) throws FaultException {

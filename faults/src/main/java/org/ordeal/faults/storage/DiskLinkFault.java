@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -79,7 +80,8 @@ public final class DiskLinkFault extends DiskFault {
     private final Map<String, LinkStatistics> then = new HashMap<>();
     private final Replacement replacement;
     private boolean looked;
-    private boolean all = true;
+    private final Set<String> struck = new HashSet<>();
+    private boolean wentDown = true;
 
     Poisoned(FaultEnvironment environment, Order order) throws FaultException {
       super(environment, order);
@@ -122,7 +124,9 @@ public final class DiskLinkFault extends DiskFault {
         for (String node : nodes()) {
           LinkStatistics first = then.getOrDefault(node, NOTHING);
           LinkStatistics now = look(node);
-          all &= toxic.shown(usual.getOrDefault(node, NOTHING), first, now);
+          if (toxic.shown(usual.getOrDefault(node, NOTHING), first, now)) {
+            struck.add(node);
+          }
           log.add(node, words(first, now));
         }
         looked = true;
@@ -131,10 +135,10 @@ public final class DiskLinkFault extends DiskFault {
         // Nothing may wait for the storage any more when a node is killed: a thread that waits for
         // a map to be written does not die before that is done, or has failed.
         cutOff();
-        all &= replacement.goDown();
+        wentDown &= replacement.goDown();
       }
       remove();
-      took(all);
+      took(wentDown && spared(environment, nodes(), struck).isEmpty());
       awaitAnswers();
       replacement.end();
     }

@@ -2,8 +2,10 @@ package org.ordeal.faults.storage;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
@@ -84,11 +86,13 @@ abstract class ToxicFault extends DiskFault {
 
   private static final class Poisoned extends WitnessedInjection {
     private static final long LOOK_MILLIS = 10;
+    private static final Duration ELECTION = Duration.ofSeconds(3);
     private final DiskControl disks;
     private final Replacement replacement;
     private final List<String> poisoned = new ArrayList<>();
     private final DiskToxic toxic;
-    private boolean all = true;
+    private final Set<String> struck = new HashSet<>();
+    private boolean wentDown = true;
 
     Poisoned(FaultEnvironment environment, Order order, DiskToxic toxic, Replacement.After after)
         throws FaultException {
@@ -137,11 +141,36 @@ abstract class ToxicFault extends DiskFault {
 
     @Override
     protected void mend() throws FaultException, InterruptedException {
-      all &= replacement.goDown();
+      awaitTheRest();
+      wentDown &= replacement.goDown();
       remove();
       noteHostRefusals();
-      took(all);
+      List<String> spared = spared(environment, nodes(), struck);
+      took(wentDown && spared.isEmpty());
       replacement.end();
+      spared.forEach(
+          node -> log.add(node, "it met no operation on the disk of %s".formatted(node)));
+    }
+
+    /** Followers of a leader whose disk failed first write nothing until they hold an election. */
+    private void awaitTheRest() throws InterruptedException {
+      long deadline = System.nanoTime() + ELECTION.toNanos();
+      try {
+        while (poisoned.size() > 1 && System.nanoTime() - deadline < 0) {
+          for (String node : poisoned) {
+            ToxicEvidence evidence = disks.evidence(node, toxic.name());
+            if (evidence.hits() + evidence.waiting() > 0) {
+              struck.add(node);
+            }
+          }
+          if (struck.isEmpty() || spared(environment, nodes(), struck).isEmpty()) {
+            return;
+          }
+          TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        }
+      } catch (DiskException unreachable) {
+        // The removal meets the same error, and reports it.
+      }
     }
 
     private void noteHostRefusals() throws FaultException {
@@ -187,7 +216,9 @@ abstract class ToxicFault extends DiskFault {
           long hanging = disks.evidence(node, toxic.name()).waiting();
           ToxicEvidence evidence = disks.removeToxic(node, toxic.name());
           poisoned.remove(node);
-          all &= evidence.hits() + hanging > 0;
+          if (evidence.hits() + hanging > 0) {
+            struck.add(node);
+          }
           noteDropped(node, evidence);
           noteMappedWithoutSpace(node, evidence);
           log.add(

@@ -21,7 +21,7 @@ import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.DiskVariant;
 
 /**
- * Real fault disks, called {@code n0} and {@code n1}, under brokers that are pretended: the test
+ * Real fault disks, called {@code n0} to {@code n2}, under brokers that are pretended: the test
  * itself writes to the disks.
  */
 final class DiskWorld implements FaultEnvironment, AutoCloseable {
@@ -30,10 +30,11 @@ final class DiskWorld implements FaultEnvironment, AutoCloseable {
   private final DiskControl control;
   private final Path directory;
   private final @Nullable DiskLinks links;
-  private final List<Broker> brokers = List.of(new Broker("n0"), new Broker("n1"));
+  private final List<Broker> brokers =
+      List.of(new Broker("n0"), new Broker("n1"), new Broker("n2"));
   private final NodeHolds holds = new NodeHolds();
 
-  /** Mounts both disks below the directory; nothing is written back by age. */
+  /** Mounts the disks below the directory; nothing is written back by age. */
   DiskWorld(DiskControl control, Path directory) throws DiskException {
     this(control, directory, null);
   }

@@ -557,6 +557,22 @@ class StorageFaultsOnDisksIT {
     nothingElseChanged();
   }
 
+  @ParameterizedTest
+  @CsvSource({"n0 n1 n2, n0 n1, true", "n0 n1 n2, n0, false", "n0 n2, n0, false"})
+  void shouldExcuseAnIdleDiskOnlyIfAMajorityOfItsGroupWasHit(
+      String nodes, String writers, boolean took) throws Exception {
+    Order order = new Order("f1", FaultTarget.ALL, List.of(nodes.split(" ")), Map.of(), 42);
+    Injection error = new DiskErrorFault().inject(world, order);
+    for (String node : writers.split(" ")) {
+      assertThatThrownBy(() -> write(world.of(node).resolve(LOG), filled('b', PAGE), true))
+          .isInstanceOf(IOException.class);
+    }
+    error.heal();
+
+    assertThat(error.took()).isEqualTo(took);
+    assertThat(words(error).getLast().endsWith("no operation on the disk of n2")).isEqualTo(!took);
+  }
+
   @Test
   void shouldNotClaimToHaveFailedWhereASyncHadNothingToWrite() throws Exception {
     Injection error = inject(new DiskErrorFault(), Map.of());
