@@ -30,6 +30,9 @@ public sealed interface ClusterEvent {
     return EventFormat.write(this, index, nanos);
   }
 
+  /** A note of the harness. It does nothing to the cluster, so it explains no delay. */
+  sealed interface Observation extends ClusterEvent {}
+
   /**
    * One injection of a fault.
    *
@@ -101,13 +104,13 @@ public sealed interface ClusterEvent {
    */
   record LogRead(
       String node, boolean afterLoss, MessageSet added, MessageSet removed, @Nullable String error)
-      implements ClusterEvent {}
+      implements Observation {}
 
   /**
    * Nobody can read the brokers' files, as in an audit. Later faults are assumed to take what was
    * acknowledged within a window before them, or within a longer flush interval.
    */
-  record LogsUnread(Duration window) implements ClusterEvent {}
+  record LogsUnread(Duration window) implements Observation {}
 
   /**
    * A broker reported its role for the first time, or another role or term than before.
@@ -138,7 +141,7 @@ public sealed interface ClusterEvent {
   record BrokersRestarted(boolean complete) implements ClusterEvent {}
 
   /** A node wrote the stacks of its threads to its console. */
-  record ThreadsDumped(String node) implements ClusterEvent {}
+  record ThreadsDumped(String node) implements Observation {}
 
   /**
    * The links of nodes that did not recover were probed.
@@ -146,7 +149,7 @@ public sealed interface ClusterEvent {
    * @param nodes their names, separated by commas
    * @param outcomes by label of the link
    */
-  record LinksProbed(String nodes, Map<String, Object> outcomes) implements ClusterEvent {}
+  record LinksProbed(String nodes, Map<String, Object> outcomes) implements Observation {}
 
   /**
    * Brokers may have deleted, by their own rule, the messages acknowledged before a time.
@@ -154,10 +157,10 @@ public sealed interface ClusterEvent {
    * @param queues limits the event to the queues whose keys are this text, a hyphen and a number;
    *     empty for all queues
    */
-  record MessagesExpired(long beforeNanos, String queues) implements ClusterEvent {}
+  record MessagesExpired(long beforeNanos, String queues) implements Observation {}
 
   /** A fault was permitted to take the messages acknowledged before a time, in these queues. */
-  record MessagesAtRisk(long beforeNanos, String queues) implements ClusterEvent {}
+  record MessagesAtRisk(long beforeNanos, String queues) implements Observation {}
 
   /** An operation of another tool's nemesis, such as Jepsen's. It excuses nothing. */
   record Foreign(Operation operation) implements ClusterEvent {}

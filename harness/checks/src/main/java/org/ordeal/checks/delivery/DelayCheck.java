@@ -14,6 +14,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -106,7 +107,9 @@ public final class DelayCheck extends DescribedCheck {
 
     void take(Operation operation) {
       if (operation.byNemesis()) {
-        disturbedNanos = operation.time();
+        if (!(ClusterEvent.of(operation) instanceof ClusterEvent.Observation)) {
+          disturbedNanos = operation.time();
+        }
         clocks.take(operation);
         faults.take(operation);
         return;

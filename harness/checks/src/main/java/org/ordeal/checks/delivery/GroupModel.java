@@ -365,16 +365,20 @@ final class GroupModel {
   }
 
   /**
-   * A pop hides its queue for a time only, which a fault or a slow member can outlast. That time
-   * cannot begin before the message was sent.
+   * A pop hides its queue for a time only, which cannot begin before the message was sent. A member
+   * begins no message in the second half of that time. So only a fault, a slow answer or a slow
+   * listener outlasts it.
    */
   private boolean mayHaveLapsed(Step one, Step other) {
-    long poppedBy =
-        Math.max(one.nanos(), other.nanos()) - Subscription.ORDERLY_HOLD_MILLIS * 1_000_000;
-    return faults.within(now - 60 * SECOND, now)
-        || Stream.of(one, other)
+    long metAt = Math.max(one.nanos(), other.nanos());
+    long poppedBy = metAt - Subscription.ORDERLY_HOLD_MILLIS * 1_000_000;
+    boolean slow =
+        Math.abs(one.nanos() - other.nanos()) > SECOND || overload.within(poppedBy, metAt);
+    boolean old =
+        Stream.of(one, other)
             .map(step -> messages.get(DeliveryHistory.valueOf(step.begun.value())))
             .anyMatch(message -> message != null && message.send.time() <= poppedBy);
+    return faults.within(now - 60 * SECOND, now) || (slow && old);
   }
 
   private void popped(Step step) {

@@ -9,6 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 
@@ -60,6 +62,18 @@ class DelayCheckTest {
     Script script = sent().at(LATE).nemesis(OperationType.INFO, "kill");
 
     assertThat(drained(seen(script, 1_100 + LATE), VALUE).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void shouldLetNoNoteOfTheHarnessExcuseLateness() {
+    for (ClusterEvent note :
+        List.of(new ClusterEvent.ThreadsDumped("n0"), new ClusterEvent.MessagesExpired(0, "old"))) {
+      Operation written = note.at(0, 0);
+      Script script = sent().at(LATE).nemesis(written.type(), written.f(), written.value());
+
+      assertThat(drained(seen(script, 1_100 + LATE), VALUE).counts())
+          .containsOnlyKeys("late-delivery");
+    }
   }
 
   @Test

@@ -639,12 +639,15 @@ class GroupsCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"6.5, 1", "7.5, 0"})
-  void shouldLetASlowMemberOutlastTheHoldOfItsPop(double second, long twice) {
+  @CsvSource({"5, 6.5, 0, 1", "6, 7.5, 0, 0", "7.4, 7.5, 0, 1", "7.4, 7.5, 2, 0"})
+  void shouldLetOnlyASlowMemberOrBrokerOutlastTheHoldOfAPop(
+      double first, double second, int sendSeconds, long twice) {
     join(Kind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
     send(1, "a");
     List<Object> held = List.of(-1L, "a");
-    at(6).on(group.key("t0-b")).invoke(7, "consume", held);
+    at(2).on(QUEUE).invoke(3, "send", "b");
+    at(2 + sendSeconds).ok(3, List.of(1L, "b"));
+    at(first).on(group.key("t0-b")).invoke(7, "consume", held);
     consume(second, "a");
     at(8).ok(7, held);
     assertThat(settled().count(AnomalyKind.DOUBLE_OWNERSHIP)).isEqualTo(twice);
