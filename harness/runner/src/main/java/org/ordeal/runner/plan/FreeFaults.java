@@ -20,7 +20,7 @@ import org.ordeal.model.run.FaultRequest;
  *
  * <p>The faults are sorted into decks, and a round takes the next card of each: a fault of the
  * brokers' disks, which goes first because it needs a running load to act on; an operator's command
- * such as a clean restart; another fault of brokers; and a fault of nodes of another kind. No card
+ * such as a clean restart; another fault of brokers; and faults of nodes of other kinds. No card
  * comes again before its deck is used up.
  */
 final class FreeFaults {
@@ -34,6 +34,9 @@ final class FreeFaults {
           Map.of("operation", "write", "moment", "after"),
           Map.of("operation", "fsync", "moment", "before"),
           Map.of("operation", "fsync", "moment", "after", "during", "start"));
+
+  /** Rounds in a row that hit every kind of node; a run of the default length has as many. */
+  private static final int ROUNDS_FOR_ALL_KINDS = 3;
 
   private final List<Card> ofDisks = new ArrayList<>();
   private final List<Card> commands = new ArrayList<>();
@@ -89,8 +92,13 @@ final class FreeFaults {
     boolean last = cards.stream().anyMatch(card -> card.traits.destroys());
     cards.addAll(last || random.nextBoolean() ? 0 : cards.size(), next(commands, number));
     cards.addAll(0, next(ofDisks, number));
-    for (List<Card> deck : next(List.copyOf(bystanders.values()), number)) {
-      cards.addAll(next(deck, Math.floorDiv(number, bystanders.size())));
+    // Each kind has two decks, so a run may leave out one deck, and no more.
+    int count = Math.max(1, Math.ceilDiv(bystanders.size() - 1, ROUNDS_FOR_ALL_KINDS));
+    for (int i = 0; i < count; i++) {
+      long turn = number * count + i;
+      for (List<Card> deck : next(List.copyOf(bystanders.values()), turn)) {
+        cards.addAll(next(deck, Math.floorDiv(turn, bystanders.size())));
+      }
     }
     return cards.stream()
         .map(

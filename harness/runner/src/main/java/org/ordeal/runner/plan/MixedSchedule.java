@@ -149,6 +149,7 @@ final class MixedSchedule {
    */
   private boolean mayOverlap(Step first, FaultRequest second) {
     return first.millis() > 0
+        && target(first.request()).kind() == NodeKind.BROKER
         && target(second).kind() == NodeKind.NAMESERVER
         && configuration.topology() != Topology.CONTROLLER
         && !needs(first.request()).contains(FaultRequirement.NETWORK)

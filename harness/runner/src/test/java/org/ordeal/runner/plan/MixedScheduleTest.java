@@ -82,6 +82,23 @@ class MixedScheduleTest {
     assertThat(drawn).anyMatch(entry -> "start".equals(entry.attributes().get("during")));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void shouldHitEveryKindOfNodeInEveryRun(int proxies) {
+    List<PlannedNode> members = new ArrayList<>(FakeFault.members(3));
+    for (int i = 0; i < proxies; i++) {
+      members.add(new PlannedNode(NodeKind.PROXY.node(i), NodeKind.PROXY, "proxy"));
+    }
+    Planner planner = new Planner(FaultCatalogue.ofClassPath(), members, ALL);
+
+    for (long seed = 1; seed <= 8; seed++) {
+      assertThat(faults(planner, seed, seed))
+          .extracting(entry -> entry.target().kind())
+          .as("seed %d", seed)
+          .containsAll(members.stream().map(PlannedNode::kind).toList());
+    }
+  }
+
   @Test
   void shouldThrottleNoNodeThatMayBeIdle() {
     assertThat(faults(planner(3, ALL), 1, 20))
