@@ -257,6 +257,9 @@ public final class Judge {
     List<String> sentences = new ArrayList<>(List.of(judgement.reason()));
     // A permitted loss is the news.
     sentences.add(obligations.count(Obligations.State.WAIVED) > 0 ? 1 : 0, summary);
+    if (info.spec().cluster().proxies() > 0) {
+      sentences.add("The load used Apache's gRPC client, through Apache's proxy.");
+    }
     sentences.add(features());
     sentences.removeIf(String::isEmpty);
     sentences.add("System under test: %s.".formatted(info.traits().title()));

@@ -85,6 +85,34 @@ class ProofsTest {
   }
 
   @Test
+  void shouldGiveAHandOverItsSuccessorThoughItIsSeenUnderTheNextFault() throws IOException {
+    fault(FaultTraits.of(Trait.DEPOSES_LEADER), "n1", 5_000, 5_100);
+    fault(KILL, "c0", 5_200, 7_000);
+    role(5_500, "n1", BrokerRole.LEADER);
+
+    assertThat(sends(_ -> true).drained().judge().proven())
+        .map(FaultProof::leaderChanged)
+        .containsExactly(true, false);
+  }
+
+  @Test
+  void shouldCountATakeOverOnceAndGiveANameServerOnlyItsOwn() throws IOException {
+    fault(KILL, 3_000, 6_000);
+    fault(KILL, 3_100, 6_000);
+    fault(KILL, "ns0", 3_200, 6_000);
+    role(5_500, "n1", BrokerRole.LEADER);
+    role(6_000, "n0", BrokerRole.FOLLOWER);
+    fault(KILL, "ns0", 10_000, 12_000);
+    role(11_000, "n0", BrokerRole.LEADER);
+    Results results = sends(_ -> true).drained().judge();
+
+    assertThat(results.proven())
+        .map(FaultProof::leaderChanged)
+        .containsExactly(true, true, false, true);
+    assertThat(results.reason()).contains("2 changes of master");
+  }
+
+  @Test
   void shouldPassAKillAfterWhichTheLeaderStayedAndCallItNoFailOver() throws IOException {
     fault(KILL, 5_000, 6_000);
     Results results = sends(_ -> true).drained().judge();
@@ -235,7 +263,11 @@ class ProofsTest {
   }
 
   private void fault(FaultTraits traits, long from, long to) {
-    List<String> nodes = List.of("n0");
+    fault(traits, "n0", from, to);
+  }
+
+  private void fault(FaultTraits traits, String node, long from, long to) {
+    List<String> nodes = List.of(node);
     var fault =
         new ClusterEvent.Fault(
             "f", faults.size(), traits, FaultTarget.LEADER, nodes, Map.of(), null);

@@ -44,6 +44,7 @@ public final class Proofs {
 
   private final List<FaultRecord> acted;
   private final List<Exposure> exposures;
+  private final Set<Roles.TakeOver> attributed = new HashSet<>();
   private final Service service;
   private final long floor;
   private final boolean elects;
@@ -114,12 +115,8 @@ public final class Proofs {
               .mapToLong(FaultRecord::startNanos)
               .filter(next -> next > end || (next == end && next > start && !hitLeader()))
               .reduce(Math.max(end, end + ELECTION_NANOS), Math::min);
-      takeOver =
-          service.roles.takeOvers.stream()
-              .filter(change -> groups.contains(change.group()))
-              .filter(change -> ordered <= change.nanos() && change.nanos() <= until)
-              .filter(change -> !hitLeader() || fault.nodes().contains(change.former()))
-              .findFirst();
+      takeOver = handOver(ordered, end).or(() -> election(ordered, until));
+      takeOver.ifPresent(attributed::add);
       calmSince =
           acted.stream()
               .filter(other -> other.startNanos() < start)
@@ -141,6 +138,28 @@ public final class Proofs {
           !fault.traits().has(Trait.DROPS_UNSYNCED)
               ? end
               : spares ? -1 : start + (long) (number("last_sync_ms") * 1e6);
+    }
+
+    /** Roles are polled, so a named successor may be seen only after the next fault began. */
+    private Optional<Roles.TakeOver> handOver(long from, long end) {
+      if (hitLeader() || !fault.traits().effects().equals(Set.of(Trait.DEPOSES_LEADER))) {
+        return Optional.empty();
+      }
+      return service.roles.takeOvers.stream()
+          .filter(change -> from <= change.nanos() && change.nanos() - SECOND <= end)
+          .filter(change -> fault.nodes().contains(change.next()))
+          .findFirst();
+    }
+
+    /** A fault that hit no broker gets only what no earlier fault explains. */
+    private Optional<Roles.TakeOver> election(long from, long until) {
+      boolean bystander = hits.stream().allMatch(hit -> hit.role() == Role.NO_BROKER);
+      return service.roles.takeOvers.stream()
+          .filter(change -> groups.contains(change.group()))
+          .filter(change -> from <= change.nanos() && change.nanos() <= until)
+          .filter(change -> !hitLeader() || fault.nodes().contains(change.former()))
+          .filter(change -> !bystander || !attributed.contains(change))
+          .findFirst();
     }
 
     private double number(String attribute) {
@@ -339,7 +358,7 @@ public final class Proofs {
       return String.join(" ", proven.stream().map(FaultProof::sentence).toList());
     }
     long idle = proven.stream().filter(proof -> proof.verdict() != Verdict.PASS).count();
-    long changes = proven.stream().filter(FaultProof::leaderChanged).count();
+    long changes = attributed.size();
     String under =
         proven.isEmpty()
             ? (unseen ? "After a time in which sends failed" : "With no fault")
