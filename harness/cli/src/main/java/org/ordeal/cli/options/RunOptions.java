@@ -76,7 +76,7 @@ public final class RunOptions {
       paramLabel = "DURATION",
       defaultValue = "60s",
       description =
-          "How long the load runs; on Apache RocketMQ longer if a partition or pause needs more time to be noticed. Default: ${DEFAULT-VALUE}.")
+          "Planned time of the load. It lasts longer where faults and recoveries need it: some minutes under mixed. Default: ${DEFAULT-VALUE}.")
   Duration time;
 
   @Option(

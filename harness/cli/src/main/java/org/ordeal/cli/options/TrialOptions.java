@@ -12,7 +12,9 @@ public final class TrialOptions {
       names = "--rate",
       paramLabel = "N",
       description =
-          "Operations a second, all clients together. Default: " + RunPlan.MODEST_RATE + ".")
+          "Operations a second, all clients together. Default: the workload's own, at most "
+              + RunPlan.MODEST_RATE
+              + ".")
   public @Nullable Integer rate;
 
   @Option(
