@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures the share of a broker's lines that default commands execute, and lists what they never reach.
 #
-#   benchmarks/reach.sh                      the reference broker, `run` with seeds 1 and 2, then `conformance`
+#   benchmarks/reach.sh                      the reference broker, `conformance`, then `run` with seeds 1 and 2
 #   SYSTEM=rocketmq benchmarks/reach.sh --topology single     other options of `ordeal run`
 #   SEEDS='3 4 5' benchmarks/reach.sh
 #
@@ -27,8 +27,8 @@ step() {
   echo "- after \`$*\`, at $SECONDS s"
 }
 steps() {
-  for seed in ${SEEDS:-1 2}; do step run "$@" --seed "$seed"; done
   step conformance
+  for seed in ${SEEDS:-1 2}; do step run "$@" --seed "$seed"; done
 }
 export root store && export -f step steps
 share="$("${bin}java" -cp "$lib/*" "$root/benchmarks/reach/Reach.java" \

@@ -16,6 +16,7 @@ static final int LEAST_LINES = 5;
 
 final ExecutionDataStore executed = new ExecutionDataStore();
 final Set<Path> jars = new ConcurrentSkipListSet<>();
+final StringBuffer steps = new StringBuffer();
 
 void main(String[] arguments) throws Exception {
   var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -25,11 +26,12 @@ void main(String[] arguments) throws Exception {
     command.environment().put("ORDEAL_" + kind + "_JAVA_OPTIONS", arguments[0] + "=" + server.getLocalPort());
   }
   var process = command.redirectErrorStream(true).start();
-  var steps = new StringBuilder();
+  var clock = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+  clock.schedule(() -> steps.append(shareSoFar("- after ten minutes")), 10, TimeUnit.MINUTES);
   for (String line; (line = process.inputReader().readLine()) != null; ) {
     System.err.println(line);
     if (line.startsWith("- after ")) {
-      steps.append("%s: %.0f %%\n".formatted(line, 100 * classes().getBundle("").getLineCounter().getCoveredRatio()));
+      steps.append(shareSoFar(line));
     }
   }
   if (process.waitFor() != 0 || jars.isEmpty()) {
@@ -43,6 +45,10 @@ void main(String[] arguments) throws Exception {
     executed.accept(new ExecutionDataWriter(counters));
   }
   IO.println(Math.round(100 * lines.getCoveredRatio()));
+}
+
+String shareSoFar(String when) throws IOException {
+  return "%s: %.0f %%\n".formatted(when, 100 * classes().getBundle("").getLineCounter().getCoveredRatio());
 }
 
 CoverageBuilder classes() throws IOException {
