@@ -49,18 +49,11 @@ public class ConformanceChaosIT {
         .as("the reference broker must be packaged: mvn package -pl reference-broker")
         .isDirectory();
     boolean full = "full".equals(System.getProperty("ordeal.scenarios"));
-    assumeThat(full || !system.endsWith("5.1.0"))
-        .as("The older release takes minutes more: give -Dordeal.scenarios=full.")
+    assumeThat(full || system.equals("reference"))
+        .as("Each release of Apache takes minutes more: give -Dordeal.scenarios=full.")
         .isTrue();
     // ConformanceSuiteChaosIT has compared the other areas of the reference broker.
-    List<String> quick =
-        system.equals("reference")
-            ? List.of("mqadmin")
-            : ConformanceSuite.areaNames().stream()
-                .takeWhile(area -> !area.equals("races"))
-                .toList();
-    CommandRun run =
-        full ? conformance(system) : conformance(system, "--area=" + String.join(",", quick));
+    CommandRun run = full ? conformance(system) : conformance(system, "--area=mqadmin");
 
     if (run.code() == ExitCode.INCONCLUSIVE.number()) {
       // On a busy machine, a case may have been too slow beside the others. Alone it must pass.

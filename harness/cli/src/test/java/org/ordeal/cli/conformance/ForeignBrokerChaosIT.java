@@ -3,9 +3,8 @@ package org.ordeal.cli.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.conformance.ForeignProgram;
 
@@ -14,9 +13,8 @@ class ForeignBrokerChaosIT {
 
   @TempDir private Path directory;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"kill", "partition"})
-  void shouldPassUnderFaults(String fault) throws Exception {
+  @Test
+  void shouldPassUnderFaults() throws Exception {
     CommandRun run =
         CommandRun.of(
             "run",
@@ -24,14 +22,15 @@ class ForeignBrokerChaosIT {
             "--system",
             ForeignProgram.write(directory),
             "--faults",
-            fault,
+            "kill,partition",
             "--time",
-            "15s",
+            "25s",
             "--seed",
             "1",
             "--store",
             directory.toString());
 
     assertThat(run.code()).as(run.output()).isZero();
+    assertThat(run.output()).contains("kill: pass", "partition: pass");
   }
 }
