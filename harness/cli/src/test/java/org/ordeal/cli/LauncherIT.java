@@ -26,7 +26,7 @@ class LauncherIT {
     Files.copy(ReferenceProvider.home().resolve("ordeal"), home.resolve("ordeal"));
     Files.createFile(home.resolve("pom.xml"));
     Path lib = Files.createDirectories(home.resolve("harness/cli/target/lib"));
-    Files.createFile(lib.resolve("empty.jar"));
+    Files.createFile(lib.resolve("ordeal-cli-0.jar"));
   }
 
   private Ended ordeal(String javaOptions) throws IOException, InterruptedException {
@@ -57,6 +57,15 @@ class LauncherIT {
     assertThat(ended.code()).as(ended.said()).isEqualTo(75);
     assertThat(ended.said())
         .startsWith("ordeal: the JVM does not start with ORDEAL_JAVA_OPTIONS=-XX:NoSuchOption=1");
+  }
+
+  @Test
+  void shouldNotTellAnIncompleteBuildAsABrokenPromise() throws Exception {
+    Files.delete(home.resolve("harness/cli/target/lib/ordeal-cli-0.jar"));
+    Ended ended = ordeal("-Xmx64m");
+
+    assertThat(ended.code()).as(ended.said()).isEqualTo(75);
+    assertThat(ended.said()).startsWith("ordeal: there is no build");
   }
 
   @Test
