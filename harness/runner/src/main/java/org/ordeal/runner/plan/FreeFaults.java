@@ -92,7 +92,7 @@ final class FreeFaults {
     boolean last = cards.stream().anyMatch(card -> card.traits.destroys());
     cards.addAll(last || random.nextBoolean() ? 0 : cards.size(), next(commands, number));
     cards.addAll(0, next(ofDisks, number));
-    // Each kind has two decks, so a run may leave out one deck, and no more.
+    // Each kind of node has two decks, so rounds that take from all decks but one hit every kind.
     int count = Math.max(1, Math.ceilDiv(bystanders.size() - 1, ROUNDS_FOR_ALL_KINDS));
     for (int i = 0; i < count; i++) {
       long turn = number * count + i;
