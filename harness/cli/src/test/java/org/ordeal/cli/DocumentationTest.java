@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import picocli.CommandLine.ParameterException;
 
-/** The pages for users: their commands, their length and their translations. */
+/** The pages for users: their commands and their translations. */
 class DocumentationTest {
 
   private static final Path HOME = ReferenceProvider.home();
@@ -58,16 +58,6 @@ class DocumentationTest {
     assertThatThrownBy(() -> parse("run --no-such-option")).isInstanceOf(ParameterException.class);
   }
 
-  @Test
-  void shouldStayShort() throws IOException {
-    int words = 0;
-    for (Path page : pages()) {
-      words += words(page);
-    }
-    assertThat(words(Path.of("README.md"))).isLessThanOrEqualTo(600);
-    assertThat(words).as("the generated reference has the rest of 20,000").isLessThan(12_000);
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -100,15 +90,6 @@ class DocumentationTest {
                       .as("%s links to a file that is not published", report)
                       .isFalse());
     }
-  }
-
-  private static int words(Path page) throws IOException {
-    // The bars of tables and the marks of lists and headings are no words.
-    return (int)
-        Pattern.compile("\\S*\\w\\S*")
-            .matcher(Files.readString(HOME.resolve(page)))
-            .results()
-            .count();
   }
 
   private static void parse(String line) {

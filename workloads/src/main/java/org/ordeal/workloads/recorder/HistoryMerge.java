@@ -115,7 +115,7 @@ public final class HistoryMerge implements Iterator<Operation> {
 
   /**
    * Returns when the operation last returned was due, in nanoseconds since the start of the run, if
-   * it is a client's invocation; else -1. Latency counts from here, so that a stall is not hidden.
+   * it is a client's invocation; else -1. Latency counts from here, to avoid coordinated omission.
    */
   public long intendedNanos() {
     return intendedNanos;
