@@ -53,8 +53,8 @@
     <module>harness/live</module>
     <module>harness/kubernetes</module>
     <module>harness/cli</module>
-    <module>harness/detection</module>
     <module>harness/junit</module>
+    <module>harness/system-tests</module>
     <module>harness/distribution</module>
     <module>harness/example</module>
   </modules>

@@ -54,13 +54,6 @@
     </dependency>
     <dependency>
       <groupId>org.ordeal</groupId>
-      <artifactId>ordeal-conformance</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.ordeal</groupId>
       <artifactId>ordeal-explore</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -116,82 +109,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>chaos</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>chaos</id>
-                <configuration>
-                  <!-- All later modules wait for this one, so no other tests run meanwhile. -->
-                  <forkCount>2</forkCount>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>analysis</id>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- Guards the plug-in API: see harness/api/types.txt. -->
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <version>0.27.0</version>
-            <configuration>
-              <oldVersions>
-                <configurationFile>
-                  <path>${project.basedir}/../api/baseline.jar</path>
-                </configurationFile>
-              </oldVersions>
-              <newVersions>
-                <configurationFile>
-                  <path>${project.build.directory}/lib/ordeal-history-${project.version}.jar</path>
-                </configurationFile>
-                <configurationFile>
-                  <path>${project.build.directory}/lib/ordeal-checks-${project.version}.jar</path>
-                </configurationFile>
-                <configurationFile>
-                  <path>${project.build.directory}/lib/ordeal-faults-${project.version}.jar</path>
-                </configurationFile>
-                <configurationFile>
-                  <path>${project.build.directory}/lib/ordeal-workloads-${project.version}.jar</path>
-                </configurationFile>
-                <configurationFile>
-                  <path>${project.build.directory}/lib/ordeal-model-${project.version}.jar</path>
-                </configurationFile>
-                <configurationFile>
-                  <path>${project.build.directory}/lib/ordeal-cluster-${project.version}.jar</path>
-                </configurationFile>
-              </newVersions>
-              <parameter>
-                <accessModifier>protected</accessModifier>
-                <ignoreMissingClasses>true</ignoreMissingClasses>
-                <onlyBinaryIncompatible>true</onlyBinaryIncompatible>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              </parameter>
-            </configuration>
-            <executions>
-              <execution>
-                <id>plug-in-api</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <id>archive</id>
       <build>

@@ -10,9 +10,9 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>ordeal-detection</artifactId>
-  <name>Ordeal: detection</name>
-  <description>Scores Ordeal on mutants of the reference broker. A plug-in of the checkout, not part of a release.</description>
+  <artifactId>ordeal-system-tests</artifactId>
+  <name>Ordeal: system tests</name>
+  <description>Tests with real clusters, and the plug-in that scores Ordeal on mutants of the reference broker. Not part of a release.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -23,6 +23,11 @@
     <dependency>
       <groupId>org.ordeal</groupId>
       <artifactId>ordeal-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-junit</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -14,12 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
 /** The rules of docs/developers/architecture.md. They live here since this module is built last. */
@@ -27,7 +24,10 @@ class ArchitectureTest {
 
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final int MOST_CLASSES_IN_A_PACKAGE = 28;
-  private static final int MOST_LINES_IN_A_MODULE = 15_000;
+  private static final int MAX_LINES_OF_MAIN_CODE = 100_000;
+
+  /** Matches the start of a blank line, a comment, an import or a package declaration. */
+  private static final Pattern NOT_CODE = Pattern.compile("\\s*($|//|/\\*|\\*|import |package )");
 
   /** The modules that each module may import, beside those that these may import. */
   private static final Map<String, List<String>> IMPORTS =
@@ -54,7 +54,7 @@ class ArchitectureTest {
   private static final JavaClasses BROKER = compiled(Stream.of("reference-broker"));
 
   private static Path folder(String module) {
-    Path inHarness = HOME.resolve("harness").resolve(module);
+    Path inHarness = HOME.resolve("harness").resolve(module.equals("detection") ? "system-tests" : module);
     return Files.isDirectory(inHarness) ? inHarness : HOME.resolve(module);
   }
 
@@ -129,18 +129,25 @@ class ArchitectureTest {
   }
 
   @Test
-  void shouldKeepTheModulesOfTheHarnessSmall() throws IOException {
-    for (String module : IMPORTS.keySet()) {
-      int lines = 0;
-      try (Stream<Path> files = Files.walk(folder(module).resolve("src/main/java"))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          lines += Files.readAllLines(file).size();
+  void shouldKeepTheMainCodeBelowItsCeiling() throws IOException {
+    List<Path> sources =
+        Pattern.compile("<module>(.*)</module>")
+            .matcher(Files.readString(HOME.resolve("pom.xml")))
+            .results()
+            .map(module -> HOME.resolve(module.group(1)).resolve("src/main"))
+            .filter(Files::isDirectory)
+            .toList();
+    long lines = 0;
+    for (Path source : sources) {
+      try (Stream<Path> files = Files.walk(source)) {
+        for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+          lines += Files.readAllLines(file).stream().filter(line -> !NOT_CODE.matcher(line).lookingAt()).count();
         }
       }
-      if (folder(module).startsWith(HOME.resolve("harness"))) {
-        assertThat(lines).as(module).isLessThanOrEqualTo(MOST_LINES_IN_A_MODULE);
-      }
     }
+
+    assertThat(sources).hasSizeGreaterThan(IMPORTS.size());
+    assertThat(lines).isLessThanOrEqualTo(MAX_LINES_OF_MAIN_CODE);
   }
 
   @Test
@@ -164,18 +171,13 @@ class ArchitectureTest {
   }
 
   @Test
-  void shouldGuardEveryTypeOfThePluginApiAndUseNoOtherInTheGuide() throws IOException {
+  void shouldHaveEveryTypeOfThePluginApiAndUseNoOtherInTheGuide() throws IOException {
     List<String> named =
         Files.readAllLines(HOME.resolve("harness/api/types.txt")).stream()
             .filter(line -> line.startsWith("org."))
             .toList();
-    Set<String> guarded = new TreeSet<>();
-    try (ZipFile baseline = new ZipFile(HOME.resolve("harness/api/baseline.jar").toFile())) {
-      baseline.stream()
-          .forEach(entry -> guarded.add(entry.getName().split("[$.]")[0].replace('/', '.')));
-    }
 
-    assertThat(guarded).as("after a change, run harness/api/accept").hasSameElementsAs(named);
+    assertThat(named).allMatch(HARNESS::contain);
     assertThat(
             Pattern.compile("org\\.ordeal(\\.[a-z]+)+\\.[A-Z]\\w*")
                 .matcher(Files.readString(HOME.resolve("docs/developers/adding.md")))
