@@ -38,19 +38,14 @@ public final class CacheTraining {
 
   private CacheTraining() {}
 
-  /**
-   * Trains in a temporary directory, removes it and ends the JVM. With any argument it trains only
-   * the commands that scripts poll, for a cache of their own: a JVM loads all classes of its cache.
-   */
+  /** Trains in a temporary directory, removes it and ends the JVM. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("ordeal-training");
     System.setProperty("user.home", directory.toString()); // for the Apache client's log
     int exit = 1;
     try {
       status(directory);
-      if (arguments.length == 0) {
-        train(directory);
-      }
+      train(directory);
       exit = 0;
     } catch (IOException | RuntimeException failed) {
       System.err.println("The training for the ahead-of-time cache broke off: " + failed);
