@@ -58,7 +58,8 @@ abstract class PopCalls {
   @AfterEach
   void stop() {
     if (client != null) {
-      client.shutdown();
+      // Apache's client takes three seconds to stop, and no later test shares anything with it.
+      Thread.ofPlatform().daemon().start(client::shutdown);
     }
     if (requests != null) {
       requests.close();

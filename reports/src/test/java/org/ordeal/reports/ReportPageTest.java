@@ -177,9 +177,10 @@ final class ReportPageTest {
 
   @Test
   void shouldStaySmallForALongHistory() throws Exception {
-    // 300 000 operations are 600 000 events; nothing on the page grows with them.
-    Path run = new SampleRun(Verdict.FAIL, 5_000, 60, "").write(scratch.resolve("run"));
-    assertThat(page(run).length()).isLessThan(300_000);
+    // One byte for each of the 48,000 further events would show.
+    String few = page(new SampleRun(Verdict.FAIL, 100, 60, "").write(scratch.resolve("few")));
+    String many = page(new SampleRun(Verdict.FAIL, 500, 60, "").write(scratch.resolve("many")));
+    assertThat(many.length()).isLessThan(300_000).isLessThan(few.length() + 10_000);
   }
 
   @Test

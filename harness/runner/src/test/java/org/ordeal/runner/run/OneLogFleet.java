@@ -38,6 +38,7 @@ final class OneLogFleet implements Fleet {
   /** No send is acknowledged before this time. */
   long mutedUntilNanos;
 
+  int sendsPerPoll = 10;
   boolean comesBack = true;
   boolean nextReviewFails;
   Reply.Outcome drainEnds = Reply.Outcome.COMPLETE;
@@ -87,7 +88,7 @@ final class OneLogFleet implements Fleet {
   @Override
   public Reply.Progress progress() {
     besideSends.accept(process);
-    for (int i = 0; i < 10 && running; i++) {
+    for (int i = 0; i < sendsPerPoll && running; i++) {
       String value = "v" + attempted++;
       process.due(cluster.nanos());
       process.invoke(LogOperations.SEND, QUEUE, "n0", value);

@@ -287,6 +287,7 @@ class RoundLoopTest {
   private void stallQuestions(OneLogFleet log, Duration stall) {
     long until = world.clock.nanos() + stall.toNanos();
     List<String> open = List.of("half", DeliveryOperations.LATER);
+    log.sendsPerPoll = 1; // keeps the history of a long stall small
     log.besideSends =
         process -> {
           String f =
