@@ -60,7 +60,8 @@ public final class Doctor {
         helper("setsid", "Ctrl-C reaches the harness only"),
         helper("setpriv", "nodes end with the harness, even when it is killed"),
         reference(),
-        faultDisk());
+        faultDisk(),
+        clockLibrary(NodeClock.available()));
   }
 
   private static Finding java() {
@@ -157,6 +158,18 @@ public final class Doctor {
     } catch (EnvironmentException e) {
       return new Finding("reference broker", State.MISSING, false, String.valueOf(e.getMessage()));
     }
+  }
+
+  static Finding clockLibrary(boolean built) {
+    return new Finding(
+        "clock library",
+        built ? State.OK : State.MISSING,
+        false,
+        built
+            ? "Built: clock faults can be injected."
+            : "Not in this build, so 'mixed' leaves clock faults out, and proxies, RocketMQ 4 and"
+                + " Apache's masters with slaves cannot run as processes. Install a C compiler, then"
+                + " run 'ORDEAL_BUILD=always ./ordeal doctor'.");
   }
 
   private static Finding faultDisk() {
