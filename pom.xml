@@ -435,6 +435,42 @@
 
   <profiles>
     <profile>
+      <!-- On JDK 25, Maven compiles in its own JVM. On an older one, all modules share one other JVM. -->
+      <id>shared-compiler</id>
+      <activation>
+        <jdk>(,25)</jdk>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <maven.compiler.fork>true</maven.compiler.fork>
+        <maven.compiler.executable>${maven.multiModuleProjectDirectory}/.mvn/javac</maven.compiler.executable>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Takes the classes that 'mvn verify' has left: for the later stages of .ci/run. -->
+      <id>prebuilt</id>
+      <properties>
+        <skipUnitTests>true</skipUnitTests>
+        <maven.resources.skip>true</maven.resources.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skipMain>true</skipMain>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
       <!-- Tests with child processes, mounts, containers or elections, and all cases of generated tests. -->
       <id>integration</id>
       <modules>
@@ -491,7 +527,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Promises must hold and broken brokers must be caught: real clusters that take minutes. -->
+      <!-- Guarantees must hold and broken brokers must be caught: real clusters that take minutes. -->
       <id>chaos</id>
       <build>
         <plugins>
@@ -521,8 +557,12 @@
       </build>
     </profile>
     <profile>
-      <!-- Formatter, Error Prone, NullAway and coverage. The formatter needs Maven itself to run on JDK 25. -->
+      <!-- Formatter, Error Prone, NullAway and coverage. Maven itself must run on JDK 25. -->
       <id>analysis</id>
+      <properties>
+        <!-- Every finding is a warning. With false, one build lists those of all modules. -->
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -541,7 +581,7 @@
             <executions>
               <execution>
                 <id>check-format</id>
-                <phase>validate</phase>
+                <phase>process-test-classes</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -577,7 +617,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
               <showWarnings>true</showWarnings>
               <proc>full</proc>
               <compilerArgs combine.children="append">
@@ -585,19 +624,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xlint:all,-processing,-serial,-classfile,-path,-requires-automatic,-this-escape,-restricted</arg>
-                <arg>-Werror</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:UnusedVariable:WARN -Xep:StaticAssignmentInConstructor:ERROR</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                <arg>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:NullAway:WARN -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:UnusedVariable:WARN -Xep:StaticAssignmentInConstructor:WARN</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -50,6 +50,48 @@
 
   <profiles>
     <profile>
+      <!-- All *IT of this module start clusters, and so belong to the profile 'chaos'. -->
+      <id>integration</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>integration</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>chaos</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>chaos</id>
+                <configuration>
+                  <includes>
+                    <include>**/*IT.java</include>
+                  </includes>
+                  <!-- A cluster waits about as long as it computes, so two processors carry two. -->
+                  <forkCount>2</forkCount>
+                  <runOrder>alphabetical</runOrder>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Each mutant is as wrong as it claims: a JVM and mostly a group of brokers for each, so not in the gate. -->
       <id>detection</id>
       <build>

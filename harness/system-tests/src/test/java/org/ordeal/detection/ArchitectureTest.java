@@ -54,7 +54,8 @@ class ArchitectureTest {
   private static final JavaClasses BROKER = compiled(Stream.of("reference-broker"));
 
   private static Path folder(String module) {
-    Path inHarness = HOME.resolve("harness").resolve(module.equals("detection") ? "system-tests" : module);
+    Path inHarness =
+        HOME.resolve("harness").resolve(module.equals("detection") ? "system-tests" : module);
     return Files.isDirectory(inHarness) ? inHarness : HOME.resolve(module);
   }
 
@@ -141,7 +142,10 @@ class ArchitectureTest {
     for (Path source : sources) {
       try (Stream<Path> files = Files.walk(source)) {
         for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
-          lines += Files.readAllLines(file).stream().filter(line -> !NOT_CODE.matcher(line).lookingAt()).count();
+          lines +=
+              Files.readAllLines(file).stream()
+                  .filter(line -> !NOT_CODE.matcher(line).lookingAt())
+                  .count();
         }
       }
     }
