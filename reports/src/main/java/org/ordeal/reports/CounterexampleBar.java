@@ -52,7 +52,7 @@ record CounterexampleBar(
     List<Drawn> all =
         Stream.of(
                 RunFiles.JSON.convertValue(
-                    anomaly.details().getOrDefault("bars", List.of()), Drawn[].class))
+                    anomaly.details().data().getOrDefault("bars", List.of()), Drawn[].class))
             .limit(MOST_BARS)
             .toList();
     List<Long> order =

@@ -155,7 +155,7 @@ record RunPage(RunFiles run, HistorySummary history) {
 
   /** Returns the details of an anomaly that take a line each. */
   public Map<String, Object> facts(Anomaly anomaly) {
-    Map<String, Object> facts = new TreeMap<>(anomaly.details());
+    Map<String, Object> facts = new TreeMap<>(anomaly.details().data());
     facts.keySet().removeAll(SHOWN_OTHERWISE);
     return facts;
   }

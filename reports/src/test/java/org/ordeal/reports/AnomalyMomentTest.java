@@ -12,6 +12,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 final class AnomalyMomentTest {
   private static final List<FaultRecord> FAULTS =
@@ -47,7 +48,8 @@ final class AnomalyMomentTest {
   }
 
   private static Anomaly seenAt90(AnomalyKind kind, long sent) {
-    return new Anomaly(kind, "q", "", List.of(ok("send", sent), ok("poll", 90)), Map.of());
+    return new Anomaly(
+        kind, "q", "", List.of(ok("send", sent), ok("poll", 90)), AnomalyDetails.NONE);
   }
 
   private static Operation ok(String f, long time) {

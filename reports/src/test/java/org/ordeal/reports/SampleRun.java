@@ -29,6 +29,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Makes up a run directory: a minute of load on three brokers, of which the leader is killed, then
@@ -231,13 +232,10 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
                       "read",
                       java.util.Arrays.asList(1_404L + i, null),
                       "end of queue")),
-              Map.of(
-                  "offset",
-                  1_404L + i,
-                  "acknowledgedBy",
-                  or("n0"),
-                  "nodes",
-                  List.of(or("n1"), "n2"))));
+              AnomalyDetails.NONE
+                  .offset(1_404L + i)
+                  .with("acknowledgedBy", or("n0"))
+                  .with("nodes", List.of(or("n1"), "n2"))));
     }
     return new CheckResult(
         or("durability"),
@@ -290,16 +288,15 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
                     "read",
                     java.util.Arrays.asList(42L, null),
                     null)),
-            Map.of(
-                "model",
-                "log",
-                "why",
-                or("offset 42 was acknowledged"),
-                "bars",
-                bars,
-                "configurations",
-                List.of(
-                    Map.of("state", or("the log has 43 entries"), "tookEffect", List.of(13L)))));
+            AnomalyDetails.NONE
+                .with("model", "log")
+                .with("why", or("offset 42 was acknowledged"))
+                .with("bars", bars)
+                .with(
+                    "configurations",
+                    List.of(
+                        Map.of(
+                            "state", or("the log has 43 entries"), "tookEffect", List.of(13L)))));
     return new CheckResult(
         "linearizability",
         Verdict.FAIL,

@@ -69,9 +69,6 @@ public final class LogOperations {
    */
   public static final String IDLE_STATE = "idle-state";
 
-  /** Start of the description of a queue's end in {@link #IDLE_STATE}. */
-  public static final String END_OF = "the end of ";
-
   /**
    * Follows the id in the value of a damaged message, before the parts that its reader found wrong.
    */

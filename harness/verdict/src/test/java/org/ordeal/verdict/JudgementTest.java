@@ -22,6 +22,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.verdict.promise.Excuses;
@@ -202,7 +203,7 @@ class JudgementTest {
                             "q",
                             name,
                             List.of(),
-                            Map.of())));
+                            AnomalyDetails.NONE)));
     Explanation.Candidate fault =
         new Explanation.Candidate(
             LossCause.UNSYNCED,

@@ -13,6 +13,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.ServingNode;
@@ -58,7 +59,7 @@ record IdleState(BrokerWire wire, RecordedProcess process, Request.Drain cluster
     topics.forEach(
         (name, topic) -> {
           if (name.equals(LogOperations.PAST) || cluster.layout().topics().contains(name)) {
-            state.put("the topic " + name, topic.toString());
+            state.put(MetadataKind.TOPIC.key(name), topic.toString());
           }
         });
     if (!topics.containsKey(LogOperations.PAST)) {
@@ -67,13 +68,13 @@ record IdleState(BrokerWire wire, RecordedProcess process, Request.Drain cluster
     for (int id = 0; id < topics.get(LogOperations.PAST).getWriteQueueNums(); id++) {
       Layout.Queue queue = new Layout.Queue(LogOperations.PAST, node.group(), id);
       state.put(
-          LogOperations.END_OF + queue.key(),
+          MetadataKind.QUEUE_END.key(queue.key()),
           wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
     }
     SubscriptionGroupConfig group =
         wire.groupSettings(node.address(), REQUEST_MILLIS).get(LogOperations.PAST);
     if (group != null) {
-      state.put("the group " + LogOperations.PAST, group.toString());
+      state.put(MetadataKind.GROUP.key(LogOperations.PAST), group.toString());
     }
     RemotingCommand all =
         RemotingCommand.createRequestCommand(RequestCode.GET_ALL_CONSUMER_OFFSET, null);
@@ -81,7 +82,7 @@ record IdleState(BrokerWire wire, RecordedProcess process, Request.Drain cluster
     Matcher offset =
         OFFSET.matcher(offsets == null ? "" : new String(offsets, StandardCharsets.UTF_8));
     if (offset.find()) {
-      state.put("the offset of the group " + LogOperations.PAST, offset.group(1));
+      state.put(MetadataKind.GROUP_OFFSET.key(LogOperations.PAST), offset.group(1));
     }
   }
 }

@@ -42,6 +42,7 @@ import org.ordeal.history.Note;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
@@ -444,7 +445,7 @@ class GateTest {
         10,
         0.1,
         Map.of("lost", count),
-        List.of(new Anomaly(AnomalyKind.LOST, "t-0", "Gone.", List.of(), Map.of())),
+        List.of(new Anomaly(AnomalyKind.LOST, "t-0", "Gone.", List.of(), AnomalyDetails.NONE)),
         Map.of(),
         List.of(new Explanation(AnomalyKind.LOST, explained, List.of(fault))));
   }

@@ -18,6 +18,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
@@ -199,7 +200,7 @@ public final class BatchCheck extends DescribedCheck {
                   drain.node(),
                   found.served,
                   found.inOnePiece ? "" : ", not at consecutive offsets"),
-          Map.of("value", found.batch, "offset", found.first),
+          AnomalyDetails.of(found.batch).offset(found.first),
           sent.acknowledged,
           drain.withValue("%d messages of it".formatted(found.served)));
       long stored = sent.acknowledged.index();

@@ -19,6 +19,8 @@ import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.MessageType;
@@ -174,7 +176,7 @@ public final class DelayCheck extends DescribedCheck {
             AnomalyKind.UNEXPECTED,
             read.key(),
             "Message %s was read, but nobody sent it.".formatted(value),
-            Map.of("value", value),
+            AnomalyDetails.of(value),
             read.withValue(List.of(pair)));
         return;
       }
@@ -188,10 +190,11 @@ public final class DelayCheck extends DescribedCheck {
       long due = send.time() + delay * 1_000_000;
       Operation witness = read.withValue(List.of(pair));
       if (read.time() < due - EARLY_TOLERANCE.toNanos()) {
+        long earlyMillis = Math.round((due - read.time()) / 1e6);
         String what =
-            "was seen %s before its delay of %d ms was over"
-                .formatted(millis(due - read.time()), delay);
-        broken(AnomalyKind.EARLY_DELIVERY, value, what, send, witness);
+            "was seen %d ms before its delay of %d ms was over".formatted(earlyMillis, delay);
+        broken(
+            AnomalyKind.EARLY_DELIVERY, timer(value).earlyMillis(earlyMillis), what, send, witness);
         return;
       }
       Operation completed = acknowledged.get(value);
@@ -210,7 +213,7 @@ public final class DelayCheck extends DescribedCheck {
           Math.max(worstLateNanos, read.time() - Math.max(dueAtLatest, disturbedNanos));
       if (late > LATE_BOUND.toNanos()) {
         String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
-        broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, witness);
+        broken(AnomalyKind.LATE_DELIVERY, timer(value), what, send, completed, witness);
       } else if (!reportIfMissed(value, pair.get(0), itsTurn, send, completed, witness)) {
         onTime++;
         if (due <= disturbedNanos) {
@@ -239,7 +242,7 @@ public final class DelayCheck extends DescribedCheck {
             && poll.value() instanceof Number asked
             && asked.longValue() <= there.longValue()) {
           String what = "was not there %s after it was due, in quiet times".formatted(millis(late));
-          broken(AnomalyKind.LATE_DELIVERY, value, what, send, completed, poll, read);
+          broken(AnomalyKind.LATE_DELIVERY, timer(value), what, send, completed, poll, read);
           return true;
         }
       }
@@ -247,11 +250,17 @@ public final class DelayCheck extends DescribedCheck {
     }
 
     /** Reports a message that came at a wrong time; the last witness is the read. */
-    private void broken(AnomalyKind kind, String value, String what, Operation... witnesses) {
+    private void broken(
+        AnomalyKind kind, AnomalyDetails details, String what, Operation... witnesses) {
+      String value = details.message();
       String key = witnesses[witnesses.length - 1].key();
       String summary = "Message %s %s.".formatted(value, what);
       sightings.end(acknowledged.get(value), Ending.broken(kind));
-      sightings.add(kind, key, summary, Map.of("value", value), witnesses);
+      sightings.add(kind, key, summary, details, witnesses);
+    }
+
+    private static AnomalyDetails timer(String value) {
+      return AnomalyDetails.of(value).stage(DeliveryStage.TIMER);
     }
 
     private static String millis(long nanos) {
@@ -273,7 +282,7 @@ public final class DelayCheck extends DescribedCheck {
             send.key(),
             "Message %s was acknowledged, its delay of %d ms was long over, and it is in no queue."
                 .formatted(value, delay),
-            value,
+            timer(value),
             send);
       }
     }

@@ -20,6 +20,7 @@ import org.ordeal.history.Endings;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * The anomalies that a check has met: counted by name, the first of each name kept. Not
@@ -57,7 +58,7 @@ public final class DeliveryAnomalies {
       AnomalyKind kind,
       @Nullable String key,
       String summary,
-      Map<String, Object> details,
+      AnomalyDetails details,
       @Nullable Operation... witnesses) {
     List<Operation> given = Arrays.stream(witnesses).filter(Objects::nonNull).toList();
     given.stream()

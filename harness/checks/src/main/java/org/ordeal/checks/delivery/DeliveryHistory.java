@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -25,6 +26,8 @@ import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.Subscription;
 
@@ -192,7 +195,7 @@ final class DeliveryHistory {
                 AnomalyKind.CONSUMED_THEN_LOST,
                 read.key(),
                 "Message %s was received by a consumer and is in no queue.".formatted(value),
-                value,
+                AnomalyDetails.of(value),
                 read);
           }
         });
@@ -209,7 +212,7 @@ final class DeliveryHistory {
                 AnomalyKind.ABORTED_READ,
                 refusal.get().key(),
                 "Message %s is in a queue although its send certainly failed.".formatted(value),
-                Map.of("value", value),
+                AnomalyDetails.of(value),
                 refusal.get());
           }
         });
@@ -225,7 +228,7 @@ final class DeliveryHistory {
             conflict.first().read().key(),
             "A consumer received %s at offset %d, where %s was read later."
                 .formatted(first, conflict.offset(), conflict.second().value()),
-            first,
+            AnomalyDetails.of(first).otherMessage(conflict.second().value()),
             conflict.disappearance(),
             null,
             conflict.first().read(),
@@ -296,14 +299,15 @@ final class DeliveryHistory {
       AnomalyKind kind,
       @Nullable String key,
       String summary,
-      String value,
+      AnomalyDetails details,
       @Nullable Operation... witnesses) {
+    String value = Objects.requireNonNull(details.message());
     Disappearance gone = times.of(value);
     if (!stored.containsKey(value) && replicas.mayHaveExpired(gone.sentAt())) {
       end(value, Ending.of(State.EXPIRED, "older than the retention time"));
       return;
     }
-    anomalies.add(kind, key, summary, Map.of("value", value), witnesses);
+    anomalies.add(kind, key, summary, details, witnesses);
     if (!stored.containsKey(value) && unread(key).isEmpty()) {
       end(value, Ending.broken(kind, AnomalyKind.LOST.id()));
     }
@@ -318,8 +322,9 @@ final class DeliveryHistory {
       AnomalyKind kind,
       @Nullable String key,
       String summary,
-      String value,
+      AnomalyDetails details,
       @Nullable Operation... witnesses) {
+    String value = Objects.requireNonNull(details.message());
     if (inLogs.contains(value)) {
       whereabouts.merge(kind.inLog(), 1L, Long::sum);
       end(value, Ending.broken(kind, AnomalyKind.UNREADABLE.id()));
@@ -327,10 +332,10 @@ final class DeliveryHistory {
           kind,
           key,
           summary + " It is still in a broker's log.",
-          Map.of("value", value),
+          details.observed(ObservedState.ONLY_IN_LOG),
           witnesses);
     } else {
-      missing(kind, key, summary, value, witnesses);
+      missing(kind, key, summary, details, witnesses);
     }
   }
 
@@ -339,13 +344,13 @@ final class DeliveryHistory {
       AnomalyKind kind,
       @Nullable String key,
       String summary,
-      String value,
+      AnomalyDetails details,
       Disappearance gone,
       @Nullable Operation broken,
       @Nullable Operation... witnesses) {
-    anomalies.add(kind, key, summary, Map.of("value", value), witnesses);
+    anomalies.add(kind, key, summary, details, witnesses);
     anomalies.explain(kind, replicas.faults().explain(kind, key, gone), broken);
-    if (kind == AnomalyKind.NEVER_DELIVERED && stored.containsKey(value)) {
+    if (kind == AnomalyKind.NEVER_DELIVERED && stored.containsKey(details.message())) {
       whereabouts.merge(kind.inQueue(), 1L, Long::sum);
     }
   }

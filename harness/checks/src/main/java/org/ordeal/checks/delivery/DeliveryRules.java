@@ -16,6 +16,8 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.Kind;
@@ -254,12 +256,11 @@ final class DeliveryRules {
 
   private void report(AnomalyKind kind, Message message, String what, @Nullable Operation shown) {
     anomalies.add(
-        kind,
-        message.queue,
-        sentence(message, what),
-        Map.of("value", message.value),
-        message.witness(),
-        shown);
+        kind, message.queue, sentence(message, what), details(message), message.witness(), shown);
+  }
+
+  private AnomalyDetails details(Message message) {
+    return AnomalyDetails.of(message.value).group(name).with("consumer", subscription.kind());
   }
 
   private String sentence(Message message, String what) {
@@ -276,7 +277,11 @@ final class DeliveryRules {
     if (delivery == null) {
       String summary = sentence(message, "is in its queue and never came to %s");
       history.missing(
-          AnomalyKind.NEVER_DELIVERED, message.queue, summary, message.value, message.witness());
+          AnomalyKind.NEVER_DELIVERED,
+          message.queue,
+          summary,
+          details(message).stage(DeliveryStage.FIRST_DELIVERY),
+          message.witness());
     } else if (delivery.finished) {
       Step reset = skippedReset(message, delivery);
       if (reset != null && reset.nanos() + PROMPT < model.now) {
@@ -296,7 +301,7 @@ final class DeliveryRules {
           message.queue,
           sentence(
               message, "was left unfinished by %s, and neither came again nor is a dead letter"),
-          message.value,
+          details(message).stage(DeliveryStage.RETRY),
           last.goneAt(Long.MAX_VALUE),
           message.acknowledgement,
           message.witness(),
@@ -441,7 +446,7 @@ final class DeliveryRules {
           first.begun().key(),
           "Message %s was handed out before %s was consumed, which the same process had sent to the same queue before it."
               .formatted(message.value, before.value),
-          Map.of("value", message.value, "before", before.value),
+          details(message).with("before", before.value),
           before.acknowledgement,
           first.begun());
     }
@@ -591,7 +596,7 @@ final class DeliveryRules {
         AnomalyKind.REDELIVERED,
         again.ended().key(),
         sentence(message, what),
-        message.value,
+        details(message),
         undone.goneAt(again.endedAt()),
         undone.ended(),
         before.witness(message),

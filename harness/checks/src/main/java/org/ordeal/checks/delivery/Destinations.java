@@ -9,6 +9,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Finds messages that the broker held back and then delivered to a wrong place. Not thread-safe.
@@ -72,7 +73,7 @@ final class Destinations {
         AnomalyKind.UNEXPECTED,
         read.key(),
         "Message %s was sent to %s and delivered to %s.".formatted(value, send.key(), read.key()),
-        Map.of("value", value),
+        AnomalyDetails.of(value),
         send,
         read.withValue(List.of(pair)));
   }

@@ -13,6 +13,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -62,7 +63,7 @@ public final class DisplacementCheck extends DescribedCheck {
               AnomalyKind.INCONSISTENT_OFFSET,
               operation.key(),
               "A %s was %s.".formatted(operation.f(), error.substring(DISPLACED.length())),
-              Map.of(),
+              AnomalyDetails.NONE,
               invoked,
               operation);
           long sentAt = invokedAt.getOrDefault(operation.process(), position);

@@ -15,6 +15,7 @@ import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.history.messaging.Subscription.Kind;
@@ -358,7 +359,7 @@ final class GroupModel {
           step.begun.key(),
           "Processes %d and %d had messages of one queue in hand at the same time."
               .formatted(other.begun.process(), step.begun.process()),
-          Map.of(),
+          AnomalyDetails.NONE,
           other.begun,
           step.begun);
     }
@@ -412,7 +413,7 @@ final class GroupModel {
 
   private void unexpected(Operation read, String value, String what) {
     String summary = "Message %s %s.".formatted(value, what);
-    anomalies.add(AnomalyKind.UNEXPECTED, read.key(), summary, Map.of("value", value), read);
+    anomalies.add(AnomalyKind.UNEXPECTED, read.key(), summary, AnomalyDetails.of(value), read);
   }
 
   private void acknowledged(Step step) {

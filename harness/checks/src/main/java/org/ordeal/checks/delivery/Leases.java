@@ -12,6 +12,7 @@ import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Finds locks of queues that were granted while another owner could rely on its own. Reads {@link
@@ -103,7 +104,7 @@ final class Leases {
         AnomalyKind.DOUBLE_OWNERSHIP,
         queue,
         "The lock of a queue was granted to %s while %s had it.".formatted(owner, held.owner),
-        Map.of(),
+        AnomalyDetails.NONE,
         held.granted,
         granted);
   }

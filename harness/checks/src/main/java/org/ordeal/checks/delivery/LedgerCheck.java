@@ -20,6 +20,7 @@ import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -186,7 +187,7 @@ public final class LedgerCheck extends DescribedCheck {
         send.key(),
         "%s was acknowledged, and no master returned it when all were read back."
             .formatted(message.getKey()),
-        Map.of("value", message.getKey()),
+        AnomalyDetails.of(message.getKey()),
         send);
     return true;
   }

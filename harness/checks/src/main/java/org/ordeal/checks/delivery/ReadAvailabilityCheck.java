@@ -21,6 +21,7 @@ import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
@@ -181,7 +182,7 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
             queue,
             "The master of %s was down, another replica was up, and nobody served reads of %s for %.1f s."
                 .formatted(group.name, queue, (nanos - from) / 1e9),
-            Map.of("seconds", (nanos - from) / 1e9),
+            AnomalyDetails.NONE.with("seconds", (nanos - from) / 1e9),
             group.since);
       }
     }

@@ -11,6 +11,7 @@ import org.ordeal.checks.delivery.ReceivedOffsets.Place;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Bounds the second copies of messages that a broker held back. A broker first delivers such a
@@ -96,7 +97,7 @@ final class SecondCopies {
                   AnomalyKind.DUPLICATE,
                   second.read.key(),
                   summary,
-                  Map.of("value", value),
+                  AnomalyDetails.of(value),
                   first.read,
                   second.read);
               return;

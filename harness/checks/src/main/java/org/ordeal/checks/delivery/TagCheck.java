@@ -14,6 +14,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
@@ -60,7 +61,7 @@ public final class TagCheck extends DescribedCheck {
                 read.key(),
                 "%s serves the message %s of %s, but not to the consumer of its tag."
                     .formatted(read.node(), value, read.key()),
-                Map.of(),
+                AnomalyDetails.of(value).node(read.node()),
                 acknowledged.get(value),
                 read);
           }

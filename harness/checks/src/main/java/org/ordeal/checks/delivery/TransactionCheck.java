@@ -17,6 +17,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.MessageType;
 
@@ -171,7 +172,7 @@ public final class TransactionCheck extends DescribedCheck {
           name,
           read.key(),
           "Message %s was seen %s.".formatted(value, why),
-          Map.of("value", value),
+          AnomalyDetails.of(value),
           witness,
           read.withValue(List.of(pair)));
     }
@@ -191,7 +192,7 @@ public final class TransactionCheck extends DescribedCheck {
                     ? "Message %s was acknowledged and left open, and the broker never asked about it."
                     : "Message %s was acknowledged and committed, and is in no queue.")
                 .formatted(value),
-            value,
+            AnomalyDetails.of(value),
             half,
             commit);
       }
@@ -212,7 +213,7 @@ public final class TransactionCheck extends DescribedCheck {
             AnomalyKind.COMMITTED_MISSING,
             half.key(),
             "Message %s was committed when the broker asked, and is in no queue.".formatted(value),
-            value,
+            AnomalyDetails.of(value),
             half,
             commit);
       }

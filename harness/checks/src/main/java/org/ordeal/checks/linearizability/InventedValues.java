@@ -10,6 +10,7 @@ import org.ordeal.checks.linearizability.search.Values;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Operation;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -51,7 +52,7 @@ final class InventedValues {
                   "The register held %s, which nobody had written."
                       .formatted(Values.show(partition.values.value(partition.a[row]))),
                   List.of(witnesses.at(partition, partition.call[row]), found),
-                  Map.of()));
+                  AnomalyDetails.NONE));
         });
     return anomalies;
   }

@@ -29,6 +29,7 @@ import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -261,7 +262,9 @@ public class LinearizabilityCheck implements HistoryCheck {
   }
 
   private static long failingIndex(Anomaly anomaly) {
-    return anomaly.details().get("failingIndex") instanceof Long index ? index : Long.MAX_VALUE;
+    return anomaly.details().data().get("failingIndex") instanceof Long index
+        ? index
+        : Long.MAX_VALUE;
   }
 
   private Anomaly anomaly(Partition partition, Counterexample counterexample, Witnesses witnesses) {
@@ -307,7 +310,7 @@ public class LinearizabilityCheck implements HistoryCheck {
         partition.key,
         summary(counterexample, failing),
         operations,
-        details);
+        new AnomalyDetails(details));
   }
 
   private String summary(Counterexample counterexample, @Nullable Operation failing) {

@@ -18,6 +18,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -148,7 +149,7 @@ public final class ConsumptionCheck extends DescribedCheck {
         findings.add(
             AnomalyKind.NONMONOTONIC_POLL,
             key,
-            Map.of("offset", offset, "expected", wanted),
+            AnomalyDetails.NONE.offset(offset).with("expected", wanted),
             () -> "A poll returned offset %d where %d was to come next.".formatted(offset, wanted),
             invoked.position,
             position);
@@ -156,7 +157,7 @@ public final class ConsumptionCheck extends DescribedCheck {
         findings.add(
             AnomalyKind.POLL_SKIP,
             key,
-            Map.of("offset", offset, "expected", wanted),
+            AnomalyDetails.NONE.offset(offset).with("expected", wanted),
             () ->
                 "A poll returned offset %d where %d was to come next: %d were left out."
                     .formatted(offset, wanted, offset - wanted),

@@ -10,6 +10,7 @@ import org.ordeal.checks.log.Copies.Ending;
 import org.ordeal.checks.log.Copies.Place;
 import org.ordeal.checks.log.Copies.Send;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Verdict on all sends of one value together: a client may send a value again, and then as many
@@ -66,7 +67,7 @@ final class CopiesVerdict {
     findings.add(
         AnomalyKind.UNEXPECTED,
         key,
-        Map.of("value", values.value(value), "offset", place.offset()),
+        AnomalyDetails.of(values.value(value)).offset(place.offset()),
         () ->
             "%s was read from %s, though none of its sends was to there."
                 .formatted(values.value(value), key),
@@ -79,8 +80,8 @@ final class CopiesVerdict {
       return;
     }
     long offset = there.get(there.size() - 1).offset();
-    Map<String, Object> details =
-        Map.of("value", values.value(value), "offset", offset, "copies", there.size());
+    AnomalyDetails details =
+        AnomalyDetails.of(values.value(value)).offset(offset).with("copies", there.size());
     findings.add(
         possible == 0 ? AnomalyKind.ABORTED_READ : AnomalyKind.DUPLICATE,
         queue.key,
@@ -108,7 +109,9 @@ final class CopiesVerdict {
     findings.add(
         AnomalyKind.NONMONOTONIC_OFFSET,
         queue.key,
-        Map.of("value", values.value(value), "offset", send.offset, "earlierOffset", send.after),
+        AnomalyDetails.of(values.value(value))
+            .offset(send.offset)
+            .with("earlierOffset", send.after),
         () ->
             "A send of %s got offset %d, though %s had been acknowledged at offset %d before it."
                 .formatted(values.value(value), send.offset, values.value(before), send.after),
@@ -134,7 +137,7 @@ final class CopiesVerdict {
     findings.add(
         AnomalyKind.INCONSISTENT_OFFSET,
         queue.key,
-        Map.of("value", values.value(value), "offset", one.offset),
+        AnomalyDetails.of(values.value(value)).offset(one.offset),
         () ->
             "Two sends of %s were both acknowledged at offset %d."
                 .formatted(values.value(value), one.offset),

@@ -17,6 +17,7 @@ import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Committed offsets of one consumer group, by queue. A commit is met when a broker names its offset
@@ -185,7 +186,7 @@ final class GroupOffsets {
       findings.add(
           AnomalyKind.GROUP_OFFSET_REGRESSION,
           key,
-          Map.of("offset", offset),
+          AnomalyDetails.NONE.offset(offset),
           () -> "The group's offset is said to be %d, which nobody committed.".formatted(offset),
           invokedAt,
           position);
@@ -236,7 +237,7 @@ final class GroupOffsets {
     findings.add(
         kind,
         key,
-        Map.of("offset", offset),
+        AnomalyDetails.NONE.offset(offset),
         () ->
             offset == 0
                 ? "The group has no offset any more, though one had been committed."

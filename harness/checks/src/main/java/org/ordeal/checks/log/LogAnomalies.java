@@ -26,6 +26,7 @@ import org.ordeal.history.Explanation;
 import org.ordeal.history.Occurrences;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -51,7 +52,7 @@ final class LogAnomalies {
       String key,
       String summary,
       TreeSet<Integer> positions,
-      Map<String, Object> details) {}
+      AnomalyDetails details) {}
 
   /**
    * Notes an anomaly.
@@ -62,7 +63,7 @@ final class LogAnomalies {
   void add(
       AnomalyKind name,
       String key,
-      Map<String, Object> details,
+      AnomalyDetails details,
       Supplier<String> summary,
       int... positions) {
     counts.merge(name.id(), 1L, Long::sum);
@@ -154,7 +155,7 @@ final class LogAnomalies {
             anomaly.positions.stream()
                 .map(found::get)
                 .filter(Objects::nonNull)
-                .map(operation -> trim(operation, anomaly.details.get("offset")))
+                .map(operation -> trim(operation, anomaly.details.offset()))
                 .toList();
         anomalies.add(
             new Anomaly(anomaly.name, anomaly.key, anomaly.summary, operations, anomaly.details));
@@ -185,7 +186,7 @@ final class LogAnomalies {
   }
 
   /** Of a drain or a poll with hundreds of messages only the one that matters. */
-  private static Operation trim(Operation operation, @Nullable Object offset) {
+  private static Operation trim(Operation operation, @Nullable Long offset) {
     if (!(operation.value() instanceof List<?> list) || list.size() <= 2 || offset == null) {
       return operation;
     }

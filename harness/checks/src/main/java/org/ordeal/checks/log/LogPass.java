@@ -16,6 +16,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * The pass over the history: fills the tables, and finds what can be found on the way, namely what
@@ -249,7 +250,7 @@ final class LogPass {
     findings.add(
         AnomalyKind.INCONSISTENT_OFFSET,
         invoked.queue.key,
-        Map.of("value", values.value(invoked.value), "offset", pair.offset()),
+        AnomalyDetails.of(values.value(invoked.value)).offset(pair.offset()),
         () ->
             other
                 ? "The send of %s was acknowledged as %s at offset %d."
@@ -269,7 +270,7 @@ final class LogPass {
           findings.add(
               AnomalyKind.INCONSISTENT_OFFSET,
               queue.key,
-              Map.of("offset", pair.offset()),
+              AnomalyDetails.NONE.offset(pair.offset()),
               () ->
                   "A read was answered with offset %d, which it had not asked for."
                       .formatted(pair.offset()),
@@ -284,7 +285,7 @@ final class LogPass {
                 invoked,
                 pair.offset(),
                 proof,
-                Map.of("offset", pair.offset(), "provenEnd", proof.end()),
+                AnomalyDetails.NONE.offset(pair.offset()).with("provenEnd", proof.end()),
                 () ->
                     "A read of offset %d returned no message, though an operation that proves offset %d to exist had completed before it was invoked."
                         .formatted(pair.offset(), proof.end() - 1));
@@ -303,7 +304,7 @@ final class LogPass {
               invoked,
               end,
               proof,
-              Map.of("maxOffset", end, "provenEnd", proof.end()),
+              AnomalyDetails.NONE.with("maxOffset", end).with("provenEnd", proof.end()),
               () ->
                   "The end was said to be %d, though an operation that proves an end of %d had completed before the question."
                       .formatted(end, proof.end()));
@@ -363,7 +364,7 @@ final class LogPass {
       Open invoked,
       long offset,
       EndProof proof,
-      Map<String, Object> details,
+      AnomalyDetails details,
       Supplier<String> summary) {
     consequences.add(
         new PossibleConsequences.Candidate(

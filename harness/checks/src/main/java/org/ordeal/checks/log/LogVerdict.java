@@ -5,6 +5,7 @@ import java.util.Map;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Anomalies that show only after the whole history was read: missing, moved or differing messages.
@@ -91,7 +92,7 @@ final class LogVerdict {
               OffsetTable.NOTHING,
               pass.explainShorter(AnomalyKind.END_OFFSET_REGRESSION, queue, served, proof, endedAt),
               endedAt,
-              Map.of("end", served, "provenEnd", proof.end()),
+              AnomalyDetails.NONE.with("end", served).with("provenEnd", proof.end()),
               () ->
                   "No replica serves the queue beyond offset %d after the load, though an operation had proved an end of %d."
                       .formatted(served, proof.end()),
@@ -105,8 +106,8 @@ final class LogVerdict {
       return;
     }
     String key = pass.queueList.get(values.seenQueue[value]).key;
-    Map<String, Object> details =
-        Map.of("value", values.value(value), "offset", values.seenOffset[value]);
+    AnomalyDetails details =
+        AnomalyDetails.of(values.value(value)).offset(values.seenOffset[value]);
     if (!values.has(value, ValueRecords.SENT)) {
       findings.add(
           AnomalyKind.UNEXPECTED,
@@ -164,7 +165,7 @@ final class LogVerdict {
       findings.add(
           AnomalyKind.INCONSISTENT_OFFSET,
           pass.queueList.get(values.queue[value]).key,
-          Map.of("value", values.value(value), "offset", offset),
+          AnomalyDetails.of(values.value(value)).offset(offset),
           () ->
               "%s was acknowledged at offset %d, but read at offset %d."
                   .formatted(values.value(value), offset, values.seenOffset[value]),
@@ -210,7 +211,7 @@ final class LogVerdict {
                     new Disappearance(values.sentAt[before], storedAt, storedAt, toldAt)
                         .of(values.value(before))),
             toldAt,
-            Map.of("value", values.value(value), "offset", offset, "earlierOffset", bound),
+            AnomalyDetails.of(values.value(value)).offset(offset).with("earlierOffset", bound),
             () ->
                 "%s got offset %d, though %s had been acknowledged at offset %d before it was sent."
                     .formatted(values.value(value), offset, values.value(before), bound),

@@ -14,6 +14,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations.State;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Accounts for every message that was sent: counts the outcomes of the sends and puts each
@@ -225,13 +226,9 @@ final class MessageAccounts {
     findings.add(
         found == MessageClass.LOST ? AnomalyKind.LOST : AnomalyKind.UNREADABLE,
         pass.queueList.get(values.queue[value]).key,
-        Map.of(
-            "value",
-            values.value(value),
-            "offset",
-            offset,
-            "consumed",
-            values.has(value, ValueRecords.CONSUMED)),
+        AnomalyDetails.of(values.value(value))
+            .offset(offset)
+            .with("consumed", values.has(value, ValueRecords.CONSUMED)),
         () ->
             "%s was acknowledged at offset %d, but %s.".formatted(values.value(value), offset, why),
         values.sentAt[value],
@@ -249,7 +246,7 @@ final class MessageAccounts {
     findings.add(
         AnomalyKind.CONSUMED_THEN_LOST,
         pass.queueList.get(values.queue[value]).key,
-        Map.of("value", values.value(value), "offset", values.seenOffset[value]),
+        AnomalyDetails.of(values.value(value)).offset(values.seenOffset[value]),
         () ->
             "%s was read at offset %d, but no replica returned it at the end."
                 .formatted(values.value(value), values.seenOffset[value]),
@@ -293,7 +290,7 @@ final class MessageAccounts {
     findings.add(
         kind,
         queue.key,
-        Map.of("value", values.value(value), "offset", send.offset),
+        AnomalyDetails.of(values.value(value)).offset(send.offset),
         () ->
             "%s was sent more than once; the copy that was acknowledged at offset %d is not there at the end."
                 .formatted(values.value(value), send.offset),

@@ -1,12 +1,12 @@
 package org.ordeal.checks.log;
 
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Which value every operation so far has said to be at which place: two values at one place, or one
@@ -86,7 +86,9 @@ record OffsetAssignments(
             second,
             explaining,
             position,
-            Map.of("offset", offset, "first", values.value(first), "second", values.value(second)),
+            AnomalyDetails.of(values.value(first))
+                .offset(offset)
+                .otherMessage(values.value(second)),
             () ->
                 "Offset %d was used for message %s and for message %s."
                     .formatted(offset, values.value(first), values.value(second)),
@@ -116,11 +118,10 @@ record OffsetAssignments(
     findings.add(
         byClient ? AnomalyKind.DUPLICATE_BY_CLIENT : AnomalyKind.DUPLICATE,
         queue.key,
-        Map.of(
-            "value", values.value(value),
-            "offset", offset,
-            "otherOffset", otherOffset,
-            "otherKey", otherKey),
+        AnomalyDetails.of(values.value(value))
+            .offset(offset)
+            .with("otherOffset", otherOffset)
+            .with("otherKey", otherKey),
         () ->
             "%s was read at offset %d of %s and at offset %d of %s, %s."
                 .formatted(

@@ -2,11 +2,11 @@ package org.ordeal.checks.log;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Anomalies that may only be consequences of a loss: the offset of a lost message is given out
@@ -37,7 +37,7 @@ final class PossibleConsequences {
       int successor,
       Suspects faults,
       int position,
-      Map<String, Object> details,
+      AnomalyDetails details,
       Supplier<String> summary,
       List<Integer> witnesses) {}
 

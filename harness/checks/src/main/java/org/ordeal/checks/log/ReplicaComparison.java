@@ -1,9 +1,9 @@
 package org.ordeal.checks.log;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 
 /**
  * Compares what the replicas of a queue serve after the load: all the same, without a gap.
@@ -110,7 +110,11 @@ final class ReplicaComparison {
         findings.add(
             AnomalyKind.DIVERGENCE,
             queue.key,
-            Map.of("node", late.node, "begins", late.min, "other", other.node, "lacks", lacked),
+            AnomalyDetails.NONE
+                .node(late.node)
+                .with("begins", late.min)
+                .with("other", other.node)
+                .with("lacks", lacked),
             () ->
                 "Node %s begins at offset %d and does not serve %d earlier messages that node %s serves."
                     .formatted(late.node, late.min, lacked, other.node),
@@ -125,7 +129,7 @@ final class ReplicaComparison {
     findings.add(
         AnomalyKind.OFFSET_GAP,
         queue.key,
-        Map.of("offset", offset, "node", drain.node),
+        AnomalyDetails.NONE.offset(offset).node(drain.node),
         () ->
             "No node returned a message at offset %d of %s, though one was returned beyond it."
                 .formatted(offset, queue.key),
@@ -138,7 +142,7 @@ final class ReplicaComparison {
     findings.add(
         AnomalyKind.OFFSET_GAP,
         queue.key,
-        Map.of("offset", served, "node", drain.node, "end", drain.named),
+        AnomalyDetails.NONE.offset(served).node(drain.node).with("end", drain.named),
         () ->
             "Every node names an end of %d or more, and none returned a message from offset %d of %s on."
                 .formatted(drain.named, served, queue.key),
@@ -150,16 +154,16 @@ final class ReplicaComparison {
       QueueLog queue, long offset, QueueLog.NodeDrain one, QueueLog.NodeDrain other) {
     int first = one.values.value(offset);
     int second = other.values.value(offset);
-    Map<String, Object> details = new HashMap<>();
-    details.put("offset", offset);
-    details.put(one.node, values.value(first));
+    AnomalyDetails details = AnomalyDetails.of(values.value(first)).offset(offset).node(other.node);
     String otherServes =
         second == OffsetTable.NOTHING ? "nothing" : String.valueOf(values.value(second));
-    details.put(other.node, otherServes);
+
     findings.add(
         AnomalyKind.DIVERGENCE,
         queue.key,
-        details,
+        second == OffsetTable.NOTHING
+            ? details.observed(ObservedState.ABSENT)
+            : details.observed(ObservedState.DIFFERENT).otherMessage(otherServes),
         () ->
             "At offset %d node %s serves %s and node %s serves %s, in %s."
                 .formatted(

@@ -2,10 +2,10 @@ package org.ordeal.checks.log;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * Runs of offsets of one queue that were acknowledged or read and at which no node serves a message
@@ -74,7 +74,11 @@ final class Truncations {
     pass.findings.add(
         AnomalyKind.TRUNCATED,
         queue.key,
-        Map.of("where", where, "offset", run.from, "last", run.to, "length", run.length),
+        AnomalyDetails.NONE
+            .with("where", where)
+            .offset(run.from)
+            .with("last", run.to)
+            .with("length", run.length),
         () ->
             "Offsets %d to %d (%d messages that were acknowledged or read, at the %s of the queue) are gone."
                 .formatted(run.from, run.to, run.length, where),

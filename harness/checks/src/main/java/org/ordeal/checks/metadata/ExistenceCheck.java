@@ -21,6 +21,8 @@ import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
@@ -159,8 +161,9 @@ public final class ExistenceCheck extends DescribedCheck {
           listing.key(),
           "The leader of %s named %d topics and groups: %s %s."
               .formatted(listing.key(), told.size(), name(acknowledged), what),
-          Map.of(
-              "value", name(acknowledged), "seconds", (listing.time() - acknowledged.time()) / 1e9),
+          AnomalyDetails.of(name(acknowledged))
+              .metadata(MetadataKind.of(name(acknowledged)))
+              .with("seconds", (listing.time() - acknowledged.time()) / 1e9),
           acknowledged,
           listing.withValue(told.size() + " names"));
       long stored = acknowledged.index();

@@ -78,8 +78,9 @@ class EnginesAgreeTest {
     }
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
     Anomaly anomaly = result.anomalies().get(0);
-    assertThat(anomaly.details().get("failingIndex")).isInstanceOf(Long.class);
-    long failing = ((Number) anomaly.details().getOrDefault("failingIndex", -1L)).longValue();
+    assertThat(anomaly.details().data().get("failingIndex")).isInstanceOf(Long.class);
+    long failing =
+        ((Number) anomaly.details().data().getOrDefault("failingIndex", -1L)).longValue();
     assertThat(BruteForce.linearizable(model, history.subList(0, (int) failing)))
         .as("before index %d of %s", failing, lines(history))
         .isTrue();
@@ -88,7 +89,8 @@ class EnginesAgreeTest {
         .isFalse();
     assertThat(anomaly.operations()).isNotEmpty();
     assertThat(history).containsAll(anomaly.operations());
-    assertThat((String) anomaly.details().get("picture")).contains("no order of the operations");
+    assertThat((String) anomaly.details().data().get("picture"))
+        .contains("no order of the operations");
   }
 
   /**

@@ -28,7 +28,7 @@ class KnownVerdictsTest {
             .as("%s as %s: %s", known.file(), model, result.reason())
             .isEqualTo(known.linearizable() ? Verdict.PASS : Verdict.FAIL);
         if (!known.linearizable()) {
-          assertThat(result.anomalies().get(0).details()).containsKey("failingIndex");
+          assertThat(result.anomalies().get(0).details().data()).containsKey("failingIndex");
         }
       }
     }

@@ -89,7 +89,7 @@ class LogChecksTest {
             .findFirst()
             .orElseThrow();
     assertThat(lost.operations()).extracting(Operation::index).containsExactly(2L, 3L);
-    assertThat(lost.details()).containsEntry("value", "1.1").containsEntry("offset", 1L);
+    assertThat(lost.details().data()).containsEntry("value", "1.1").containsEntry("offset", 1L);
     assertThat(lost.key()).isEqualTo(LogHistory.KEY);
   }
 
@@ -110,7 +110,7 @@ class LogChecksTest {
             .filter(a -> a.kind().id().equals("truncated"))
             .findFirst()
             .orElseThrow();
-    assertThat(truncated.details())
+    assertThat(truncated.details().data())
         .containsEntry("where", "tail")
         .containsEntry("offset", 1L)
         .containsEntry("length", 2L);

@@ -19,6 +19,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 
 /** Which acknowledged sends did the drain not return? Every fault explains each of them. */
@@ -69,7 +70,10 @@ final class FakeCheck implements HistoryCheck {
     List<Anomaly> anomalies =
         missing.values().stream()
             .limit(3)
-            .map(o -> new Anomaly(AnomalyKind.LOST, o.key(), "It is gone.", List.of(o), Map.of()))
+            .map(
+                o ->
+                    new Anomaly(
+                        AnomalyKind.LOST, o.key(), "It is gone.", List.of(o), AnomalyDetails.NONE))
             .toList();
     Explanation why =
         new Explanation(

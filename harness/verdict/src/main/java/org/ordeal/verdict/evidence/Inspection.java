@@ -23,6 +23,9 @@ import org.ordeal.history.LogOperations.Lookup;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -193,7 +196,8 @@ public final class Inspection {
               state ->
                   state
                       .keySet()
-                      .removeIf(what -> what.toString().startsWith(LogOperations.END_OF)));
+                      .removeIf(
+                          what -> MetadataKind.of(what.toString()) == MetadataKind.QUEUE_END));
     }
   }
 
@@ -220,7 +224,10 @@ public final class Inspection {
               null,
               "On %s, %s was %s and is %s, though nobody changed it."
                   .formatted(node, what, before.remove(what), found == null ? "gone" : found),
-              Map.of(),
+              AnomalyDetails.NONE
+                  .node(node)
+                  .metadata(MetadataKind.of(what.toString()))
+                  .observed(found == null ? ObservedState.ABSENT : ObservedState.DIFFERENT),
               answer);
         }
       }
@@ -234,7 +241,7 @@ public final class Inspection {
           pull.key(),
           "The follower %s moves a consumer that is ahead of it from offset %s to %s."
               .formatted(pull.node(), offsets.getFirst(), offsets.getLast()),
-          Map.of(),
+          AnomalyDetails.NONE.node(pull.node()),
           pull);
     }
   }
@@ -251,7 +258,7 @@ public final class Inspection {
                   got.get(1),
                   got.getFirst(),
                   got.getLast().equals(-1L) ? "nothing" : "offset " + got.getLast()),
-          Map.of(),
+          AnomalyDetails.NONE.node(read.node()),
           read);
     }
   }
@@ -280,7 +287,7 @@ public final class Inspection {
         lookup.key(),
         "%s serves %s%s of %s, but does not find it by its %s."
             .formatted(lookup.node(), message, wanted, lookup.key(), path.words()),
-        Map.of("found", found),
+        AnomalyDetails.NONE.node(lookup.node()).with("found", found),
         lookup);
   }
 
@@ -338,7 +345,7 @@ public final class Inspection {
             read.key(),
             "Since all brokers were restarted, %s serves %s, which %s."
                 .formatted(read.node(), pair.getLast(), undone ? "was rolled back" : "nobody sent"),
-            Map.of("offset", offset),
+            AnomalyDetails.NONE.offset(offset.longValue()).otherMessage(pair.getLast()),
             read.withValue(List.of(pair)));
       }
     }
@@ -369,7 +376,10 @@ public final class Inspection {
             end.key(),
             "%s served a message at offset %d of %s, and serves %s there since all brokers were restarted."
                 .formatted(end.node(), at, end.key(), after.at(at) == 0 ? "none" : "another"),
-            Map.of("offset", at),
+            AnomalyDetails.NONE
+                .node(end.node())
+                .offset(at)
+                .observed(after.at(at) == 0 ? ObservedState.ABSENT : ObservedState.DIFFERENT),
             end);
       }
     }

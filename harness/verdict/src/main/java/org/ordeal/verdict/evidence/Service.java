@@ -33,6 +33,8 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -295,7 +297,12 @@ public final class Service {
       case ClusterEvent.NodeStarted start
           when !restarting && !mayEnd(start.node(), operation.time()) ->
           broken.add(
-              anomaly(AnomalyKind.NOT_SERVING, start.node() + " had ended by itself.", operation));
+              new Anomaly(
+                  AnomalyKind.NOT_SERVING,
+                  operation.key(),
+                  start.node() + " had ended by itself.",
+                  List.of(operation),
+                  AnomalyDetails.NONE.node(start.node()).observed(ObservedState.PROCESS_ENDED)));
       default -> {}
     }
   }
@@ -326,7 +333,7 @@ public final class Service {
   }
 
   private static Anomaly anomaly(AnomalyKind kind, String summary, Operation witness) {
-    return new Anomaly(kind, witness.key(), summary, List.of(witness), Map.of());
+    return new Anomaly(kind, witness.key(), summary, List.of(witness), AnomalyDetails.NONE);
   }
 
   Attempts attempts(String f) {
@@ -380,11 +387,13 @@ public final class Service {
               .orElseThrow();
       String how = String.valueOf(end.error()).substring(LogOperations.ENDS_SHORT.length());
       found.add(
-          anomaly(
+          new Anomaly(
               AnomalyKind.DIVERGENCE,
+              end.key(),
               "%s is up, and serves other messages than the rest of its group: %s"
                   .formatted(node, how),
-              end));
+              List.of(end),
+              AnomalyDetails.NONE.node(node).observed(ObservedState.SHORT_QUEUE)));
     }
     if (found.isEmpty()) {
       return Optional.empty();

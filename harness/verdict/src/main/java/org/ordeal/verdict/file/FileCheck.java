@@ -75,7 +75,7 @@ public record FileCheck(String file, String model, List<CheckResult> results) {
   }
 
   private static Map<String, Object> counterexample(Anomaly anomaly) {
-    Map<String, Object> details = new LinkedHashMap<>(anomaly.details());
+    Map<String, Object> details = new LinkedHashMap<>(anomaly.details().data());
     if (anomaly.key() != null) {
       details.put("key", anomaly.key());
     }
@@ -120,10 +120,10 @@ public record FileCheck(String file, String model, List<CheckResult> results) {
       text.append("  key ").append(anomaly.key()).append(": ").append(anomaly.summary());
       text.append(line);
     }
-    if (anomaly.details().get("picture") instanceof String picture) {
+    if (anomaly.details().data().get("picture") instanceof String picture) {
       picture.lines().forEach(bar -> text.append("    ").append(bar).append(line));
     }
-    if (anomaly.details().get("configurations") instanceof List<?> configurations
+    if (anomaly.details().data().get("configurations") instanceof List<?> configurations
         && !configurations.isEmpty()) {
       text.append("  Just before, one of these was the case:").append(line);
       for (Object configuration : configurations) {

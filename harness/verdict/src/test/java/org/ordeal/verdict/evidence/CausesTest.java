@@ -30,6 +30,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.SampleRuns;
@@ -263,7 +264,9 @@ class CausesTest {
         0,
         counts,
         java.util.Arrays.stream(kinds)
-            .map(kind -> new Anomaly(kind, "q0", "It is wrong.", List.of(shown), Map.of()))
+            .map(
+                kind ->
+                    new Anomaly(kind, "q0", "It is wrong.", List.of(shown), AnomalyDetails.NONE))
             .toList(),
         Map.of(),
         explanations);

@@ -15,6 +15,7 @@ import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.verdict.Judgement;
@@ -38,7 +39,7 @@ class DiskFactsTest {
     List<Anomaly> lost =
         check == Verdict.PASS
             ? List.of()
-            : List.of(new Anomaly(AnomalyKind.LOST, "q", "Gone.", List.of(), Map.of()));
+            : List.of(new Anomaly(AnomalyKind.LOST, "q", "Gone.", List.of(), AnomalyDetails.NONE));
     return Judgement.of(
         new Judgement.Evidence(
             Excuses.of(SampleRuns.audit(new Promise(true, "It keeps.")), List.of(fault)),

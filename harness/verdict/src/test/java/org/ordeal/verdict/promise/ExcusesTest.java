@@ -24,6 +24,7 @@ import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
@@ -144,7 +145,9 @@ class ExcusesTest {
     Operation shown =
         new Operation(0, 11 * SECOND, 1, OperationType.OK, "read", 1L, "t0-g1-0", "n3", null);
     List<Anomaly> read =
-        List.of(new Anomaly(STALE_READ, "t0-g1-0", "It is wrong.", List.of(shown), Map.of()));
+        List.of(
+            new Anomaly(
+                STALE_READ, "t0-g1-0", "It is wrong.", List.of(shown), AnomalyDetails.NONE));
     assertThat(excused("rocketmq:5.5.0", false, "log", read)).isTrue();
     groups = Map.of("n0", "g0", "n3", "g1");
     assertThat(excused("rocketmq:5.5.0", false, "log", read)).isFalse();
@@ -179,7 +182,11 @@ class ExcusesTest {
         new Operation(0, 20 * SECOND, 1, OperationType.OK, "drain-end", null, "q", "n0", null);
     Anomaly early =
         new Anomaly(
-            AnomalyKind.END_OFFSET_REGRESSION, "q", "It is wrong.", List.of(drained), Map.of());
+            AnomalyKind.END_OFFSET_REGRESSION,
+            "q",
+            "It is wrong.",
+            List.of(drained),
+            AnomalyDetails.NONE);
     assertThat(excused("rocketmq:5.5.0", false, "log", List.of(early))).isFalse();
   }
 
@@ -190,7 +197,7 @@ class ExcusesTest {
   private static Anomaly anomaly(AnomalyKind kind, long second) {
     Operation shown =
         new Operation(0, second * SECOND, 1, OperationType.OK, "read", 1L, "q", "n0", null);
-    return new Anomaly(kind, "q", "It is wrong.", List.of(shown), Map.of());
+    return new Anomaly(kind, "q", "It is wrong.", List.of(shown), AnomalyDetails.NONE);
   }
 
   private boolean excused(

@@ -1,0 +1,185 @@
+package org.ordeal.history.anomaly;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of an anomaly. Each has an accessor, which returns null if the check did not set the
+ * field, and a method of the same name that returns a copy with the field set. Immutable.
+ *
+ * @param data all fields as plain data, as {@code results.json} stores them and reports show them
+ */
+public record AnomalyDetails(@JsonValue Map<String, Object> data) {
+
+  /** Details without any field. */
+  public static final AnomalyDetails NONE = new AnomalyDetails(Map.of());
+
+  /** The step in the life of a message at which the anomaly occurred. */
+  public enum DeliveryStage {
+    /** The broker holds the message until its delay is over. */
+    TIMER,
+    /** The message is in its queue, and the group has not received it yet. */
+    FIRST_DELIVERY,
+    /** The group received the message and has not finished it. */
+    RETRY
+  }
+
+  /** The state that the check found, where one kind of anomaly has several. */
+  public enum ObservedState {
+    /** The node has nothing in the place of the message or setting. */
+    ABSENT,
+    /** The node has something else in that place. */
+    DIFFERENT,
+    /** No queue has the message, but a commit log still does. */
+    ONLY_IN_LOG,
+    /** The node's queue ends before that of another replica. */
+    SHORT_QUEUE,
+    /** The node's process ended, and no fault had ended it. */
+    PROCESS_ENDED
+  }
+
+  /** The kind of broker metadata that the anomaly concerns. */
+  public enum MetadataKind {
+    TOPIC("topic/", "the topic "),
+    GROUP("group/", "the group "),
+    GROUP_OFFSET("the offset of the group "),
+    QUEUE_END("the end of ");
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    private final List<String> prefixes;
+
+    MetadataKind(String... prefixes) {
+      this.prefixes = List.of(prefixes);
+    }
+
+    /** Returns the key of an item in an {@code idle-state}. It is part of the history's format. */
+    public String key(String name) {
+      return prefixes.getLast() + name;
+    }
+
+    /** Decodes a key of an {@code idle-state}, or a name of a {@code create}; null if neither. */
+    public static @Nullable MetadataKind of(String key) {
+      return Arrays.stream(values())
+          .filter(kind -> kind.prefixes.stream().anyMatch(key::startsWith))
+          .findAny()
+          .orElse(null);
+    }
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  public AnomalyDetails {
+    data = Map.copyOf(data);
+  }
+
+  /** Returns the details of an anomaly of one message, given by its value in the history. */
+  public static AnomalyDetails of(Object message) {
+    return NONE.with("value", message);
+  }
+
+  /** Returns the value of the message; for metadata, the name of the topic or group. */
+  public @Nullable String message() {
+    return text("value");
+  }
+
+  /** Returns the value of the message that was served where another one, or none, belongs. */
+  public @Nullable String otherMessage() {
+    return text("otherValue");
+  }
+
+  public AnomalyDetails otherMessage(Object value) {
+    return with("otherValue", value);
+  }
+
+  /** Returns the offset in the anomaly's queue. */
+  public @Nullable Long offset() {
+    return number("offset");
+  }
+
+  public AnomalyDetails offset(long offset) {
+    return with("offset", offset);
+  }
+
+  /** Returns the node that showed the anomaly. */
+  public @Nullable String node() {
+    return text("node");
+  }
+
+  public AnomalyDetails node(@Nullable String node) {
+    return with("node", node);
+  }
+
+  /** Returns the name of the consumer group. */
+  public @Nullable String group() {
+    return text("group");
+  }
+
+  public AnomalyDetails group(String group) {
+    return with("group", group);
+  }
+
+  public @Nullable DeliveryStage stage() {
+    return constant("stage", DeliveryStage.values());
+  }
+
+  public AnomalyDetails stage(DeliveryStage stage) {
+    return with("stage", stage);
+  }
+
+  public @Nullable ObservedState observed() {
+    return constant("observed", ObservedState.values());
+  }
+
+  public AnomalyDetails observed(ObservedState state) {
+    return with("observed", state);
+  }
+
+  public @Nullable MetadataKind metadata() {
+    return constant("metadata", MetadataKind.values());
+  }
+
+  public AnomalyDetails metadata(@Nullable MetadataKind kind) {
+    return with("metadata", kind);
+  }
+
+  /** Returns how long before its due time the message was seen, in milliseconds. */
+  public @Nullable Long earlyMillis() {
+    return number("earlyMillis");
+  }
+
+  public AnomalyDetails earlyMillis(long millis) {
+    return with("earlyMillis", millis);
+  }
+
+  /**
+   * Returns a copy with a further fact for readers. A fact that decides anything needs an accessor.
+   *
+   * @param value plain data or an enum constant; null removes the fact
+   */
+  public AnomalyDetails with(String name, @Nullable Object value) {
+    Map<String, Object> copy = new HashMap<>(data);
+    copy.compute(name, (key, old) -> value instanceof Enum<?> constant ? label(constant) : value);
+    return new AnomalyDetails(copy);
+  }
+
+  private @Nullable String text(String name) {
+    return data.containsKey(name) ? String.valueOf(data.get(name)) : null;
+  }
+
+  private @Nullable Long number(String name) {
+    return data.get(name) instanceof Number number ? number.longValue() : null;
+  }
+
+  private <E extends Enum<E>> @Nullable E constant(String name, E[] all) {
+    return Arrays.stream(all).filter(one -> label(one).equals(text(name))).findAny().orElse(null);
+  }
+
+  private static String label(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
