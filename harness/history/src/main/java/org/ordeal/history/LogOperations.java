@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * The words for operations on queues seen as logs; see the package description for their values.
@@ -72,7 +73,7 @@ public final class LogOperations {
   /**
    * Follows the id in the value of a damaged message, before the parts that its reader found wrong.
    */
-  public static final String DIFFERS_IN = " differs in ";
+  public static final String DIFFERS_IN = AnomalyDetails.DIFFERS_IN;
 
   /** Topic of the old messages with which a log begins, and the group that had read some. */
   public static final String PAST = "ordeal-past";

@@ -282,7 +282,7 @@ public final class Judge {
             judgement.failures(),
             judgement.doubts(),
             evidence.notes());
-    return KnownFindings.recognise(info, results, evidence.nodes().traces());
+    return KnownFindings.recognise(info, results, evidence.nodes());
   }
 
   /** Returns a doubt if a feature was on, and no check saw it at work. */

@@ -89,7 +89,8 @@ public record Rounds(
         round.of(evidence.faults()),
         last
             ? evidence.nodes()
-            : new RunEvidence.Nodes(List.of(), List.of(), List.of(), evidence.nodes().traces()),
+            : new RunEvidence.Nodes(
+                List.of(), List.of(), List.of(), evidence.nodes().traces(), Map.of()),
         0,
         evidence.proofs(),
         evidence.doubts().stream().filter(doubt -> last || SHARED.contains(doubt.kind())).toList(),

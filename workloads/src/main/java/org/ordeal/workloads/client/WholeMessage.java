@@ -18,6 +18,7 @@ import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -41,7 +42,7 @@ public record WholeMessage(String value, int bytes) {
   public static final String CORRUPT = "corrupt:";
 
   /** Prefix of what {@code read} returns for a message of another queue. */
-  static final String MISPLACED = "misplaced:";
+  static final String MISPLACED = AnomalyDetails.MISPLACED;
 
   /** Prefix of the names of our properties. Brokers and clients add others. */
   private static final String PROPERTY = "ordeal_";

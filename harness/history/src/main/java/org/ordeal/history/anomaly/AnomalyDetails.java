@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +21,24 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   /** Details without any field. */
   public static final AnomalyDetails NONE = new AnomalyDetails(Map.of());
 
+  /** Prefix of the value that a client records for a message of another queue. */
+  public static final String MISPLACED = "misplaced:";
+
+  /** Separates the id from the damaged parts in the value that a client records for a message. */
+  public static final String DIFFERS_IN = " differs in ";
+
+  /** A constant that documents spell in lower case with hyphens. */
+  public interface FieldValue {
+    String name();
+
+    @JsonValue
+    default String label() {
+      return spelling(name());
+    }
+  }
+
   /** The step in the life of a message at which the anomaly occurred. */
-  public enum DeliveryStage {
+  public enum DeliveryStage implements FieldValue {
     /** The broker holds the message until its delay is over. */
     TIMER,
     /** The message is in its queue, and the group has not received it yet. */
@@ -31,7 +48,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   }
 
   /** The state that the check found, where one kind of anomaly has several. */
-  public enum ObservedState {
+  public enum ObservedState implements FieldValue {
     /** The node has nothing in the place of the message or setting. */
     ABSENT,
     /** The node has something else in that place. */
@@ -45,7 +62,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   }
 
   /** The kind of broker metadata that the anomaly concerns. */
-  public enum MetadataKind {
+  public enum MetadataKind implements FieldValue {
     TOPIC("topic/", "the topic "),
     GROUP("group/", "the group "),
     GROUP_OFFSET("the offset of the group "),
@@ -94,6 +111,18 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
 
   public AnomalyDetails otherMessage(Object value) {
     return with("otherValue", value);
+  }
+
+  /** Returns whether one of the two messages says that it belongs to another queue. */
+  public boolean misplaced() {
+    return Stream.of(message(), otherMessage())
+        .anyMatch(id -> id != null && id.startsWith(MISPLACED));
+  }
+
+  /** Returns the parts in which the message differs from what was sent; empty if none is known. */
+  public List<String> damagedParts() {
+    String[] idAndParts = String.valueOf(message()).split(DIFFERS_IN, 2);
+    return idAndParts.length < 2 ? List.of() : List.of(idAndParts[1].split(", "));
   }
 
   /** Returns the offset in the anomaly's queue. */
@@ -163,7 +192,8 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
    */
   public AnomalyDetails with(String name, @Nullable Object value) {
     Map<String, Object> copy = new HashMap<>(data);
-    copy.compute(name, (key, old) -> value instanceof Enum<?> constant ? label(constant) : value);
+    copy.compute(
+        name, (key, old) -> value instanceof Enum<?> constant ? spelling(constant.name()) : value);
     return new AnomalyDetails(copy);
   }
 
@@ -175,11 +205,11 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     return data.get(name) instanceof Number number ? number.longValue() : null;
   }
 
-  private <E extends Enum<E>> @Nullable E constant(String name, E[] all) {
-    return Arrays.stream(all).filter(one -> label(one).equals(text(name))).findAny().orElse(null);
+  private <E extends FieldValue> @Nullable E constant(String name, E[] all) {
+    return Arrays.stream(all).filter(one -> one.label().equals(text(name))).findAny().orElse(null);
   }
 
-  private static String label(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  private static String spelling(String constant) {
+    return constant.toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

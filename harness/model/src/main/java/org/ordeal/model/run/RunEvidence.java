@@ -2,6 +2,8 @@ package org.ordeal.model.run;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;
@@ -76,19 +78,36 @@ public record RunEvidence(
    * @param reasons what was seen of them, a sentence each
    * @param withoutMessages brokers that need no drain, since the load did not send to them
    * @param traces by node: the words in its logs that signatures of known defects look for
+   * @param lastLogs by node that did not serve again: the last lines of its log
    */
   public record Nodes(
       List<String> unrecovered,
       List<String> reasons,
       List<String> withoutMessages,
-      Map<String, List<String>> traces) {
+      Map<String, List<String>> traces,
+      Map<String, String> lastLogs) {
+
+    /**
+     * The stored form of the last log lines in documents without {@code lastLogs}. Never reword it.
+     */
+    private static final Pattern STORED_LOG =
+        Pattern.compile("(?s)^(\\S+) did not serve again (.*)");
+
     public Nodes {
+      if (lastLogs == null) {
+        lastLogs =
+            reasons.stream()
+                .flatMap(reason -> STORED_LOG.matcher(reason).results())
+                .collect(
+                    Collectors.toMap(log -> log.group(1), log -> log.group(2), String::concat));
+      }
+      lastLogs = Map.copyOf(lastLogs);
       traces = traces == null ? Map.of() : Map.copyOf(traces);
     }
 
     /** Makes the state of nodes whose logs were not read. */
     public Nodes(List<String> unrecovered, List<String> reasons, List<String> withoutMessages) {
-      this(unrecovered, reasons, withoutMessages, Map.of());
+      this(unrecovered, reasons, withoutMessages, Map.of(), Map.of());
     }
   }
 

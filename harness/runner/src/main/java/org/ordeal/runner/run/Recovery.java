@@ -3,6 +3,7 @@ package org.ordeal.runner.run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,12 +42,14 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
    *
    * @param unrecovered nodes and groups that did not come back
    * @param reasons a sentence for each of them
+   * @param lastLogs by node that did not serve again: the last lines of its log
    * @param ended nodes that had ended by themselves, with a sentence each
    * @param harness why the harness itself could not tell, null where it could
    */
   record Outcome(
       List<String> unrecovered,
       List<String> reasons,
+      Map<String, String> lastLogs,
       List<String> ended,
       @org.jspecify.annotations.Nullable String harness) {
 
@@ -62,6 +65,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     List<String> unrecovered = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     List<String> ended = new ArrayList<>();
+    Map<String, String> lastLogs = new HashMap<>();
     String harness = null;
     for (ClusterNode node : cluster.nodes()) {
       if (node.state() == NodeState.GONE) {
@@ -88,14 +92,15 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
       if (serves) {
         continue;
       }
+      String log = String.join("\n", node.lastLogLines(LOG_LINES));
       String sentence =
           "%s did not serve again within %d s. Its last log lines:%n%s"
-              .formatted(
-                  node.name(), bound.toSeconds(), String.join("\n", node.lastLogLines(LOG_LINES)));
+              .formatted(node.name(), bound.toSeconds(), log);
       if (node.member().kind() == NodeKind.CLIENT) {
         harness = sentence;
       } else {
         unrecovered.add(node.name());
+        lastLogs.put(node.name(), log);
         reasons.add(sentence);
       }
     }
@@ -123,7 +128,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     journal.write(
         new RecoveryEnded(
             unrecovered.isEmpty(), unrecovered, reasons.isEmpty() ? null : reasons.getFirst()));
-    return new Outcome(unrecovered, reasons, ended, harness);
+    return new Outcome(unrecovered, reasons, Map.copyOf(lastLogs), ended, harness);
   }
 
   /** Returns the last log lines of the brokers of a group without a leader. */

@@ -2,6 +2,7 @@ package org.ordeal.runner.run;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class RunFindings {
   private final List<Doubt> doubts = new ArrayList<>();
   private final Set<String> unrecovered = new LinkedHashSet<>();
   private final SequencedSet<String> recoveryReasons = new LinkedHashSet<>();
+  private final Map<String, String> lastLogs = new HashMap<>();
   private final List<Note> notes = new ArrayList<>();
   private @Nullable Nemesis nemesis;
   private @Nullable NemesisJournal journal;
@@ -91,6 +93,7 @@ final class RunFindings {
     } else {
       unrecovered.addAll(outcome.unrecovered());
       recoveryReasons.addAll(outcome.reasons());
+      lastLogs.putAll(outcome.lastLogs());
     }
     outcome.ended().forEach(sentence -> notes.add(new Note(Note.Kind.NODE_ENDED, sentence)));
     if (outcome.harness() != null) {
@@ -305,7 +308,8 @@ final class RunFindings {
     }
     return new RunEvidence(
         faults(),
-        new RunEvidence.Nodes(unrecovered(), List.copyOf(recoveryReasons), List.of(), traces),
+        new RunEvidence.Nodes(
+            unrecovered(), List.copyOf(recoveryReasons), List.of(), traces, lastLogs),
         acknowledgedBefore + acknowledged,
         proofs,
         doubts,

@@ -6,13 +6,15 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Results;
-import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.promise.FaultImpact;
 import org.yaml.snakeyaml.Yaml;
@@ -62,35 +64,30 @@ public final class KnownFindings {
    * Returns the same results, in which each failure names the first finding whose signature fits
    * it. Every failure of a run with an upgrade is new: it is not known which release caused it.
    *
-   * @param traces by node; see {@link Traces}
+   * @param nodes has the lines of the nodes' own logs
    */
-  public static Results recognise(RunInfo run, Results results, Map<String, List<String>> traces) {
+  public static Results recognise(RunInfo run, Results results, RunEvidence.Nodes nodes) {
     List<Finding> possible =
         run.setup().upgrade() == null ? of(run.traits(), run.configuration()) : List.of();
     return results.withFailures(
         results.failures().stream()
-            .map(failure -> named(failure, results, run, traces, possible))
+            .map(
+                failure ->
+                    failure.as(
+                        first(
+                            possible,
+                            Signatures::runs,
+                            one -> one.fits(failure, results, run, nodes))))
             .toList());
   }
 
-  private static Failure named(
-      Failure failure,
-      Results results,
-      RunInfo run,
-      Map<String, List<String>> traces,
-      List<Finding> possible) {
-    return failure.as(
-        possible.stream()
-            .filter(
-                one ->
-                    one.signatures().runs().stream()
-                        .anyMatch(
-                            s ->
-                                s.fits(failure, results, run)
-                                    && s.isTraced(failure, results, traces)))
-            .findFirst()
-            .map(Finding::known)
-            .orElse(null));
+  private static <S> @Nullable KnownDefect first(
+      List<Finding> possible, Function<Signatures, List<S>> signatures, Predicate<S> fits) {
+    return possible.stream()
+        .filter(one -> signatures.apply(one.signatures()).stream().anyMatch(fits))
+        .findFirst()
+        .map(Finding::known)
+        .orElse(null);
   }
 
   /**

@@ -2,6 +2,7 @@ package org.ordeal.verdict.findings;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.evidence.Causes;
 
@@ -31,9 +33,6 @@ import org.ordeal.verdict.evidence.Causes;
  * that is null always holds. Immutable.
  */
 public record Signatures(List<OfRun> runs, List<OfImage> images) {
-
-  /** The space before the last log lines of a node, in the reason of a run. */
-  private static final Pattern QUOTED_LOG = Pattern.compile(" (?=\\S+ did not serve again )");
 
   /** The key of a queue: topic, group of brokers, number. */
   private static final Pattern QUEUE = Pattern.compile(".+-(g\\d+)-\\d+");
@@ -50,11 +49,11 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    *     brokers that do not come back
    * @param beside the run has failed by this anomaly too
    * @param check the only check that reports these anomalies
-   * @param examples is found in the summary of every example of these anomalies
-   * @param log is found in the last log lines of each node that did not come back, which the run's
-   *     reason quotes
+   * @param match every example of these anomalies satisfies one of these alternatives
+   * @param log is found in the last log lines of each node that did not come back
    * @param trace is found in the log files of a node, and of each that did not come back. If it has
-   *     named groups, every example needs a match whose values are words of its summary
+   *     the named groups {@code group} and {@code message}, every example needs a match with its
+   *     own
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
    * @param keepsSynced whether a master with SYNC_FLUSH must still have all that it acknowledged
@@ -63,14 +62,14 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
       Set<AnomalyKind> anomalies,
       @Nullable AnomalyKind beside,
       @Nullable String check,
-      @Nullable Pattern examples,
+      @Nullable List<AnomalyMatch> match,
       @Nullable Pattern log,
       @Nullable Pattern trace,
       @Nullable Trigger fault,
       @Nullable Integer most,
       boolean keepsSynced) {
 
-    boolean fits(Failure failure, Results run, RunInfo info) {
+    boolean fits(Failure failure, Results run, RunInfo info, RunEvidence.Nodes nodes) {
       Set<AnomalyKind> kinds = new HashSet<>(failure.anomalies().keySet());
       if (kinds.contains(AnomalyKind.LOST)) {
         kinds.removeIf(kind -> kind != AnomalyKind.LOST && !kind.causes().isEmpty());
@@ -84,12 +83,13 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           && (beside == null || run.broken().contains(beside.id()))
           && (most == null || failure.anomalies().values().stream().allMatch(n -> n <= most))
           && !(keepsSynced && info.flush() == Flush.SYNC && run.followerOnly() > 0)
-          && (log == null || logged(run).containsAll(failure.unrecovered()))
+          && (log == null || logged(run, nodes).containsAll(failure.unrecovered()))
+          && isTraced(failure, run, nodes.traces())
           && (fault == null || fault.explains(failure, kinds, run));
     }
 
     /** Returns whether the trace is there; for what ended or stays down, in its own logs. */
-    boolean isTraced(Failure failure, Results run, Map<String, List<String>> traces) {
+    private boolean isTraced(Failure failure, Results run, Map<String, List<String>> traces) {
       if (trace == null) {
         return true;
       }
@@ -105,29 +105,25 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
       return !logged.isEmpty()
           && namesEachExample(trace, failure, run, traces)
           && down.containsAll(failure.unrecovered())
-          && run.checks().values().stream()
-              .flatMap(result -> result.anomalies().stream())
-              .filter(
-                  one ->
-                      one.kind() == AnomalyKind.NOT_SERVING
-                          && failure.anomalies().containsKey(one.kind()))
-              .allMatch(
-                  one -> logged.stream().anyMatch(node -> one.summary().startsWith(node + " ")));
+          && examples(run, failure.anomalies().keySet())
+              .filter(one -> one.kind() == AnomalyKind.NOT_SERVING)
+              .allMatch(one -> logged.contains(one.details().node()));
     }
 
     private static boolean namesEachExample(
         Pattern trace, Failure failure, Results run, Map<String, List<String>> traces) {
+      if (trace.namedGroups().isEmpty()) {
+        return true;
+      }
       List<List<String>> named =
           traces.values().stream()
               .flatMap(List::stream)
               .flatMap(line -> trace.matcher(line).results())
-              .map(match -> trace.namedGroups().values().stream().map(match::group).toList())
+              .map(found -> List.of(found.group("group"), found.group("message")))
               .toList();
-      return run.checks().values().stream()
-          .flatMap(result -> result.anomalies().stream())
-          .filter(example -> failure.anomalies().containsKey(example.kind()))
-          .map(example -> List.of(example.summary().split("[ ,]+|\\.$")))
-          .allMatch(words -> named.stream().anyMatch(words::containsAll));
+      return examples(run, failure.anomalies().keySet())
+          .map(Anomaly::details)
+          .allMatch(one -> named.contains(Arrays.asList(one.group(), one.message())));
     }
 
     /** A broker that does not answer for a queue has not recovered either. */
@@ -141,12 +137,10 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     }
 
     /** Returns the brokers that a fault hit and whose own log fits, and their groups. */
-    private List<String> logged(Results run) {
-      List<String> quotes = List.of(QUOTED_LOG.split(run.reason()));
+    private List<String> logged(Results run, RunEvidence.Nodes nodes) {
       return run.proven().stream()
           .flatMap(proof -> proof.nodes().stream())
-          .filter(
-              hit -> quotes.stream().anyMatch(q -> q.startsWith(hit.node() + " ") && finds(log, q)))
+          .filter(hit -> finds(log, nodes.lastLogs().getOrDefault(hit.node(), "")))
           .flatMap(hit -> Stream.of(hit.node(), hit.group()))
           .toList();
     }
@@ -160,8 +154,11 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     /** An anomaly that was only counted shows nothing. */
     private boolean shows(CheckResult result, AnomalyKind kind) {
       var found = result.anomalies().stream().filter(example -> example.kind() == kind).toList();
-      return examples == null
-          || (!found.isEmpty() && found.stream().allMatch(one -> finds(examples, one.summary())));
+      return match == null
+          || (!found.isEmpty()
+              && found.stream()
+                  .allMatch(
+                      one -> match.stream().anyMatch(way -> way.matches(kind, one.details()))));
     }
   }
 
@@ -205,10 +202,8 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
           run.proven().stream().filter(proof -> fits(proof, failure, run)).toList();
       // The examples of losses are those of all faults; a failure has the times of its own.
       return !acted.isEmpty()
-          && run.checks().values().stream()
-              .flatMap(check -> check.anomalies().stream())
-              .filter(
-                  example -> kinds.contains(example.kind()) && example.kind() != AnomalyKind.LOST)
+          && examples(run, kinds)
+              .filter(example -> example.kind() != AnomalyKind.LOST)
               .allMatch(example -> acted.stream().anyMatch(proof -> follows(example, proof, run)));
     }
 
@@ -300,6 +295,12 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     boolean fits(String symptom, Collection<String> lacking, String description) {
       return symptoms.contains(symptom) && lacks.containsAll(lacking) && finds(shows, description);
     }
+  }
+
+  private static Stream<Anomaly> examples(Results run, Set<AnomalyKind> kinds) {
+    return run.checks().values().stream()
+        .flatMap(check -> check.anomalies().stream())
+        .filter(example -> kinds.contains(example.kind()));
   }
 
   private static boolean finds(@Nullable Pattern pattern, String text) {

@@ -161,7 +161,7 @@
     runs:
       - anomalies: [never-delivered]
         check: delay
-        examples: still in a broker's log
+        match: [{observed: only-in-log}]
         fault: {effects: [stops-writes], hits: LEADER}
   remedy:
     text: Set timerEnableRetryUntilSuccess=true.
@@ -192,7 +192,7 @@
     runs:
       - anomalies: [early-delivery]
         check: delay
-        examples: 'seen 1?\d{1,3} ms before its delay'
+        match: [{maxEarlyMillis: 1999}]
   remedy:
     text: No remedy is known. Keep the default timer store.
   analysis:
@@ -217,7 +217,7 @@
   signatures:
     runs:
       - anomalies: [never-delivered, late-delivery, not-serving]
-        examples: its delay of|after it was due|left unfinished|had ended by itself
+        match: [{stage: timer}, {anomaly: never-delivered, stage: retry}, {observed: process-ended}]
         trace: dequeue_read_timerlog\S+ \S+ num:\d{7}
         fault: {effects: [drops-unsynced], hits: BROKER}
   remedy:
@@ -249,7 +249,7 @@
   signatures:
     runs:
       - anomalies: [never-delivered]
-        examples: left unfinished by|never came to
+        match: [{stage: retry}, {stage: first-delivery}]
         most: 200
         trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
   remedy:
@@ -278,7 +278,7 @@
     runs:
       - anomalies: [never-delivered]
         check: deliveries
-        examples: left unfinished by ordeal-(push|tag-filters|sql-filters),
+        match: [{stage: retry, groups: [ordeal-push, ordeal-tag-filters, ordeal-sql-filters]}]
         most: 10
         fault: {effects: [drops-unsynced, fails-syncs], hits: LEADER, withinSeconds: 1}
   remedy:
@@ -310,7 +310,7 @@
         fault: {effects: [fails-syncs], hits: LEADER, withinSeconds: 20}
       - anomalies: [forgotten]
         beside: vanished
-        examples: and is gone
+        match: [{observed: absent}]
         trace: AdminBrokerThread_\d+ - Failed to persist
         fault: {effects: [fails-syncs], hits: LEADER}
       - anomalies: [never-delivered]
@@ -515,11 +515,11 @@
       - anomalies: [gone-after-restart, divergence]
         beside: gone-after-restart
         most: 2000
-        examples: serves none there|is up, and serves other messages
+        match: [{anomaly: gone-after-restart, observed: absent}, {observed: short-queue}]
       # The cut grows with the log.
       - anomalies: [gone-after-restart]
         most: 20000
-        examples: serves none there
+        match: [{observed: absent}]
         trace: dledger maxPhyOffsetOfConsumeQueue
   remedy:
     text: Set recheckReputOffsetFromCq=true.
@@ -550,7 +550,7 @@
   signatures:
     runs:
       - anomalies: [divergence, inconsistent-offset, unexpected, skipped-by-tag]
-        examples: misplaced:|serves nothing|is up, and serves other messages
+        match: [{misplaced: true}, {anomaly: divergence, observed: absent}, {observed: short-queue}]
         fault: {effects: [ends-process], hits: LEADER}
   remedy:
     text: No remedy is known but a release before 5.2.0.
@@ -606,7 +606,7 @@
   signatures:
     runs:
       - anomalies: [divergence, inconsistent-offset, unexpected]
-        examples: misplaced:|serves nothing
+        match: [{misplaced: true}, {anomaly: divergence, observed: absent}]
         most: 500
         trace: Build consume queue repeatedly
         fault: {effects: [ends-process], hits: FAIL_OVER}
@@ -698,7 +698,7 @@
   signatures:
     runs:
       - anomalies: [resurrected]
-        examples: group/\S+ was deleted
+        match: [{metadata: group}]
   remedy:
     text: Upgrade to 5.5.1, or set autoCreateSubscriptionGroup=false.
     properties: {autoCreateSubscriptionGroup: "false"}
@@ -784,7 +784,7 @@
   signatures:
     runs:
       - anomalies: [unexpected]
-        examples: differs in ((KEYS|TAGS|flag|ordeal_\w+),? )+was
+        match: [{damaged: 'KEYS|TAGS|flag|ordeal_\w+'}]
         most: 10
         fault: {effects: [drops-unsynced], hits: BROKER}
     images:
@@ -929,7 +929,7 @@
   signatures:
     runs:
       - anomalies: [forgotten]
-        examples: the offset of the group
+        match: [{metadata: group-offset}]
       - anomalies: [group-offset-regression]
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER}
   remedy:

@@ -23,6 +23,7 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunEvidence.Nodes;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
@@ -53,7 +54,14 @@ class RecognitionTest {
   /** Recognises results by the description and the log of n0 that a folder has. */
   private static Results recognise(Path run, Results results) {
     RunInfo info = Documents.read(run.resolve("run.json"), RunInfo.class);
-    return KnownFindings.recognise(info, results, Map.of("n0", Traces.in(run)));
+    // The part "nodes" of an evidence.json that was stored before it had the key "lastLogs".
+    Path stored = run.resolve("nodes.json");
+    Map<String, String> logs =
+        Files.exists(stored) ? Documents.read(stored, Nodes.class).lastLogs() : Map.of();
+    return KnownFindings.recognise(
+        info,
+        results,
+        new Nodes(List.of(), List.of(), List.of(), Map.of("n0", Traces.in(run)), logs));
   }
 
   private static List<String> ids(Path run, Results results) {
@@ -67,9 +75,12 @@ class RecognitionTest {
   private List<String> ids(String run, String pattern, String replacement) throws IOException {
     boolean changed = false;
     Files.createDirectories(directory.resolve("logs"));
-    for (String name : List.of("run.json", "results.json", "logs/store.log")) {
+    for (String name : List.of("run.json", "results.json", "nodes.json", "logs/store.log")) {
       Path file = RUNS.resolve(run).resolve(name);
-      String text = Files.exists(file) ? Files.readString(file) : "";
+      if (!Files.exists(file)) {
+        continue;
+      }
+      String text = Files.readString(file);
       String other = text.replaceAll(pattern, replacement);
       changed |= !other.equals(text);
       Files.writeString(directory.resolve(name), other);
@@ -109,6 +120,14 @@ class RecognitionTest {
 
   @ParameterizedTest
   @MethodSource("runs")
+  void shouldRecogniseARunWhoseMessagesAreAllReworded(String run) throws IOException {
+    String message = "\"(summary|reason|sentence|doubt)\":\"(?:[^\"\\\\]++|\\\\.)*+\"";
+
+    assertThat(ids(run, message, "\"$1\":\"Reworded.\"")).containsExactly(id(run));
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
   void shouldHideNoOtherFailure(String run) {
     for (Failure other :
         List.of(
@@ -131,8 +150,10 @@ class RecognitionTest {
       textBlock =
           """
           unsynced-retries | "time":195 | "time":295
-          unsynced-retries | by ordeal-push, | by ordeal-pop,
-          early-timers     | seen 1207 ms | seen 2207 ms
+          unsynced-retries | "group":"ordeal-push" | "group":"ordeal-pop"
+          unsynced-retries | "stage":"retry" | "stage":"first-delivery"
+          early-timers     | "earlyMillis" | "other"
+          early-timers     | Millis":1207 | Millis":2000
           early-timers     | RocksDBEnable":"true | RocksDBEnable":"false
           separated-master.delivers | Set:\\[3] | Set:[1, 3]
           separated-master.delivers | "leaderChanged":true | "leaderChanged":false
@@ -164,7 +185,7 @@ class RecognitionTest {
           slave-ahead      | ,"loses-disk"               | ''
           slave-ahead      | "role":"leader"             | "role":"follower"
           short-queues     | "topology":"dledger"        | "topology":"single"
-          revived-queue-entries | serves nothing         | serves 7#1
+          revived-queue-entries | "absent"               | "different"
           revived-queue-entries | ends-process           | silences
           revived-queue-entries | queue repeatedly       | queue
           unsynced-queues  | ,"drops-unsynced"           | ''
@@ -174,15 +195,21 @@ class RecognitionTest {
           epoch-file       | "node":"n1"                 | "node":"n7"
           epoch-file       | ,"drops-unsynced"           | ''
           dropped-timers   | "check":"delay"             | "check":"pops"
-          dropped-timers   | It is still in a            | It is in no
+          dropped-timers   | only-in-log                 | absent
           dropped-timers   | 5\\.5\\.1                   | 5.3.1
           deleted-group    | 5\\.5\\.0                   | 5.5.1
           deleted-group    | "name":"resurrected"        | "name":"duplicate"
-          deleted-group    | group/                      | topic/
+          deleted-group    | "metadata":"group"          | "metadata":"topic"
           deleted-group    | "brokerSettings":\\{        | "brokerSettings":{"autoCreateSubscriptionGroup":"false",
           """)
   void shouldCallANearMissNew(String run, String pattern, String replacement) throws IOException {
     assertThat(ids(run, pattern, replacement)).containsExactly("new");
+  }
+
+  @Test
+  void shouldBlameTheTimerLoopOnlyForTheEndOfTheNodeThatLoggedIt() throws IOException {
+    assertThat(ids("timer-loop", "(ended\",\"node\":\")n0", "$1n1")).contains("new");
+    assertThat(ids("timer-loop", "process-ended", "absent")).contains("new");
   }
 
   @Test
@@ -233,8 +260,12 @@ class RecognitionTest {
   @ParameterizedTest
   @CsvSource({"ordeal-pop, dropped-pops", "ordeal-push, new"})
   void shouldKnowADroppedRetryOfAPopWhoseAnswerWasLost(String group, String id) throws IOException {
-    String summary = "is in its queue and never came to %s.".formatted(group);
-    assertThat(ids("dropped-pops", "was left unfinished by ordeal-pop,[^.]*\\.", summary))
+    String fields = "\"stage\":\"%s\",\"group\":\"%s\"";
+    assertThat(
+            ids(
+                "dropped-pops",
+                fields.formatted("retry", "ordeal-pop"),
+                fields.formatted("first-delivery", group)))
         .containsExactly(id);
   }
 

@@ -1,0 +1,44 @@
+package org.ordeal.verdict.findings;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
+import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+
+/**
+ * Conditions on the fields of one anomaly; see {@link AnomalyDetails}. A condition that is null
+ * always holds, and a field that the anomaly lacks satisfies no other. Immutable.
+ *
+ * @param groups the consumer group is one of these
+ * @param damaged the message is damaged, and the name of each damaged part matches this pattern
+ * @param maxEarlyMillis the message was seen at most this long before it was due
+ */
+public record AnomalyMatch(
+    @Nullable AnomalyKind anomaly,
+    @Nullable DeliveryStage stage,
+    @Nullable ObservedState observed,
+    @Nullable MetadataKind metadata,
+    @Nullable Set<String> groups,
+    @Nullable Boolean misplaced,
+    @Nullable Pattern damaged,
+    @Nullable Long maxEarlyMillis) {
+
+  boolean matches(AnomalyKind kind, AnomalyDetails fields) {
+    Long early = fields.earlyMillis();
+    List<String> parts = fields.damagedParts();
+    return (anomaly == null || anomaly == kind)
+        && (stage == null || stage == fields.stage())
+        && (observed == null || observed == fields.observed())
+        && (metadata == null || metadata == fields.metadata())
+        && (groups == null || groups.contains(fields.group()))
+        && (misplaced == null || misplaced == fields.misplaced())
+        && (damaged == null
+            || (!parts.isEmpty() && parts.stream().allMatch(damaged.asMatchPredicate())))
+        && (maxEarlyMillis == null || (early != null && early <= maxEarlyMillis));
+  }
+}
