@@ -48,7 +48,9 @@ public final class ClientNode implements AutoCloseable {
   private final TopicSetup topics;
   private final ReviewMarks marks = new ReviewMarks();
   private final CountDownLatch shutdown = new CountDownLatch(1);
-  private final ControlServer server;
+
+  /** Null for a node inside the harness's own process. */
+  private @Nullable ControlServer server;
 
   /** By the name of the workload, or {@link #WARM_UP}. */
   private final Map<String, ClientProgram> running = new ConcurrentHashMap<>();
@@ -70,27 +72,13 @@ public final class ClientNode implements AutoCloseable {
     this.leaders = new Leaders(wire, config.nameServers());
     this.sender = new Sender(config.name(), config.nameServers(), access);
     this.topics = new TopicSetup(wire, config.nameServers(), leaders, sender, access);
-    this.server = ControlServer.listen(config.controlAddress(), this::handle);
   }
 
   /** Opens the operation log and the control port, and writes {@code control.address}. */
   public static ClientNode start(ClientConfig config, Programs programs) throws IOException {
-    return start(config, programs, ClusterAccess.OWN);
-  }
-
-  /** Does the same for a cluster that the harness did not start. */
-  public static ClientNode start(ClientConfig config, Programs programs, ClusterAccess access)
-      throws IOException {
     Path directory = Path.of(config.directory());
-    Recorder recorder =
-        Recorder.open(
-            directory, config.firstProcess(), config.firstWarmUpProcess(), config.originNanos());
-    ClientNode node;
-    try {
-      node = new ClientNode(config, programs, access, recorder);
-    } catch (MQClientException e) {
-      throw new IOException("The Apache client of %s did not start.".formatted(config.name()), e);
-    }
+    ClientNode node = embedded(config, programs, ClusterAccess.OWN);
+    node.server = ControlServer.listen(config.controlAddress(), node::handle);
     // Whoever polls for the file must never read half of it.
     Path fresh = directory.resolve(ClientControl.CONTROL_FILE + ".new");
     Files.writeString(fresh, node.server.address() + "\n");
@@ -100,6 +88,27 @@ public final class ClientNode implements AutoCloseable {
         StandardCopyOption.ATOMIC_MOVE,
         StandardCopyOption.REPLACE_EXISTING);
     return node;
+  }
+
+  /** Opens a node without a control port: it gets its requests through {@link #handle}. */
+  public static ClientNode embedded(ClientConfig config, Programs programs, ClusterAccess access)
+      throws IOException {
+    Recorder recorder =
+        Recorder.open(
+            Path.of(config.directory()),
+            config.firstProcess(),
+            config.firstWarmUpProcess(),
+            config.originNanos());
+    try {
+      return new ClientNode(config, programs, access, recorder);
+    } catch (MQClientException e) {
+      throw new IOException("The Apache client of %s did not start.".formatted(config.name()), e);
+    }
+  }
+
+  /** Returns the node's operation log and connections, which end with the node. */
+  public ClientEnvironment environment() {
+    return new ClientEnvironment(config, recorder, sender, wire, leaders);
   }
 
   /** Blocks until the harness has asked this node to shut down. */
@@ -185,8 +194,7 @@ public final class ClientNode implements AutoCloseable {
   }
 
   private synchronized Reply follow(Layout layout) {
-    ClientEnvironment environment = new ClientEnvironment(config, recorder, sender, wire, leaders);
-    Operations operations = new Operations(environment, MessageSizes.exactly(1), POLL_MILLIS);
+    Operations operations = new Operations(environment(), MessageSizes.exactly(1), POLL_MILLIS);
     following =
         Readers.ofQueues(recorder, layout.queues(), queue -> QueueFollower.of(operations, queue));
     return new Reply.Done();
@@ -265,7 +273,9 @@ public final class ClientNode implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    server.close();
+    if (server != null) {
+      server.close();
+    }
     LoadGenerator last = load;
     if (last != null) {
       try {

@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
  * What is overdue by more than {@link #OVERDUE_MILLIS} is skipped and counted: a load that fell
  * short says by how much.
  *
- * <p>A warm-up is a closed load instead: each process begins its next operation when its last one
- * has ended, so that what ends in a second is what the system carries.
+ * <p>A warm-up or a burst is a closed load instead: each process begins its next operation when its
+ * last one has ended, so that what ends in a second is what the system carries.
  */
-public final class LoadGenerator {
+public final class LoadGenerator implements RunningLoad {
 
   /** Bound on the delay with which an operation may begin. */
   static final long OVERDUE_MILLIS = 10_000;
@@ -47,6 +47,10 @@ public final class LoadGenerator {
   private final Request.Load load;
   private final ClientProgram.Traffic traffic;
   private final boolean closed;
+
+  /** Operations that a closed load has yet to hand to its processes. */
+  private long remaining = Long.MAX_VALUE;
+
   private final Tally tally = new Tally();
   private final LongAdder skipped = new LongAdder();
   private final List<BlockingQueue<Due>> lanes = new ArrayList<>();
@@ -77,6 +81,31 @@ public final class LoadGenerator {
   static LoadGenerator startWarmUp(
       Recorder recorder, Request.Load load, ClientProgram.Traffic traffic) {
     return start(new LoadGenerator(recorder, load, traffic, true));
+  }
+
+  /**
+   * Runs a number of operations as fast as the system carries them, and returns their counts. The
+   * load's rate is ignored.
+   */
+  public static Reply.Progress burst(
+      Recorder recorder, Request.Load load, ClientProgram.Traffic traffic, int operations)
+      throws InterruptedException {
+    LoadGenerator generator = new LoadGenerator(recorder, load, traffic, true);
+    generator.remaining = operations;
+    try {
+      start(generator).pacer.join();
+      for (int lane = 0; lane < generator.lanes.size(); lane++) {
+        for (int i = 0; i < traffic.lanes().get(lane); i++) {
+          generator.lanes.get(lane).put(END);
+        }
+      }
+      for (Thread worker : generator.workers) {
+        worker.join();
+      }
+      return generator.progress();
+    } finally {
+      generator.end();
+    }
   }
 
   private static LoadGenerator start(LoadGenerator generator) {
@@ -124,7 +153,7 @@ public final class LoadGenerator {
   private void keepBusy() {
     long end = recorder.now() + TimeUnit.MILLISECONDS.toNanos(load.durationMillis());
     try {
-      while (!stopped && recorder.now() < end) {
+      while (!stopped && recorder.now() < end && remaining-- > 0) {
         ClientProgram.Draw draw = traffic.next();
         boolean taken = false;
         while (!stopped && !taken) {
@@ -191,7 +220,7 @@ public final class LoadGenerator {
     held = wanted;
   }
 
-  /** Returns how far the load is. */
+  @Override
   public Reply.Progress progress() {
     long ended = tally.ok() + tally.failed() + tally.indeterminate();
     long attempted = tally.attempted();
@@ -207,11 +236,7 @@ public final class LoadGenerator {
         skipped.sum());
   }
 
-  /**
-   * Begins no more operations and waits for those under way.
-   *
-   * @param graceMillis how long to wait; what has not ended then stays open
-   */
+  @Override
   public Reply.Progress stop(long graceMillis) throws InterruptedException {
     stopped = true;
     LockSupport.unpark(pacer);

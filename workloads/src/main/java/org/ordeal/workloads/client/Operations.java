@@ -49,22 +49,10 @@ public final class Operations {
    * @return the offset, where it was acknowledged
    */
   public @Nullable Long send(RecordedProcess process, Layout.Queue queue) {
-    return send(process, queue, process.uniqueValue());
-  }
-
-  private @Nullable Long send(RecordedProcess process, Layout.Queue queue, String value) {
+    String value = process.uniqueValue();
     Message message = sizes.message(value).to(queue.topic());
     process.invoke(LogOperations.SEND, queue.key(), null, value);
     return complete(process, value, environment.sender().send(queue, message, timeoutMillis));
-  }
-
-  /**
-   * {@code send} of a fresh value that no other run uses either; ok with {@code [offset, value]}.
-   *
-   * @param mark prefix that only this run has, without colons
-   */
-  public void sendMarked(RecordedProcess process, Layout.Queue queue, String mark) {
-    send(process, queue, mark + process.uniqueValue());
   }
 
   /** Records what became of a send; returns the offset where it was acknowledged. */

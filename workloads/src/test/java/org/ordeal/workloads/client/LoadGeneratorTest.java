@@ -140,6 +140,20 @@ class LoadGeneratorTest {
   }
 
   @Test
+  void shouldRunExactlyTheOperationsOfABurst() throws Exception {
+    try (Recorder recorder = recorder()) {
+      ClientProgram.Step step =
+          process -> {
+            process.invoke("send", "k", null, "v");
+            process.ok("n", "v");
+          };
+      Reply.Progress counts =
+          LoadGenerator.burst(recorder, load(1, 3_600_000), traffic(step, step), 101);
+      assertThat(counts.acknowledged() + counts.skipped()).isEqualTo(101);
+    }
+  }
+
+  @Test
   void shouldEndByItselfWhenItsTimeIsOver() throws Exception {
     try (Recorder recorder = recorder()) {
       ClientProgram.Step step =

@@ -5,8 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Request;
 
 /**
  * Request of a user to audit a cluster.
@@ -89,7 +92,13 @@ public record AuditRequest(
       @Nullable String group,
       Duration time,
       int ratePerSecond,
-      Duration recovery) {}
+      Duration recovery) {
+
+    /** Returns the sends of an audit that started at a time, at their longest. */
+    Request.Load sends(Layout layout, long startMillis) {
+      return MarkedSends.load(layout, startMillis, ratePerSecond, time.plus(recovery));
+    }
+  }
 
   /**
    * Source of the faults during an audit.

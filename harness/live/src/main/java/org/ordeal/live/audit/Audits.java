@@ -15,15 +15,13 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.application.ClientLibrary.Decision;
 import org.ordeal.workloads.application.GrpcEndpoint;
-import org.ordeal.workloads.application.Receivers;
 import org.ordeal.workloads.client.BrokerWire;
 
 /** Runs audits of clusters that speak RocketMQ's protocol. */
 public final class Audits {
-
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
   private Audits() {}
 
@@ -41,22 +39,26 @@ public final class Audits {
       throw new UsageException(
           "Nothing can be created through an endpoint: create a topic of type NORMAL and a consumer group that nobody else uses, and name them with --topic and --group.");
     }
-    if (request.load().recovery().compareTo(Receivers.QUIET) < 0) {
+    if (request.load().recovery().compareTo(EndpointReader.REDELIVERY_TIME) < 0) {
       throw new UsageException(
           "--recovery must be at least %d s with --endpoint: a message that has not come in that time counts as lost."
-              .formatted(Receivers.QUIET.toSeconds()));
+              .formatted(EndpointReader.REDELIVERY_TIME.toSeconds()));
     }
     BreakerCommand.check(request.breaker().command());
     Path jar = RocketmqProvider.grpcClient(progress::say);
     GrpcEndpoint door =
         new GrpcEndpoint(
-            endpoint, request.target().tls(), request.target().credentials(), REQUEST_TIMEOUT);
-    return new EndpointAudit(request, endpoint, progress, interruption)
-        .execute(
-            (layout, directory) -> {
-              System.setProperty("rocketmq.log.root", directory.toString()); // else in the home
-              return door.open(jar.toUri().toURL(), layout, _ -> Decision.UNKNOWN);
-            });
+            endpoint,
+            request.target().tls(),
+            request.target().credentials(),
+            MarkedSends.SEND_TIMEOUT);
+    AuditedEndpoint.EndpointClient client =
+        (layout, directory) -> {
+          System.setProperty("rocketmq.log.root", directory.toString()); // else in the home
+          return door.open(jar.toUri().toURL(), layout, _ -> Decision.UNKNOWN);
+        };
+    Audit audit = new Audit(request, progress, interruption, RunClock.startingNow());
+    return audit.execute(new AuditedEndpoint(audit, endpoint, client));
   }
 
   /**
@@ -70,7 +72,9 @@ public final class Audits {
       throws InterruptedException {
     BreakerCommand.check(request.breaker().command());
     try (BrokerWire wire = wire(request.target())) {
-      return Audit.of(request, context(wire, request, progress, interruption)).execute();
+      AuditContext context = context(wire, request, progress, interruption);
+      return new Audit(request, progress, interruption, context.clock())
+          .execute(AuditedBrokers.of(request, context));
     }
   }
 

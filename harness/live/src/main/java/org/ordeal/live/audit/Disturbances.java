@@ -234,6 +234,10 @@ final class Disturbances {
         .toList();
   }
 
+  ClusterSnapshot last() {
+    return last;
+  }
+
   /** Returns whether the cluster is whole. */
   boolean quiet() {
     return open.isEmpty();

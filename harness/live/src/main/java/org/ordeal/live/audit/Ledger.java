@@ -27,6 +27,7 @@ import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
@@ -124,7 +125,7 @@ record Ledger(
   private Stream<Operation> operations() throws IOException {
     if (!finished()) {
       return stream(
-          HistoryMerge.open(List.of(run.node(AuditClient.NAME)), Collections.emptyIterator()));
+          HistoryMerge.open(List.of(run.node(MarkedSends.NODE)), Collections.emptyIterator()));
     }
     OperationStream history = HistorySource.of(run.history()).open();
     return stream(history)

@@ -36,6 +36,7 @@ import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.runner.run.RunResults;
 import org.ordeal.verdict.evidence.Phases;
+import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
@@ -111,7 +112,7 @@ public final class Resume {
       long start = sinceStart();
       try {
         context.interruption().runBy(Thread.currentThread());
-        drain(run.node(AuditClient.NAME), look, topic);
+        drain(run.node(MarkedSends.NODE), look, topic);
       } catch (InterruptedException ended) {
         notRead("The reading was interrupted.");
       }
@@ -123,7 +124,7 @@ public final class Resume {
       return RunResults.of(run, progress)
           .conclude(
               new HistoryFile(
-                  List.of(run.node(AuditClient.NAME)),
+                  List.of(run.node(MarkedSends.NODE)),
                   () -> sendsAnd(after),
                   Phases.of(List.of(), start),
                   start,
@@ -184,7 +185,7 @@ public final class Resume {
     ClusterAccess access = request.target().access(group, topic, PROBE_QUEUE);
     long originNanos = context.clock().originNanos() + context.clock().nanos() - sinceStart();
     try (AuditClient client =
-        context.clients().open(directory, access, AuditClient.PROCESSES, originNanos)) {
+        context.clients().open(directory, access, MarkedSends.PROCESSES, originNanos)) {
       for (Broker source : sources) {
         if (source.leads()) {
           cluster.createGroup(source, group);

@@ -108,7 +108,8 @@ abstract class AuditFixture {
 
   RunOutcome audit(Runnable beforeTheDrain, AuditRequest request) throws Exception {
     cluster.beforeTheDrain = beforeTheDrain;
-    return Audit.of(request, context()).execute();
+    return new Audit(request, Progress.silent(), new Interruption(), clock)
+        .execute(AuditedBrokers.of(request, context()));
   }
 
   Results resume(RunDirectory ledger) throws Exception {

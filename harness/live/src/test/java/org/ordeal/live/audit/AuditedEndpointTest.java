@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,26 +17,33 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.history.Doubt;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.runner.clock.SimulatedClock;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.RunningLoad;
 import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.recorder.RecordedProcess;
+import org.ordeal.workloads.recorder.Recorder;
+import org.ordeal.workloads.recorder.Tally;
 
-class EndpointAuditTest {
+class AuditedEndpointTest {
 
   @TempDir private Path store;
-
-  /** Also the time for which a missing message is awaited. */
-  private int recoverySeconds = 60;
 
   private final Service service = new Service();
 
@@ -46,13 +52,12 @@ class EndpointAuditTest {
         new AuditRequest(
             List.of("ordeal", "audit"),
             new AuditRequest.Target(List.of(), null, false, null),
-            new AuditRequest.Load(
-                "t", "g", Duration.ofMillis(600), 400, Duration.ofSeconds(recoverySeconds)),
+            new AuditRequest.Load("t", "g", Duration.ofMillis(600), 400, Duration.ofMinutes(1)),
             new AuditRequest.Breaker(null, null),
             Requirement.DOCUMENTED,
             store);
-    return new EndpointAudit(request, "proxy:8081", Progress.silent(), new Interruption())
-        .execute((_, _) -> service);
+    Audit audit = new Audit(request, Progress.silent(), new Interruption(), new SimulatedClock());
+    return audit.execute(new AuditedEndpoint(audit, "proxy:8081", service));
   }
 
   private Results assertVerdict(Verdict verdict) {
@@ -75,7 +80,6 @@ class EndpointAuditTest {
   @Test
   void shouldFailIfOneNeverComes() {
     service.lost = 7;
-    recoverySeconds = 3;
     assertThat(assertVerdict(Verdict.FAIL).messages().lost()).isOne();
   }
 
@@ -83,7 +87,6 @@ class EndpointAuditTest {
   void shouldNotCallItLostWhileAGroupIsDown() {
     service.lost = 7;
     service.groupDown = true;
-    recoverySeconds = 2;
     assertThat(assertVerdict(Verdict.UNKNOWN).reason()).contains("g1 serve no messages");
   }
 
@@ -98,8 +101,13 @@ class EndpointAuditTest {
   void shouldNotCallItLostWhileReceivingFails() {
     service.refused = 5;
     service.unreadable = true;
-    recoverySeconds = 5;
     assertThat(assertVerdict(Verdict.UNKNOWN).reason()).contains("no route");
+  }
+
+  @Test
+  void shouldNotPassIfSendsNeverSucceedAgain() {
+    service.downFrom = 45;
+    assertThat(audit().results().doubts()).extracting(Doubt::kind).contains(Doubt.Kind.NOT_SERVING);
   }
 
   @Test
@@ -109,9 +117,9 @@ class EndpointAuditTest {
 
   @Test
   void shouldNotCreditTheCommandWithEarlierFailuresOrIfItFailed() {
-    assertThat(EndpointAudit.unshown(3, 2, Optional.empty())).isEmpty();
-    assertThat(EndpointAudit.unshown(2, 2, Optional.empty()).orElseThrow()).contains("--during");
-    assertThat(EndpointAudit.unshown(3, 2, Optional.of("Exit 1."))).contains("Exit 1.");
+    assertThat(AuditedEndpoint.whyNoFault(3, 2, "")).isEmpty();
+    assertThat(AuditedEndpoint.whyNoFault(2, 2, "").orElseThrow()).contains("--during");
+    assertThat(AuditedEndpoint.whyNoFault(3, 2, "Exit 1.")).contains("Exit 1.");
   }
 
   @Test
@@ -123,7 +131,7 @@ class EndpointAuditTest {
   }
 
   /** One queue in memory. Sends are numbered from 1, without the probes. */
-  private static final class Service implements ClientLibrary {
+  private static final class Service implements ClientLibrary, AuditedEndpoint.EndpointClient {
     private final BlockingQueue<Popped> queue = new LinkedBlockingQueue<>();
     private final AtomicLong sends = new AtomicLong();
     long refused = -1;
@@ -131,13 +139,49 @@ class EndpointAuditTest {
     boolean unreadable;
     boolean closed;
     boolean groupDown;
+    long downFrom = Long.MAX_VALUE;
     String refusal = "40100 no account";
+
+    @Override
+    public ClientLibrary open(Layout layout, Path directory) {
+      return this;
+    }
+
+    /** Sends 30 messages each time that the audit asks, in place of a pace in real time. */
+    @Override
+    public RunningLoad start(Recorder recorder, Request.Load load, MarkedSends traffic) {
+      Tally tally = new Tally();
+      RecordedProcess process = recorder.newProcess(tally);
+      return new RunningLoad() {
+        @Override
+        public Reply.Progress progress() throws InterruptedException {
+          for (int i = 0; i < 30; i++) {
+            traffic.next().step().run(process);
+          }
+          return stop(0);
+        }
+
+        @Override
+        public Reply.Progress stop(long graceMillis) {
+          return new Reply.Progress(
+              true,
+              tally.attempted(),
+              tally.ok(),
+              tally.acknowledged(),
+              tally.failed(),
+              0,
+              0,
+              0,
+              0);
+        }
+      };
+    }
 
     @Override
     public Sender.Sent send(Layout.Queue to, List<WholeMessage> messages) {
       String value = messages.getFirst().value();
       long number = value.contains("probe") ? 0 : sends.incrementAndGet();
-      if (closed || (number > 0 && number <= refused)) {
+      if (closed || number >= downFrom || (number > 0 && number <= refused)) {
         return new Sender.Sent(new Outcome(Outcome.Kind.FAILED, refusal), null, null);
       }
       if (number != lost) {

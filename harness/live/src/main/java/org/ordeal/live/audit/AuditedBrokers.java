@@ -1,0 +1,356 @@
+package org.ordeal.live.audit;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.ClusterEvent.LogsUnread;
+import org.ordeal.history.Doubt;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Note;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
+import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.configuration.UntestedFeature;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.run.HistoryFile;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.verdict.evidence.Phases;
+import org.ordeal.verdict.promise.Promises;
+import org.ordeal.workloads.MarkedSends;
+import org.ordeal.workloads.client.ClusterAccess;
+import org.ordeal.workloads.client.RunningLoad;
+import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.ServingNode;
+import org.ordeal.workloads.recorder.HistoryMerge;
+
+/**
+ * A cluster whose brokers an audit can reach. Their settings give the guarantee, their answers show
+ * the faults, and every replica is read at the end.
+ */
+final class AuditedBrokers implements AuditSubject {
+  /** Age of what a fault is assumed to take: Apache syncs a quiet log only every 10 s. */
+  private static final Duration ASSUMED_AT_RISK = Duration.ofSeconds(11);
+
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration END_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration MAX_READ_TIME = Duration.ofMinutes(2);
+
+  private static final String NOTHING =
+      "Nothing happened to this cluster: no broker began anew, lost the leadership of its group, or"
+          + " was silent for long.";
+
+  private final AuditRequest request;
+  private final AuditContext context;
+  private final AuditDescription description;
+  private final TopicPlan topics;
+  private final Progress progress;
+  private final RunClock clock;
+  private final RunDirectory run;
+  private final Disturbances watch;
+  private final Injections injections;
+  private final Set<String> drained = new HashSet<>();
+  private final List<Doubt> doubts = new ArrayList<>();
+  private final List<Note> notes = new ArrayList<>();
+
+  private @Nullable AuditClient client;
+
+  /** The faults that {@code run.json} was last written with. */
+  private List<FaultRecord> stored = List.of();
+
+  private AuditedBrokers(
+      AuditContext context, AuditDescription description, ClusterSnapshot first) {
+    this.request = description.request();
+    this.context = context;
+    this.description = description;
+    this.topics = description.topics();
+    this.progress = context.progress();
+    this.clock = context.clock();
+    this.run = RunDirectory.create(request.store(), "audit");
+    this.watch = new Disturbances(first, topics::isLackedBy, progress::say);
+    this.injections = new Injections(request.breaker().injector(), clock, progress::say);
+  }
+
+  /**
+   * Waits until the cluster is whole, and creates the topic.
+   *
+   * @throws UsageException where the cluster cannot be audited in this way
+   * @throws EnvironmentException where it does not work to begin with, or refuses the audit
+   */
+  static AuditedBrokers of(AuditRequest request, AuditContext context) throws InterruptedException {
+    String topic = TopicPlan.topic(request.load(), context.clock());
+    ClusterSnapshot first = awaitWhole(context, topic);
+    request.breaker().injector().faults().forEach(fault -> fault.check(Injections.members(first)));
+    LivePromise promise = LivePromise.of(first);
+    if (promise.weakest().topology() == Topology.CONTROLLER
+        && !promise.weakest().properties().containsKey(Configuration.UNCLEAN_ELECTION)) {
+      context
+          .progress()
+          .say("no controller told its settings: the promise assumes clean elections");
+    }
+    if (request.load().time().compareTo(promise.reserved()) >= 0) {
+      throw new UsageException(
+          "The brokers delete messages after %d h (fileReservedTime), and an audit reads them at its end: give a shorter --time."
+              .formatted(promise.reserved().toHours()));
+    }
+    TopicPlan topics = TopicPlan.prepare(context, first, request.load());
+    long startMillis = context.clock().startMillis();
+    return new AuditedBrokers(
+        context,
+        new AuditDescription(request, context.cluster().name(), topics, promise, startMillis),
+        awaitWhole(context, topic));
+  }
+
+  private static ClusterSnapshot awaitWhole(AuditContext context, String topic)
+      throws InterruptedException {
+    ClusterSnapshot look = context.awaitWhole(topic, START_TIMEOUT);
+    if (!look.ready()) {
+      throw new EnvironmentException(
+          "An audit begins with a cluster that works: %s"
+              .formatted(
+                  look.problems().isEmpty()
+                      ? "no broker is registered, or one does not tell its queues of " + topic + "."
+                      : String.join(" ", look.problems())));
+    }
+    return look;
+  }
+
+  @Override
+  public RunDirectory directory() {
+    return run;
+  }
+
+  @Override
+  public RunningLoad start() throws IOException, InterruptedException {
+    progress.say(description.words());
+    store(List.of());
+    ClusterAccess access =
+        request.target().access(topics.group(), topics.topic(), topics.layout().queuesPerGroup());
+    client = context.clients().open(run.node(MarkedSends.NODE), access, 0, clock.originNanos());
+    client.ask(request.load().sends(topics.layout(), clock.startMillis()), Reply.Done.class);
+    return client;
+  }
+
+  @Override
+  public AuditedState observe(Reply.Progress counts) throws IOException, InterruptedException {
+    boolean injecting = injections.injecting();
+    watch.take(context.cluster().look(topics.topic()));
+    // In case the audit is killed, its ledger says what may have been lost so far.
+    List<ObservedFault> faults = explain(watch.faults(), _ -> {}, _ -> {});
+    if (!faults.stream().map(ObservedFault::record).toList().equals(stored)) {
+      store(faults);
+    }
+    if (injecting || !watch.quiet()) {
+      return AuditedState.DISTURBED;
+    }
+    return watch.forgetful().isEmpty() ? AuditedState.HEALTHY : AuditedState.EMPTIED;
+  }
+
+  @Override
+  public boolean advanceFaults(Duration elapsed, boolean recovered) {
+    if (recovered) {
+      injections.advance(watch.last(), elapsed, request.load().time());
+    }
+    return injections.unfinished();
+  }
+
+  @Override
+  public AuditRecord conclude(LoadEnd end) throws IOException {
+    Path operations = run.node(MarkedSends.NODE);
+    List<ObservedFault> faults = explain(dated(operations), this::unusable, this::unseen);
+    store(faults);
+    injections.shortcomings().forEach(why -> doubts.add(new Doubt(Doubt.Kind.HARNESS, why)));
+    if (faults.stream().noneMatch(fault -> topics.layout().groups().contains(fault.group()))) {
+      String why =
+          faults.isEmpty()
+              ? (NOTHING + " " + end.breakerFailure()).strip()
+              : "Nothing happened to the brokers that have the messages (%s), only to others."
+                  .formatted(String.join(", ", topics.layout().groups()));
+      doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why));
+    }
+    List<Operation> events = new ArrayList<>(watch.roles());
+    events.addFirst(new LogsUnread(ASSUMED_AT_RISK).at(0, 0));
+    for (int number = 0; number < faults.size(); number++) {
+      events.addAll(faults.get(number).events(number));
+    }
+    events.sort(Comparator.comparingLong(Operation::time)); // stable
+    // A broker that came back under another name was read under that name.
+    List<String> withoutMessages =
+        watch.names().values().stream()
+            .flatMap(Set::stream)
+            .filter(broker -> !drained.contains(broker))
+            .toList();
+    return new AuditRecord(
+        new HistoryFile(
+            List.of(operations),
+            events,
+            Phases.of(stored, end.nanos()),
+            end.nanos(),
+            clock.startMillis(),
+            request.breaker().injector()::name),
+        new RunEvidence(
+            stored,
+            new RunEvidence.Nodes(List.of(), List.of(), withoutMessages),
+            end.acknowledged(),
+            List.of(),
+            doubts,
+            notes));
+  }
+
+  /** Writes {@code run.json} with the promise under these faults. */
+  private void store(List<ObservedFault> faults) throws IOException {
+    stored = faults.stream().map(ObservedFault::record).toList();
+    Promise documented = description.promise().under(faults);
+    run.write(description.info(Promises.required(request.require(), documented), stored));
+  }
+
+  @Override
+  public void finalRead() throws IOException, InterruptedException {
+    injections.close();
+    List<String> groups = topics.layout().groups();
+    ClusterSnapshot look = context.awaitWhole(topics.topic(), END_TIMEOUT);
+    watch.take(look);
+    look.problems(groups).forEach(this::notRead);
+    LivePromise now = LivePromise.of(look);
+    groups.stream()
+        .flatMap(now::of)
+        .flatMap(master -> UntestedFeature.notes(master.properties()).stream())
+        .distinct()
+        .forEach(said -> notes.add(new Note(Note.Kind.SETTING, said)));
+    for (String group : groups) {
+      description
+          .change(group, now)
+          .ifPresent(said -> notes.add(new Note(Note.Kind.SETTING, said)));
+      Broker master = look.leader(group).filter(topics::isLackedBy).orElse(null);
+      if (master != null && watch.forgetful().contains(master)) {
+        createAgain(master, look);
+      } else if (master != null) {
+        notRead(
+            "The topic %s is gone from %s: somebody deleted it, or a new master never knew it."
+                .formatted(topics.topic(), group));
+      }
+    }
+    List<ServingNode> nodes =
+        look.brokers().stream()
+            .filter(broker -> groups.contains(broker.group()) && broker.serves())
+            .map(Broker::node)
+            .toList();
+    nodes.forEach(node -> drained.add(node.node()));
+    Duration bound = Collections.min(List.of(request.load().recovery(), MAX_READ_TIME));
+    for (Reply.NodeDrain node :
+        Objects.requireNonNull(client).drain(topics.layout(), nodes, bound).nodes()) {
+      if (node.outcome() != Reply.Outcome.COMPLETE) {
+        notRead("%s was not read to its end: %s".formatted(node.node(), node.reason()));
+      }
+    }
+  }
+
+  /** Creates the topic on a master that forgot it: only then can its queues be read and counted. */
+  private void createAgain(Broker master, ClusterSnapshot look) throws InterruptedException {
+    String forgot =
+        "%s began anew and came back without the topic %s."
+            .formatted(master.name(), topics.topic());
+    progress.say(forgot + " Creating it again, to read what is left.");
+    try {
+      topics.create(context, look, List.of(master.group()));
+      notes.add(new Note(Note.Kind.TOPIC_FORGOTTEN, forgot + " Is its store on a volume?"));
+      doubts.add(new Doubt(Doubt.Kind.HARNESS, forgot + " The audit had to create it again."));
+    } catch (IOException refused) {
+      notRead(forgot + " " + refused.getMessage());
+    }
+  }
+
+  @Override
+  public void notRead(String sentence) {
+    doubts.add(
+        new Doubt(
+            Doubt.Kind.NOT_DRAINED,
+            "%s Once the cluster is in order, 'ordeal audit resume %s' reads the messages back."
+                .formatted(sentence, run.path())));
+  }
+
+  /** Returns the disturbances, dated by the acknowledgements in the client's operation log. */
+  private List<ObservedFault> dated(Path client) throws IOException {
+    List<ObservedFault> faults = watch.faults();
+    Map<String, NavigableSet<Long>> acknowledged = new HashMap<>();
+    HistoryMerge merge = HistoryMerge.open(List.of(client), Collections.emptyIterator());
+    while (merge.hasNext()) {
+      Operation send = merge.next();
+      if (send.type() == OperationType.OK
+          && LogOperations.appends(send.f())
+          && faults.stream().anyMatch(fault -> fault.mayBeginNear(send.time()))) {
+        LogOperations.groupOf(String.valueOf(send.key()), topics.layout().groups())
+            .ifPresent(
+                group ->
+                    acknowledged.computeIfAbsent(group, _ -> new TreeSet<>()).add(send.time()));
+      }
+    }
+    return faults.stream()
+        .map(fault -> fault.dated(acknowledged.getOrDefault(fault.group(), new TreeSet<>())))
+        .toList();
+  }
+
+  /** Gives disturbances the names that the logs of faults have for them. */
+  private List<ObservedFault> explain(
+      List<ObservedFault> seen, Consumer<String> unusable, Consumer<FaultLog.Entry> unseen) {
+    List<FaultLog.Entry> entries = new ArrayList<>();
+    for (Path log :
+        Stream.of(request.breaker().log(), Files.exists(log()) ? log() : null)
+            .filter(Objects::nonNull)
+            .toList()) {
+      try {
+        entries.addAll(
+            FaultLog.read(log, clock.startMillis(), context.faultTraits(), unusable).entries());
+      } catch (IOException unreadable) {
+        unusable.accept("%s cannot be read: %s".formatted(log, unreadable.getMessage()));
+      }
+    }
+    return injections.with(new FaultLog(entries).explain(seen, watch.names(), unusable, unseen));
+  }
+
+  private void unusable(String why) {
+    doubts.add(new Doubt(Doubt.Kind.HARNESS, "The log of faults cannot be used in full: " + why));
+  }
+
+  private void unseen(FaultLog.Entry line) {
+    notes.add(
+        new Note(
+            Note.Kind.UNSEEN_FAULT,
+            "Nothing was seen of the %s that the log of faults has at %d s: it excuses no loss and counts as no test."
+                .formatted(line.fault(), line.nanos() / 1_000_000_000)));
+  }
+
+  private Path log() {
+    return run.file(Audit.FAULT_LOG);
+  }
+
+  @Override
+  public void close() throws IOException {
+    injections.close();
+    if (client != null) {
+      client.close();
+    }
+  }
+}
