@@ -54,8 +54,13 @@ public interface TargetNode {
     return Optional.empty();
   }
 
-  /** Asks it to end (SIGTERM) and kills it where it does not. */
-  void stop() throws FaultException, InterruptedException;
+  /** Asks it to end (SIGTERM), and kills it if it still runs after the grace period. */
+  void stop(Duration grace) throws FaultException, InterruptedException;
+
+  /** Stops it with a grace period of 30 s, the default of Kubernetes. */
+  default void stop() throws FaultException, InterruptedException {
+    stop(Duration.ofSeconds(30));
+  }
 
   /** Starts it on the data that it left; nothing to do where it is running. */
   void start() throws FaultException, InterruptedException;

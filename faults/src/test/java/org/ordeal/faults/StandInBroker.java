@@ -63,7 +63,7 @@ public abstract class StandInBroker implements TargetNode {
   }
 
   @Override
-  public final void stop() {
+  public final void stop(Duration grace) {
     throw unexpected();
   }
 

@@ -30,7 +30,8 @@ public final class MembershipFault extends GroupFault {
     this(Duration.ofSeconds(20));
   }
 
-  MembershipFault(Duration bound) {
+  /** Makes the fault with another timeout for each change. */
+  public MembershipFault(Duration bound) {
     super(
         "membership",
         "removes a follower from its group, and adds it again when healed",

@@ -1,5 +1,6 @@
 package org.ordeal.faults.process;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.faults.FaultEnvironment;
@@ -17,11 +18,34 @@ import org.ordeal.history.NodeKind;
 /** {@code restart}: nodes end in order (SIGTERM), all at once, and are started again. */
 public final class RestartFault extends ProcessFault {
 
+  private static final int EXIT_AFTER_SIGKILL = 137;
+
+  private final NodeActions.Action<TargetNode> stop;
+
+  /** Makes the fault that kills a node which outlasts the usual grace period. */
   public RestartFault() {
+    this(TargetNode::stop);
+  }
+
+  /** Returns the fault that fails if a node does not end by itself within a grace period. */
+  public static RestartFault clean(Duration grace) {
+    return new RestartFault(
+        node -> {
+          node.stop(grace);
+          if (node.exitCode().orElse(0) == EXIT_AFTER_SIGKILL) {
+            throw new FaultException(
+                "%s does not end within %d s of SIGTERM."
+                    .formatted(node.name(), grace.toSeconds()));
+          }
+        });
+  }
+
+  private RestartFault(NodeActions.Action<TargetNode> stop) {
     super(
         "restart",
         "stops nodes with SIGTERM, all at the same time, and starts them again",
         FaultTraits.of(Trait.ENDS_PROCESS).worded("{nodes} {was} restarted {at}."));
+    this.stop = stop;
   }
 
   @Override
@@ -33,12 +57,14 @@ public final class RestartFault extends ProcessFault {
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
     Restarting restarting = new Restarting(environment, resolve(environment, order));
+    restarting.stop = stop;
     restarting.apply(false);
     return restarting;
   }
 
   /** Waves of nodes that are restarted one wave after the other. */
   static class Restarting extends WitnessedInjection {
+    private NodeActions.Action<TargetNode> stop = TargetNode::stop;
 
     Restarting(FaultEnvironment environment, Order order) {
       super(environment, order);
@@ -59,7 +85,7 @@ public final class RestartFault extends ProcessFault {
         throws FaultException, InterruptedException {
       List<Long> before = pids(wave);
       wave.forEach(node -> log.add(node.name(), "before: " + node.stateEvidence()));
-      NodeActions.onEach(wave, TargetNode::stop);
+      NodeActions.onEach(wave, stop);
       for (TargetNode node : wave) {
         log.add(node.name(), "after SIGTERM: " + node.stateEvidence());
         whileDown(node);

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.ordeal.faults.FaultException;
@@ -33,15 +32,6 @@ public interface ClusterNode extends TargetNode {
    */
   default boolean dumpThreads() {
     return false;
-  }
-
-  /** Asks it to end (SIGTERM), and kills it if it still runs after the grace period. */
-  void stop(Duration grace) throws FaultException, InterruptedException;
-
-  /** Stops it with a grace period of 30 s, the default of Kubernetes. */
-  @Override
-  default void stop() throws FaultException, InterruptedException {
-    stop(Duration.ofSeconds(30));
   }
 
   @Override

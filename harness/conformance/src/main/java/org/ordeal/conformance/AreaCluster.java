@@ -8,7 +8,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +31,17 @@ import org.ordeal.cluster.wire.OldMessages;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.faults.process.DiskLossFault;
+import org.ordeal.faults.process.KillFault;
+import org.ordeal.faults.process.MembershipFault;
+import org.ordeal.faults.process.PauseFault;
+import org.ordeal.faults.process.RestartFault;
+import org.ordeal.faults.process.TransferFault;
 import org.ordeal.faults.storage.DiskErrorFault;
 import org.ordeal.faults.storage.DiskFullFault;
 import org.ordeal.faults.storage.PowerLossFault;
@@ -62,15 +65,16 @@ final class AreaCluster implements Brokers {
   /** Apache's broker deletes nothing in its first minute. */
   private static final Duration EXPIRY_BOUND = Duration.ofMinutes(2);
 
-  /** Apache's broker needs about 30 s. */
-  private static final Duration STOP_BOUND = Duration.ofSeconds(90);
+  /**
+   * Apache's broker needs about 30 s. What follows a stop that ended in a kill would say nothing
+   * about a clean restart.
+   */
+  private static final Fault CLEAN_RESTART = RestartFault.clean(Duration.ofSeconds(90));
 
   /** Longer than most delays and invisible times of a sequence. */
   private static final Duration FULL_TIME = Duration.ofSeconds(5);
 
   private static final Duration ERROR_TIME = Duration.ofSeconds(2);
-
-  private static final int EXIT_AFTER_SIGKILL = 137;
 
   private static final Duration BOUND = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -80,7 +84,7 @@ final class AreaCluster implements Brokers {
     Transcript run(ConformanceCase conformanceCase, Brokers brokers) throws InterruptedException;
   }
 
-  /** An action that fails until the cluster is ready for it. */
+  /** An action on the cluster. */
   private interface Attempt {
     void run() throws FaultException, IOException, InterruptedException;
   }
@@ -96,7 +100,7 @@ final class AreaCluster implements Brokers {
   /** The leader first, then the member that leads next. */
   private final List<ClusterNode> members;
 
-  /** Faults that were injected and met no operation. */
+  /** Faults that were injected and left no evidence. */
   private final List<String> idleFaults = new ArrayList<>();
 
   private volatile Target target;
@@ -145,7 +149,7 @@ final class AreaCluster implements Brokers {
         }
         if (!failed && !idleFaults.isEmpty()) {
           throw new EnvironmentException(
-              "The cases prove nothing about %s: there is no evidence that the fault acted on a disk."
+              "The cases prove nothing about %s: there is no evidence that the fault took effect."
                   .formatted(String.join(", ", idleFaults)));
         }
         return transcripts;
@@ -220,33 +224,44 @@ final class AreaCluster implements Brokers {
     return waiting.size();
   }
 
-  private void restart(Restart way) throws FaultException, InterruptedException {
+  /** Takes the step {@code restart} by faults of the catalogue. */
+  private void restart(Restart way) throws FaultException, IOException, InterruptedException {
+    List<ClusterNode> nameServers = cluster.nodes().subList(members.size(), cluster.nodes().size());
+    List<ClusterNode> followers = members.stream().skip(1).toList();
+    List<ClusterNode> next = followers.stream().limit(1).toList();
     switch (way) {
       case ALL -> throw new IllegalArgumentException("It stands for other ways.");
-      case FAIL_OVER -> failOver(ClusterNode::kill, old -> restart(List.of(old), _ -> {}));
-      case PAUSE -> failOver(ClusterNode::pause, ClusterNode::resume);
-      case FAILED_HAND_OVER -> failedHandOver();
-      case STOP -> restart(cluster.nodes(), AreaCluster::stop);
-      case KILL -> restart(cluster.nodes().reversed(), ClusterNode::kill);
+      case FAIL_OVER -> failOver(new KillFault());
+      case PAUSE -> failOver(new PauseFault());
+      case FAILED_HAND_OVER -> failedTransfer(next);
+      case STOP -> {
+        hit(CLEAN_RESTART, nameServers);
+        hit(CLEAN_RESTART, members);
+      }
+      case KILL -> during(new KillFault(), nameServers, () -> hit(new KillFault(), members));
       case DISK_ERROR -> hitAll(new DiskErrorFault(), ERROR_TIME);
       case FULL_DISKS -> hitAll(new DiskFullFault(), FULL_TIME);
       case POWER_LOSS -> {
         hitAll(new PowerLossFault(), Duration.ZERO);
         restart(Restart.PAUSE);
       }
-      case OUTAGE -> outage();
+      case OUTAGE -> {
+        fill(1);
+        during(new KillFault(), followers, this::flood);
+        lead(members.getFirst());
+      }
       case HAND_OVER -> {
-        handOver();
-        restart(List.of(members.getLast()), AreaCluster::stop);
+        lead(next.getFirst());
+        hit(CLEAN_RESTART, List.of(members.getLast()));
       }
       case REPLACE -> {
-        emptyNext();
-        handOver();
+        hit(new DiskLossFault(), next);
+        lead(next.getFirst());
       }
       case REJOIN -> {
-        rejoin();
-        restart(cluster.nodes(), ClusterNode::kill);
-        handOver();
+        during(new MembershipFault(BOUND), next, () -> hit(new DiskLossFault(), next));
+        during(new KillFault(), members, () -> hit(new KillFault(), nameServers));
+        lead(next.getFirst());
       }
     }
     repeat(
@@ -258,24 +273,30 @@ final class AreaCluster implements Brokers {
     members.sort(Comparator.comparing(member -> !leads(member)));
   }
 
-  /** Ends nodes, and starts them in reverse order. */
-  private static void restart(List<ClusterNode> nodes, NodeActions.Action<ClusterNode> end)
+  private Injection inject(Fault fault, List<ClusterNode> nodes)
       throws FaultException, InterruptedException {
-    for (ClusterNode node : nodes) {
-      end.on(node);
-    }
-    for (ClusterNode node : nodes.reversed()) {
-      node.start();
-      require(node.awaitServing(BOUND), node.name() + " does not serve again.");
-    }
+    List<String> names = nodes.stream().map(ClusterNode::name).toList();
+    return fault.inject(
+        cluster, new Order("event-" + events, FaultTarget.ALL, names, Map.of(), events));
   }
 
-  /** What follows a stop that ended in a kill would say nothing about a clean restart. */
-  private static void stop(ClusterNode node) throws FaultException, InterruptedException {
-    node.stop(STOP_BOUND);
-    require(
-        node.exitCode().orElse(0) != EXIT_AFTER_SIGKILL,
-        "%s does not end within %d s of SIGTERM.".formatted(node.name(), STOP_BOUND.toSeconds()));
+  private void hit(Fault fault, List<ClusterNode> nodes)
+      throws FaultException, IOException, InterruptedException {
+    during(fault, nodes, () -> {});
+  }
+
+  /** Acts while a fault is active. If the fault took no effect, {@link #run} cannot pass. */
+  private void during(Fault fault, List<ClusterNode> nodes, Attempt meanwhile)
+      throws FaultException, IOException, InterruptedException {
+    Injection injection = inject(fault, nodes);
+    try {
+      meanwhile.run();
+    } finally {
+      injection.heal();
+    }
+    if (!injection.took()) {
+      idleFaults.add(fault.name());
+    }
   }
 
   /** Injects a fault of disks, and heals it. If it did not act, {@link #run} cannot pass. */
@@ -287,9 +308,7 @@ final class AreaCluster implements Brokers {
     long before = failedOperations(names);
     Injection injection;
     try {
-      injection =
-          fault.inject(
-              cluster, new Order("event-" + events, FaultTarget.ALL, names, Map.of(), events));
+      injection = inject(fault, members);
     } catch (FaultException ours) {
       throw new EnvironmentException(String.valueOf(ours.getMessage()), ours);
     }
@@ -321,42 +340,31 @@ final class AreaCluster implements Brokers {
     }
   }
 
-  private void outage() throws FaultException, InterruptedException {
-    List<ClusterNode> followers = List.copyOf(members.subList(1, members.size()));
-    fill(1);
-    NodeActions.onEach(followers, ClusterNode::kill);
+  private void flood() throws FaultException, InterruptedException {
     NodeActions.onEach(
         IntStream.rangeClosed(1, OUTAGE_BYTES / OldMessages.BATCH_BYTES).boxed().toList(),
         number -> OldMessages.send(target.broker(), number));
-    restart(followers, _ -> {});
-    lead(members.getFirst());
   }
 
-  private void failOver(NodeActions.Action<ClusterNode> end, NodeActions.Action<ClusterNode> heal)
-      throws FaultException, InterruptedException {
+  private void failOver(Fault fault) throws FaultException, IOException, InterruptedException {
     ClusterNode old = members.getFirst();
-    end.on(old);
-    try {
-      repeat(BOUND, () -> require(!leader().equals(old), "No other member takes the lead."));
-    } finally {
-      heal.on(old);
-    }
+    Attempt replaced = () -> require(!leader().equals(old), "No other member takes the lead.");
+    during(fault, List.of(old), () -> repeat(BOUND, replaced));
   }
 
-  private void failedHandOver() throws FaultException, InterruptedException {
-    ClusterNode next = members.get(1);
-    next.pause();
+  /** Orders a leadership transfer to a frozen member, which dies before it can answer. */
+  private void failedTransfer(List<ClusterNode> next)
+      throws FaultException, IOException, InterruptedException {
+    Injection frozen = inject(new PauseFault(), next);
     try {
       cluster
           .commands()
           .orElseThrow()
-          .transferLeadership(members.getFirst().member(), next.member());
+          .transferLeadership(members.getFirst().member(), next.getFirst().member());
     } catch (FaultException refused) {
-      // A refusal is a failed hand-over too.
-    } finally {
-      next.kill();
+      // A refusal is a failed transfer too.
     }
-    restart(List.of(next), _ -> {});
+    during(new KillFault(), next, frozen::heal);
   }
 
   private ClusterNode leader() throws FaultException, InterruptedException {
@@ -368,40 +376,16 @@ final class AreaCluster implements Brokers {
                 .orElseThrow(() -> new FaultException("The group has no leader.")));
   }
 
-  private void emptyNext() throws FaultException, InterruptedException {
-    members.get(1).kill();
-    restart(List.of(members.get(1)), ClusterNode::emptyStore);
-  }
-
-  private void rejoin() throws FaultException, InterruptedException {
-    GroupCommands commands = cluster.commands().orElseThrow();
-    PlannedNode leader = members.getFirst().member();
-    PlannedNode next = members.get(1).member();
-    String address = commands.members(leader).getOrDefault(next.name(), "");
-    commands.remove(leader, next);
-    emptyNext();
-    repeat(BOUND, () -> commands.add(leader, next, address));
-  }
-
-  private void handOver() throws FaultException, InterruptedException {
-    Collections.swap(members, 0, 1);
-    lead(members.getFirst());
-  }
-
   private void lead(ClusterNode next) throws FaultException, InterruptedException {
     repeat(
         BOUND,
         () -> {
-          ClusterNode leader = leader();
-          // Hand-overs that fail one after another would keep a new member from being taken in.
+          // Transfers that fail one after another would keep a new member from being taken in.
           require(
               cluster.roles().stream().map(RoleReport::term).distinct().count() == 1,
               "The members do not come to one term.");
-          if (!leader.equals(next)) {
-            cluster.commands().orElseThrow().transferLeadership(leader.member(), next.member());
-          }
-          // The command only begins a hand-over, which fails while the member catches up.
-          require(leader.equals(next), next.name() + " does not take the lead.");
+          inject(new TransferFault(), List.of(next)).heal();
+          require(leader().equals(next), next.name() + " does not take the lead.");
         });
   }
 
