@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -187,7 +188,16 @@ public final class TestCluster implements AutoCloseable {
    * @param fault one of those that {@code ordeal help faults} prints
    */
   public void inject(String fault, String... words) {
-    JsonNode done = command("inject", Map.of("fault", fault, "words", List.of(words)));
+    StringJoiner aims = new StringJoiner(",", fault + ":", "").setEmptyValue(fault);
+    StringBuilder settings = new StringBuilder();
+    for (String word : words) {
+      if (word.contains("=")) {
+        settings.append('@').append(word);
+      } else {
+        aims.add(word);
+      }
+    }
+    JsonNode done = command("inject", Map.of("fault", aims.toString() + settings));
     String said = (fault + " " + String.join(" ", words)).strip();
     clocksShifted.compareAndSet(false, fault.equals("clock"));
     long clusterMillis = clocksShifted.get() ? Long.MAX_VALUE : done.path("millis").asLong();

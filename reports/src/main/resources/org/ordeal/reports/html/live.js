@@ -87,9 +87,11 @@
         outage && outage.to === null ? "alarm" : ""]);
       shown.push(["Acknowledged", count.format(messages.acknowledged),
         open === 0 ? "of this page's messages" : count.format(open) + " were refused or are unknown", ""]);
-      shown.push(["Lost", read ? count.format(read.lost) : "?",
-        read ? "of " + count.format(read.acknowledged) + " acknowledged, read at " + clock(read.at) : "read back to find out",
-        read ? read.lost > 0 ? "alarm" : "calm" : ""]);
+      const lost = read ? read.counts.lost + read.counts.unreadable : 0;
+      const known = read && (lost > 0 || !read.trouble);
+      shown.push(["Lost", known ? count.format(lost) : "?",
+        known ? "of " + count.format(read.counts.acknowledged) + " acknowledged, read at " + clock(read.at) : "read back to find out",
+        known ? lost > 0 ? "alarm" : "calm" : ""]);
     }
     const lag = state.consumers.reduce((sum, c) => sum + c.lag, 0);
     shown.push(["Consumer lag", count.format(lag), state.consumers.length === 0 ? "nobody has consumed yet" : "messages to be consumed", ""]);
@@ -270,7 +272,7 @@
       const button = make("button", "act harm", text);
       button.dataset.fault = name;
       button.title = "It " + faults.find(f => f.name === name).description;
-      button.addEventListener("click", () => command("inject", {fault: name, words: [aimed]}));
+      button.addEventListener("click", () => command("inject", {fault: name + ":" + aimed}));
       return button;
     }));
     options(at("aim"), ["leader", "follower", "all", "majority", "minority", ...nodes()], aimed);
@@ -281,7 +283,7 @@
     at("order").addEventListener("submit", event => {
       event.preventDefault();
       const settings = [...document.querySelectorAll("[data-setting]")].map(i => i.dataset.setting + "=" + i.value);
-      command("inject", {fault: at("fault").value, words: [at("target").value, ...settings]});
+      command("inject", {fault: [at("fault").value + ":" + at("target").value, ...settings].join("@")});
     });
     at("heal").addEventListener("click", () => command("heal", {}));
     at("send").addEventListener("click", () => command("send", {count: Number(at("count").value)}, at("send")));

@@ -2,8 +2,6 @@ package org.ordeal.cli.live;
 
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -17,8 +15,6 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
-import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.FaultRequest;
 import org.ordeal.workloads.control.HostPort;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,21 +62,7 @@ public final class ClusterCommand extends Subcommand {
           String fault,
       @Mixin ClusterDirectory place)
       throws InterruptedException {
-    return place.call(spec, "inject", injection(fault));
-  }
-
-  /** Returns a fault as the live page sends it. The cluster checks target, nodes and settings. */
-  static Map<String, ?> injection(String fault) {
-    String[] parts = fault.split("@", 2);
-    String[] head = parts[0].split(":", 2);
-    FaultRequest request =
-        FaultRequest.parse(List.of(head[0] + fault.substring(parts[0].length()))).stream()
-            .findFirst()
-            .orElseThrow(() -> new UsageException("'none' is no fault to inject."));
-    List<String> words =
-        new ArrayList<>(head.length < 2 ? List.of() : List.of(head[1].split(",", -1)));
-    request.attributes().forEach((name, value) -> words.add(name + "=" + value));
-    return Map.of("fault", request.fault(), "words", words);
+    return place.call(spec, "inject", Map.of("fault", fault));
   }
 
   @Command(

@@ -72,7 +72,8 @@ final class ClusterKeepCommand extends Subcommand {
                 FaultCatalogue.ofClassPath(),
                 own.address(),
                 gateway.address(),
-                options.rate);
+                options.rate,
+                directory.resolve("client/operations"));
         LiveServer page = LiveServer.start(live, options.port)) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> end(page, live, cluster, directory)));
       ClusterFile file = describe(cluster, gateway, page.address());

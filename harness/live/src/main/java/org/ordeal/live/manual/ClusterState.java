@@ -1,7 +1,9 @@
 package org.ordeal.live.manual;
 
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.MessageCounts;
 import org.ordeal.runner.nemesis.FaultStatus;
 
 /**
@@ -157,19 +159,30 @@ public record ClusterState(
    * Result of reading every queue to its end.
    *
    * @param at when
-   * @param acknowledged messages that were acknowledged before the read
-   * @param found how many of them are there
-   * @param lost how many of them are not there
-   * @param others messages that are there though they were not acknowledged
-   * @param duplicates copies beyond the first
-   * @param trouble why it is not known of some queues; null where all were read
+   * @param counts of the messages that were sent before the read
+   * @param trouble why the fate of some messages is not known; null if it is known of all
    */
-  public record ReadBack(
-      long at,
-      long acknowledged,
-      long found,
-      long lost,
-      long others,
-      long duplicates,
-      @Nullable String trouble) {}
+  public record ReadBack(long at, MessageCounts counts, @Nullable String trouble) {
+    /** Describes the result for the user. */
+    String describe() {
+      StringJoiner text = new StringJoiner(" ");
+      long acknowledged = counts.acknowledged();
+      long lost = counts.lost() + counts.unreadable();
+      if (lost > 0) {
+        text.add("%,d of %,d acknowledged messages are lost.".formatted(lost, acknowledged));
+      }
+      if (trouble != null) {
+        text.add(trouble);
+      } else if (counts.served() == acknowledged) {
+        text.add("All %,d acknowledged messages are there.".formatted(acknowledged));
+      }
+      if (counts.recovered() > 0) {
+        text.add("Stored without an acknowledgement: %,d.".formatted(counts.recovered()));
+      }
+      if (counts.duplicated() > 0) {
+        text.add("Stored more than once: %,d.".formatted(counts.duplicated()));
+      }
+      return text.toString();
+    }
+  }
 }

@@ -45,7 +45,7 @@ final class LeaderReader {
   }
 
   /** Reads a queue from its first message to its last. */
-  void read(String leader, Layout.Queue queue, Consumer<MessageExt> each)
+  private void read(String leader, Layout.Queue queue, Consumer<MessageExt> each)
       throws RemotingException, MQBrokerException, InterruptedException {
     long offset = wire.minOffset(leader, queue, TIMEOUT_MILLIS);
     long end = wire.maxOffset(leader, queue, TIMEOUT_MILLIS);

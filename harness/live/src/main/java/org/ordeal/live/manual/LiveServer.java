@@ -12,7 +12,6 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +29,7 @@ import org.ordeal.reports.html.Templates;
  * <pre>
  *   GET  /SECRET/         the page
  *   GET  /SECRET/events   the state as server-sent events, four a second
- *   POST /SECRET/inject   {"fault": "kill", "words": ["leader"]}
+ *   POST /SECRET/inject   {"fault": "kill:leader"}
  *   POST /SECRET/heal     {} or {"number": 3}
  *   POST /SECRET/send     {"count": 1000}
  *   POST /SECRET/read     {}
@@ -156,11 +155,7 @@ public final class LiveServer implements AutoCloseable {
         view.control()
             .orElseThrow(() -> new UsageException("A run can be watched, and not changed."));
     return switch (name) {
-      case "inject" -> {
-        List<String> words = new ArrayList<>();
-        command.path("words").forEach(word -> words.add(word.asText()));
-        yield new Done(control.inject(command.path("fault").asText(), words));
-      }
+      case "inject" -> new Done(control.inject(command.path("fault").asText()));
       case "heal" ->
           new Done(
               control.heal(

@@ -28,10 +28,9 @@ public interface LiveView {
     /**
      * Injects a fault, and returns once it is in force.
      *
-     * @param fault its name
-     * @param words a target or names of nodes, and settings such as {@code latency_ms=500}
+     * @param fault as on the command line, such as {@code latency:n0,n1@latency_ms=500}
      */
-    String inject(String fault, List<String> words) throws InterruptedException;
+    String inject(String fault) throws InterruptedException;
 
     /**
      * Heals a fault, or all.
@@ -60,7 +59,7 @@ public interface LiveView {
     String createTopic(String topic, int queues, String attributes) throws InterruptedException;
 
     /** Sets the rate of the steady traffic in messages a second, 0 for none. */
-    String rate(int perSecond);
+    String rate(int perSecond) throws InterruptedException;
   }
 
   /**

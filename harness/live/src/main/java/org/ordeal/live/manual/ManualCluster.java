@@ -1,7 +1,8 @@
 package org.ordeal.live.manual;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.ordeal.runner.plan.FaultCatalogue;
 public final class ManualCluster implements LiveView, LiveView.Control, AutoCloseable {
 
   private static final int MOST_PER_SECOND = 1_000;
+  private static final int MAX_BURST = 1_000_000;
   private static final long REQUEST_MILLIS = 5_000;
   private static final Duration TOPIC_BOUND = Duration.ofSeconds(40);
 
@@ -28,7 +30,8 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
   private final ManualFaults faults;
   private final StateSampler sampler;
   private final LeaderReader reader;
-  private final TestTraffic traffic;
+  private final SendStatistics sent = new SendStatistics();
+  private final PageClient traffic;
   private final String own;
   private final String nameServer;
 
@@ -38,29 +41,25 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
    * @param own where this process finds the cluster
    * @param nameServer where the user's clients find it
    * @param perSecond rate of the steady traffic, 0 for none
+   * @param directory is emptied, and gets the operation log of the page's client
+   * @throws IOException if that client cannot start
    */
   public ManualCluster(
       RunningCluster cluster,
       FaultCatalogue catalogue,
       String own,
       String nameServer,
-      int perSecond) {
+      int perSecond,
+      Path directory)
+      throws IOException {
+    sent.perSecond = perSecond;
     this.own = own;
     this.catalogue = catalogue;
     this.nameServer = nameServer;
     this.faults = new ManualFaults(cluster, catalogue);
-    this.sampler = new StateSampler(cluster, faults::progress);
+    this.sampler = new StateSampler(cluster, faults::progress, sent);
     this.reader = new LeaderReader(sampler.wire(), cluster.groups(), sampler::leaders);
-    this.traffic =
-        new TestTraffic(
-            own,
-            sampler.wire(),
-            reader,
-            cluster.groups(),
-            sampler::leaders,
-            cluster::nanos,
-            perSecond);
-    sampler.follow(traffic);
+    this.traffic = new PageClient(cluster, own, directory, sent);
   }
 
   @Override
@@ -88,8 +87,8 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
   }
 
   @Override
-  public String inject(String fault, List<String> words) throws InterruptedException {
-    return faults.inject(fault, words);
+  public String inject(String fault) throws InterruptedException {
+    return faults.inject(fault);
   }
 
   @Override
@@ -99,18 +98,30 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
 
   @Override
   public String send(int count) throws InterruptedException {
-    if (count < 1 || count > TestTraffic.MOST_MESSAGES) {
+    if (count < 1 || count > MAX_BURST) {
       throw new UsageException(
-          "Between 1 and %,d messages can be sent at once, not %,d."
-              .formatted(TestTraffic.MOST_MESSAGES, count));
+          "Between 1 and %,d messages can be sent at once, not %,d.".formatted(MAX_BURST, count));
     }
-    return traffic.send(count);
+    long begun = System.nanoTime();
+    long acknowledged = traffic.burst(count).acknowledged();
+    String message =
+        "Sent %,d messages in %.1f s: %,d acknowledged, %,d not."
+            .formatted(
+                count, (System.nanoTime() - begun) / 1e9, acknowledged, count - acknowledged);
+    return acknowledged == count
+        ? message
+        : message + " The last reason: " + sent.lastFailure + ".";
   }
 
   @Override
   public String read() throws InterruptedException {
-    ClusterState.ReadBack read = traffic.read(sampler.state("", nameServer).now());
-    return sentence(read);
+    try {
+      ClusterState.ReadBack read = traffic.read(reader.awaitLeaders());
+      sent.lastRead = read;
+      return read.describe();
+    } catch (IOException e) {
+      throw new EnvironmentException("The messages could not be checked: " + e.getMessage(), e);
+    }
   }
 
   @Override
@@ -163,38 +174,15 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
     }
   }
 
-  /** Returns what a read found, in words. */
-  static String sentence(ClusterState.ReadBack read) {
-    List<String> sentences = new ArrayList<>();
-    String trouble = read.trouble();
-    if (trouble != null) {
-      sentences.add(trouble);
-    }
-    if (read.lost() > 0) {
-      sentences.add(
-          "%,d of %,d acknowledged messages are lost.".formatted(read.lost(), read.acknowledged()));
-    } else if (read.acknowledged() > 0) {
-      sentences.add("All %,d acknowledged messages are there.".formatted(read.acknowledged()));
-    } else if (trouble == null) {
-      sentences.add("No message was acknowledged yet.");
-    }
-    if (read.others() > 0) {
-      sentences.add("Stored without an acknowledgement: %,d.".formatted(read.others()));
-    }
-    if (read.duplicates() > 0) {
-      sentences.add("Stored more than once: %,d.".formatted(read.duplicates()));
-    }
-    return String.join(" ", sentences);
-  }
-
   @Override
-  public String rate(int perSecond) {
+  public String rate(int perSecond) throws InterruptedException {
     if (perSecond < 0 || perSecond > MOST_PER_SECOND) {
       throw new UsageException(
           "The steady traffic can have 0 to %,d messages a second, not %,d."
               .formatted(MOST_PER_SECOND, perSecond));
     }
-    traffic.rate(perSecond);
+    sent.perSecond = perSecond;
+    traffic.applyRate();
     return perSecond == 0
         ? "The steady traffic has stopped."
         : "The steady traffic is %,d messages a second.".formatted(perSecond);

@@ -5,18 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
-import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.storage.Crash;
 import org.ordeal.history.FaultTarget;
@@ -24,6 +21,7 @@ import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.runner.nemesis.FaultAction;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -52,18 +50,20 @@ final class ManualFaults {
   /**
    * Injects a fault and returns once it is in force.
    *
-   * @param name of the fault
-   * @param words a target or names of nodes, and settings such as {@code latency_ms=500}; without a
-   *     target or a node, the fault's first target
+   * @param text as {@link FaultRequest#parse(String, List)} reads it; without a target or a node,
+   *     it hits the fault's first target
    * @return a sentence that names the nodes
    * @throws UsageException where there is no such fault, target, node or setting
    * @throws EnvironmentException where it could not be injected
    */
-  String inject(String name, List<String> words) throws InterruptedException {
+  String inject(String text) throws InterruptedException {
+    List<String> known = cluster.nodes().stream().map(ClusterNode::name).toList();
+    FaultRequest.AimedRequest aimed = FaultRequest.parse(text, known);
+    String name = aimed.request().fault();
     Fault fault = catalogue.named(name);
-    List<String> nodes = new ArrayList<>();
-    Map<String, Object> settings = new TreeMap<>();
-    FaultTarget target = target(fault, words, nodes, settings);
+    List<String> nodes = aimed.nodes();
+    Map<String, Object> settings = aimed.request().attributes();
+    FaultTarget target = aimed.request().targetAmong(fault.targets());
     check(fault, nodes.isEmpty() ? target : null, settings);
     int number = next.getAndIncrement();
     long seed = random.nextLong();
@@ -97,32 +97,6 @@ final class ManualFaults {
       throw new EnvironmentException(
           "%s was not injected: %s".formatted(name, failed.getMessage()), failed);
     }
-  }
-
-  private FaultTarget target(
-      Fault fault, List<String> words, List<String> nodes, Map<String, Object> settings) {
-    FaultTarget target = fault.targets().getFirst();
-    Set<String> names =
-        new TreeSet<>(Selection.members(cluster).stream().map(PlannedNode::name).toList());
-    List<String> targets = fault.targets().stream().map(FaultTarget::toString).toList();
-    boolean aimed = false;
-    for (String word : words) {
-      int equals = word.indexOf('=');
-      Optional<FaultTarget> named = FaultTarget.named(word).filter(fault.targets()::contains);
-      if (equals > 0) {
-        settings.put(word.substring(0, equals), word.substring(equals + 1));
-      } else if (names.contains(word)) {
-        nodes.add(word);
-      } else if (named.isPresent() && !aimed) {
-        target = named.get();
-        aimed = true;
-      } else {
-        List<String> known = new ArrayList<>(targets);
-        known.addAll(names);
-        throw UsageException.unknownName("target of " + fault.name(), word, known);
-      }
-    }
-    return target;
   }
 
   private void check(Fault fault, @Nullable FaultTarget target, Map<String, Object> settings) {

@@ -38,7 +38,7 @@ public final class RunWatch implements Progress, LiveView {
 
   @Override
   public void serving(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {
-    sampler = new StateSampler(cluster, faults);
+    sampler = new StateSampler(cluster, faults, null);
     next.serving(cluster, faults);
   }
 

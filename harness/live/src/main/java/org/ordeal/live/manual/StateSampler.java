@@ -50,7 +50,7 @@ final class StateSampler implements AutoCloseable {
   private volatile boolean closed;
   private long sampledMillis;
   private volatile Map<Pair, String> harms = Map.of();
-  private volatile @Nullable TestTraffic traffic;
+  private final @Nullable SendStatistics sent;
 
   private record Pair(String from, String to) {}
 
@@ -58,8 +58,11 @@ final class StateSampler implements AutoCloseable {
    * Starts to sample.
    *
    * @param faults gives the progress of every fault
+   * @param sent the page's own sends; null if it sends nothing
    */
-  StateSampler(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {
+  StateSampler(
+      RunningCluster cluster, Supplier<List<FaultStatus>> faults, @Nullable SendStatistics sent) {
+    this.sent = sent;
     this.cluster = cluster;
     this.faults = faults;
     this.pairs = pairs(cluster);
@@ -106,11 +109,6 @@ final class StateSampler implements AutoCloseable {
             }
           } while (!clock.await(() -> closed, clock.nanos() + SAMPLE_INTERVAL.toNanos()));
         });
-  }
-
-  /** Takes the numbers of a client's traffic into the samples from now on. */
-  void follow(TestTraffic sent) {
-    traffic = sent;
   }
 
   BrokerWire wire() {
@@ -170,12 +168,8 @@ final class StateSampler implements AutoCloseable {
     long now = now();
     double seconds = Math.max(1, now - sampledMillis) / 1e3;
     sampledMillis = now;
-    TestTraffic sent = traffic;
-    TestTraffic.Tally tally = sent == null ? new TestTraffic.Tally(0, null, null) : sent.take();
     synchronized (samples) {
-      samples.add(
-          new ClusterState.Sample(
-              now, stored / seconds, tally.refused() / seconds, tally.median(), tally.worst()));
+      samples.add((sent == null ? new SendStatistics() : sent).sample(now, stored, seconds));
       if (samples.size() > MOST_SAMPLES) {
         samples.removeFirst();
       }
@@ -194,7 +188,7 @@ final class StateSampler implements AutoCloseable {
       taken = List.copyOf(samples);
     }
     Map<Pair, String> harmed = harms;
-    TestTraffic sent = traffic;
+
     return new ClusterState(
         cluster.system().name(),
         "%s, %s".formatted(cluster.spec().topology().label(), cluster.spec().flush().property()),
@@ -213,7 +207,7 @@ final class StateSampler implements AutoCloseable {
         taken,
         queues.topics(),
         queues.consumers(),
-        sent == null ? null : sent.messages());
+        sent == null ? null : sent.messages(cluster.nanos()));
   }
 
   private ClusterState.Node node(ClusterNode node) {

@@ -2,7 +2,7 @@
  * The live page: watches a running cluster and shows it in a browser, and lets people break it.
  *
  * <pre>
- *   RunningCluster -> RoleHistory, StoredQueues, TestTraffic, ManualFaults
+ *   RunningCluster -> RoleHistory, StoredQueues, PageClient, ManualFaults
  *                  -> ClusterState (every quarter of a second) -> LiveServer -> browser
  * </pre>
  *

@@ -52,8 +52,8 @@ final class FakeView implements LiveView, LiveView.Control {
   }
 
   @Override
-  public String inject(String fault, List<String> words) {
-    commands.add("inject " + fault + " " + words);
+  public String inject(String fault) {
+    commands.add("inject " + fault);
     if (fault.equals("broken")) {
       throw new EnvironmentException("It was not injected.");
     }

@@ -95,9 +95,9 @@ class LiveServerTest {
 
   @Test
   void shouldCarryOutCommands() throws Exception {
-    Answer killed = post("inject", "{\"fault\":\"kill\",\"words\":[\"leader\",\"a=1\"]}", JSON);
+    Answer killed = post("inject", "{\"fault\":\"kill:leader@a=1\"}", JSON);
     assertThat(killed.json().path("exitCode").asInt()).isZero();
-    assertThat(killed.json().path("sentence").asText()).isEqualTo("kill is in force.");
+    assertThat(killed.json().path("sentence").asText()).isEqualTo("kill:leader@a=1 is in force.");
     post("heal", "{}", JSON);
     post("heal", "{\"number\":3}", JSON);
     post("send", "{\"count\":10}", JSON + "; charset=utf-8");
@@ -105,7 +105,7 @@ class LiveServerTest {
     post("rate", "{\"perSecond\":5}", JSON);
     assertThat(view.commands)
         .containsExactly(
-            "inject kill [leader, a=1]", "heal null", "heal 3", "send 10", "read", "rate 5");
+            "inject kill:leader@a=1", "heal null", "heal 3", "send 10", "read", "rate 5");
   }
 
   @Test

@@ -31,6 +31,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.plan.FaultCatalogue;
 
@@ -189,9 +190,9 @@ class ManualFaultsTest {
 
   @Test
   void shouldUnderstandTargetsNodesAndSettings() throws Exception {
-    assertThat(faults.inject("slow", List.of("leader", "latency_ms=500"))).contains("slow of n0");
-    faults.inject("slow", List.of("n1"));
-    faults.inject("slow", List.of());
+    assertThat(faults.inject("slow:leader@latency_ms=500")).contains("slow of n0");
+    faults.inject("slow:n1");
+    faults.inject("slow");
     assertThat(orders)
         .extracting(Order::target)
         .containsExactly(FaultTarget.LEADER, FaultTarget.ONE, FaultTarget.ONE);
@@ -202,9 +203,24 @@ class ManualFaultsTest {
   }
 
   @Test
+  void shouldReadAFaultAsARunDoes() throws Exception {
+    faults.inject("slow:master");
+    faults.inject("slow:n0,n1@latency_ms=500");
+
+    assertThat(orders.getFirst().target()).isEqualTo(FaultTarget.LEADER);
+    assertThat(orders.getLast().nodes()).containsExactly("n0", "n1");
+    assertThat(FaultRequest.parse("upgrade@to=rocketmq:5.5.0", List.of("n0")).request())
+        .isEqualTo(new FaultRequest("upgrade", null, Map.of("to", "rocketmq:5.5.0")));
+    for (String bad :
+        List.of("none", "slow:", "slow:n0,", "slow:n7", "slow:all", "slow:one,leader")) {
+      assertThatThrownBy(() -> faults.inject(bad)).as(bad).isInstanceOf(UsageException.class);
+    }
+  }
+
+  @Test
   void shouldHealOneOrAll() throws Exception {
-    faults.inject("slow", List.of("n0"));
-    faults.inject("slow", List.of("n1"));
+    faults.inject("slow:n0");
+    faults.inject("slow:n1");
     assertThat(faults.heal(0)).isEqualTo("Healed: slow of n0.");
     assertThat(faults.progress())
         .extracting(FaultStatus::stage)
@@ -215,8 +231,8 @@ class ManualFaultsTest {
 
   @Test
   void shouldHealTheOthersWhereOneStays() throws Exception {
-    faults.inject("slow", List.of("n0"));
-    faults.inject("stuck", List.of("n1"));
+    faults.inject("slow:n0");
+    faults.inject("stuck:n1");
     assertThatThrownBy(() -> faults.heal(null))
         .isInstanceOf(EnvironmentException.class)
         .hasMessageContaining("stuck could not be healed: It does not go away.");
@@ -227,16 +243,16 @@ class ManualFaultsTest {
 
   @Test
   void shouldRefuseWhatCannotBe() {
-    assertThatThrownBy(() -> faults.inject("slwo", List.of()))
+    assertThatThrownBy(() -> faults.inject("slwo"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("Did you mean slow?");
-    assertThatThrownBy(() -> faults.inject("slow", List.of("leadr")))
+    assertThatThrownBy(() -> faults.inject("slow:leadr"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("Did you mean leader?");
-    assertThatThrownBy(() -> faults.inject("slow", List.of("latency_ms=0")))
+    assertThatThrownBy(() -> faults.inject("slow@latency_ms=0"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("between 1 and 1000");
-    assertThatThrownBy(() -> faults.inject("torn", List.of()))
+    assertThatThrownBy(() -> faults.inject("torn"))
         .isInstanceOf(ImpossibleException.class)
         .hasMessageContaining("needs a fault disk");
     assertThat(orders).isEmpty();

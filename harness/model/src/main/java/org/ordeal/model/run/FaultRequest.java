@@ -45,49 +45,66 @@ public record FaultRequest(
    * @throws UsageException for an empty word, an unknown target, or {@code none} beside a fault
    */
   public static List<FaultRequest> parse(List<String> words) {
-    List<FaultRequest> requests = new ArrayList<>();
-    boolean none = false;
-    for (String word : words) {
-      String trimmed = word.strip();
-      if (trimmed.equals("none")) {
-        none = true;
-        continue;
-      }
-      List<String> parts = List.of(trimmed.split("@", -1));
-      String head = parts.getFirst();
-      int colon = head.indexOf(':');
-      String name = colon < 0 ? head : head.substring(0, colon);
-      String target = colon < 0 ? null : head.substring(colon + 1);
-      if (name.isEmpty() || (target != null && target.isEmpty())) {
-        throw new UsageException(
-            "'%s' is not a fault: write name or name:target, such as kill:leader.".formatted(word));
-      }
-      requests.add(
-          new FaultRequest(
-              name,
-              target == null ? null : target(name, target),
-              attributes(word, parts.subList(1, parts.size()))));
-    }
-    if (none && !requests.isEmpty()) {
+    List<FaultRequest> requests =
+        words.stream()
+            .filter(word -> !word.strip().equals("none"))
+            .map(word -> parse(word, List.of()).request())
+            .toList();
+    if (!requests.isEmpty() && requests.size() < words.size()) {
       throw new UsageException(
           "--faults none means that nothing is injected, so it cannot stand beside "
               + requests.getFirst().fault()
               + ".");
     }
-    return List.copyOf(requests);
+    return requests;
   }
 
-  private static FaultTarget target(String fault, String label) {
+  /**
+   * A request and the nodes that it names.
+   *
+   * @param nodes empty if the target selects them
+   */
+  public record AimedRequest(FaultRequest request, List<String> nodes) {}
+
+  /**
+   * Reads one fault for a running cluster. Nodes may stand for the target or beside it, as in
+   * {@code latency:n0,n1@latency_ms=500}.
+   *
+   * @param known the names of the cluster's nodes
+   * @throws UsageException for an empty word, an unknown target or node, or a second target
+   */
+  public static AimedRequest parse(String word, List<String> known) {
+    List<String> parts = List.of(word.strip().split("@", -1));
+    String[] head = parts.getFirst().split(":", 2);
+    List<String> aims = head.length == 1 ? List.of() : List.of(head[1].split(",", -1));
+    List<String> labels = aims.stream().filter(aim -> !known.contains(aim)).toList();
+    if (head[0].isEmpty() || labels.contains("") || labels.size() > 1) {
+      throw new UsageException(
+          "'%s' is not a fault: write name or name:target, such as kill:leader.".formatted(word));
+    }
+    FaultTarget target = labels.isEmpty() ? null : target(head[0], labels.getFirst(), known);
+    return new AimedRequest(
+        new FaultRequest(head[0], target, attributes(word, parts.subList(1, parts.size()))),
+        aims.stream().filter(known::contains).toList());
+  }
+
+  private static FaultTarget target(String fault, String label, List<String> nodes) {
+    List<String> known = new ArrayList<>(nodes);
+    EnumSet.complementOf(EnumSet.of(FaultTarget.OBSERVED, FaultTarget.TOLD))
+        .forEach(target -> known.add(target.toString()));
     return FaultTarget.named(label)
-        .orElseThrow(
-            () ->
-                UsageException.unknownName(
-                    "target of " + fault,
-                    label,
-                    EnumSet.complementOf(EnumSet.of(FaultTarget.OBSERVED, FaultTarget.TOLD))
-                        .stream()
-                        .map(FaultTarget::toString)
-                        .toList()));
+        .orElseThrow(() -> UsageException.unknownName("target of " + fault, label, known));
+  }
+
+  /**
+   * Returns the target, or else the first of those that are offered.
+   *
+   * @throws UsageException if the target is not offered
+   */
+  public FaultTarget targetAmong(List<FaultTarget> offered) {
+    return target == null
+        ? offered.getFirst()
+        : UsageException.named("target of " + fault, target.toString(), offered, Object::toString);
   }
 
   private static Map<String, Object> attributes(String word, List<String> settings) {

@@ -1,0 +1,56 @@
+package org.ordeal.live.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.ordeal.workloads.client.Outcome;
+
+class SendStatisticsTest {
+  private static final long MILLI = 1_000_000;
+  private final SendStatistics sent = new SendStatistics();
+
+  private void acknowledge(int perSecond, long... millis) {
+    sent.perSecond = perSecond;
+    sent.steady(perSecond > 0, millis[0] * MILLI);
+    for (long at : millis) {
+      sent.add(new Outcome(Outcome.Kind.ACKNOWLEDGED, "OK"), (at - 2) * MILLI, at * MILLI);
+    }
+  }
+
+  private List<ClusterState.Outage> outagesAt(long millis) {
+    return sent.messages(millis * MILLI).outages();
+  }
+
+  @Test
+  void shouldReportAnOutageThatIsOverAndOneThatGoesOn() {
+    acknowledge(20, 100, 150, 3_000);
+    assertThat(outagesAt(3_100)).containsExactly(new ClusterState.Outage(150, 3_000L));
+    assertThat(outagesAt(5_000)).endsWith(new ClusterState.Outage(3_000, null));
+  }
+
+  @Test
+  void shouldTakeNeitherASlowRateNorAPauseNorABurstForAnOutage() {
+    acknowledge(1, 100, 2_100);
+    sent.steady(false, 2_200 * MILLI);
+    assertThat(outagesAt(60_000)).isEmpty();
+    acknowledge(0, 61_000, 90_000);
+    assertThat(outagesAt(120_000)).isEmpty();
+  }
+
+  @Test
+  void shouldKeepAnOutageThroughThePauseOfARead() {
+    acknowledge(20, 100);
+    sent.steady(false, 4_000 * MILLI);
+    acknowledge(20, 9_000);
+    assertThat(outagesAt(9_000)).containsExactly(new ClusterState.Outage(100, 9_000L));
+  }
+
+  @Test
+  void shouldSampleEachSendOnce() {
+    acknowledge(20, 100);
+    sent.add(new Outcome(Outcome.Kind.FAILED, "busy"), 0, 0);
+    assertThat(sent.sample(500, 1, 0.5)).isEqualTo(new ClusterState.Sample(500, 2, 2, 2.0, 2.0));
+    assertThat(sent.sample(999, 0, 0.5)).isEqualTo(new ClusterState.Sample(999, 0, 0, null, null));
+  }
+}
