@@ -3,6 +3,7 @@ package org.ordeal.history;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,8 @@ public enum FaultTarget {
   NEW_LEADER(Role.LEADER),
   NAMESERVER(Role.NAMESERVER),
   NAMESERVERS(Role.NAMESERVER),
+  CONTROLLER(Role.CONTROLLER_LEADER),
+  CONTROLLERS(Role.CONTROLLER_LEADER),
   CONTROLLER_LEADER(Role.CONTROLLER_LEADER),
   LEADERS(Role.LEADER, Role.CONTROLLER_LEADER),
   CLIENT(Role.CLIENT),
@@ -88,6 +91,11 @@ public enum FaultTarget {
       return NodeKind.PROXY;
     }
     return hitsBrokers() ? NodeKind.BROKER : NodeKind.CLIENT;
+  }
+
+  /** Returns whether it selects every node of its kind. */
+  public boolean selectsAll() {
+    return EnumSet.of(ALL, NAMESERVERS, CONTROLLERS, PROXIES, CLIENTS).contains(this);
   }
 
   /** Returns whether it selects by the nodes that other faults have hit. */

@@ -25,6 +25,7 @@ import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.Injector;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.store.RunDirectory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -93,7 +94,7 @@ public final class AuditJobOptions extends JobOptions {
     refuse(command, "--during", "--fault-log", "--endpoint");
     FaultPlan plan =
         new FaultPlan(
-            faults.stream().map(PodFault::parse).toList(),
+            FaultRequest.parse(faults).stream().map(PodFault::of).toList(),
             selector,
             tools,
             upgrade,
@@ -138,7 +139,9 @@ public final class AuditJobOptions extends JobOptions {
     survey.words().forEach(console::say);
     run.check();
     survey.rehearse();
-    confirm(command);
+    if (!yes && !plan.faults().isEmpty()) {
+      confirm(command);
+    }
     return console.interruptible(
         "The audit was interrupted.",
         () -> {
@@ -161,10 +164,8 @@ public final class AuditJobOptions extends JobOptions {
   }
 
   @SuppressWarnings("SystemConsoleNull") // null again since Java 25
-  private void confirm(CommandSpec command) {
-    if (yes || faults.isEmpty()) {
-      return;
-    }
+  private static void confirm(CommandSpec command) {
+
     var terminal = System.console();
     if (terminal == null || !terminal.isTerminal()) {
       throw new UsageException("Nothing was changed. Add --yes to inject these faults.");

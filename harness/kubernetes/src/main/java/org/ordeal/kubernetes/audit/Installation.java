@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.kubernetes.job.Namespace;
 
 /**
@@ -41,6 +42,17 @@ record Installation(List<Server> servers, List<Service> services) {
       this.plural = plural;
       this.port = port;
       this.program = program;
+    }
+
+    /** Returns the targets that select pods of this role. */
+    Stream<FaultTarget> targets() {
+      return switch (this) {
+        case BROKER ->
+            Stream.of(FaultTarget.LEADER, FaultTarget.FOLLOWER, FaultTarget.ONE, FaultTarget.ALL);
+        case NAMESERVER -> Stream.of(FaultTarget.NAMESERVER, FaultTarget.NAMESERVERS);
+        case CONTROLLER -> Stream.of(FaultTarget.CONTROLLER, FaultTarget.CONTROLLERS);
+        case PROXY -> Stream.of(FaultTarget.PROXY, FaultTarget.PROXIES);
+      };
     }
 
     /** The operator's images have their program as entry point: only their ports tell. */

@@ -1,110 +1,99 @@
 package org.ordeal.kubernetes.audit;
 
-import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
-import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
-import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
-import static org.ordeal.history.FaultTraits.Trait.SILENCES;
-
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.network.PartitionFault;
+import org.ordeal.faults.process.DiskLossFault;
+import org.ordeal.faults.process.KillFault;
+import org.ordeal.faults.process.RestartFault;
+import org.ordeal.faults.process.RollingRestartFault;
+import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.kubernetes.audit.Installation.Role;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 
-/** A fault of pods as the user asks for it: {@code KIND} or {@code KIND:TARGET}. */
-public record PodFault(Kind kind, Target target) {
+/**
+ * A fault of the catalogue, as Kubernetes carries it out on pods.
+ *
+ * @param name as the user gave it
+ */
+public record PodFault(String name, Kind kind, FaultTarget target) {
+  /** The second name of the catalogue's restart: Kubernetes restarts a pod by deleting it. */
+  private static final String POD_DELETION = "delete-pod";
 
-  /** The faults. */
-  @SuppressWarnings("ImmutableEnumChecker") // FaultTraits is immutable
+  /** The actions of Kubernetes, each with the fault that it carries out. */
+  @SuppressWarnings("ImmutableEnumChecker") // faults hold no state
   public enum Kind {
-    DELETE_POD(FaultTraits.of(ENDS_PROCESS).worded("The pod {nodes} {was} deleted {at}.")),
-    KILL(FaultTraits.of(ENDS_PROCESS).worded("{nodes} {was} killed {at}.")),
-    PARTITION(
-        FaultTraits.of(CUTS_NETWORK, SILENCES)
-            .worded("A partition separated {nodes} from the other pods {during}.")),
-    ROLLING_RESTART(
-        FaultTraits.of(ENDS_PROCESS).worded("A rolling restart replaced {nodes} {at}.")),
-    UPGRADE(FaultTraits.of(ENDS_PROCESS).worded("An upgrade replaced {nodes} {at}.")),
-    DISK_LOSS(
-        FaultTraits.of(ENDS_PROCESS, LOSES_DISK).worded("The disk of {nodes} was lost {at}."));
+    DELETE_POD(new RestartFault()),
+    KILL(new KillFault()),
+    PARTITION(new PartitionFault()),
+    ROLLING_RESTART(new RollingRestartFault()),
+    UPGRADE(new UpgradeFault()),
+    DISK_LOSS(new DiskLossFault());
 
-    final FaultTraits traits;
+    private final Fault fault;
 
-    Kind(FaultTraits traits) {
-      this.traits = traits;
+    Kind(Fault fault) {
+      this.fault = fault;
     }
 
     /** Returns whether it replaces all pods of a role, one after the other. */
     boolean rolls() {
-      return this == ROLLING_RESTART || this == UPGRADE;
+      return fault.traits(Map.of()).has(FaultTraits.Trait.IN_TURN);
     }
 
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-  }
-
-  /** The pods that a fault hits: one that is drawn at random, or all of a role. */
-  public enum Target {
-    LEADER(Role.BROKER, FaultTarget.LEADER, false),
-    FOLLOWER(Role.BROKER, FaultTarget.FOLLOWER, false),
-    ONE(Role.BROKER, FaultTarget.ONE, false),
-    ALL(Role.BROKER, FaultTarget.ALL, true),
-    NAMESERVER(Role.NAMESERVER, FaultTarget.NAMESERVER, false),
-    NAMESERVERS(Role.NAMESERVER, FaultTarget.NAMESERVERS, true),
-    CONTROLLER(Role.CONTROLLER, FaultTarget.TOLD, false),
-    CONTROLLERS(Role.CONTROLLER, FaultTarget.TOLD, true),
-    PROXY(Role.PROXY, FaultTarget.PROXY, false),
-    PROXIES(Role.PROXY, FaultTarget.PROXIES, true);
-
-    final Role role;
-    final FaultTarget recorded;
-    final boolean all;
-
-    Target(Role role, FaultTarget recorded, boolean all) {
-      this.role = role;
-      this.recorded = recorded;
-      this.all = all;
-    }
-
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT);
+    private boolean reaches(FaultTarget target) {
+      return switch (this) {
+        case ROLLING_RESTART, UPGRADE -> target.selectsAll();
+        case PARTITION -> !target.selectsAll();
+        case DISK_LOSS -> !target.selectsAll() && target.hitsBrokers();
+        case DELETE_POD, KILL -> true;
+      };
     }
   }
 
   /**
-   * Parses a fault. Without a target it hits the leader; one that rolls hits all brokers.
+   * Resolves a request. Without a target it hits the leader; a fault that rolls hits all brokers.
    *
-   * @throws UsageException where a word is unknown, or the fault cannot have the target
+   * @throws UsageException if pods cannot have the fault or the target, or an attribute is set
    */
-  public static PodFault parse(String text) {
-    String[] words = text.split(":", 2);
-    Kind kind =
-        UsageException.named("fault of pods", words[0], List.of(Kind.values()), Kind::toString);
-    List<Target> offered =
-        Stream.of(Target.values())
-            .filter(
-                target ->
-                    switch (kind) {
-                      case ROLLING_RESTART, UPGRADE -> target.all;
-                      case PARTITION -> !target.all;
-                      case DISK_LOSS -> !target.all && target.role == Role.BROKER;
-                      case DELETE_POD, KILL -> true;
-                    })
-            .toList();
-    return new PodFault(
-        kind,
-        words.length == 1
-            ? offered.getFirst()
-            : UsageException.named("target of " + kind, words[1], offered, Target::toString));
+  public static PodFault of(FaultRequest request) {
+    Map<String, Kind> kinds = new TreeMap<>(Map.of(POD_DELETION, Kind.DELETE_POD));
+    Stream.of(Kind.values()).forEach(kind -> kinds.put(kind.fault.name(), kind));
+    Kind kind = kinds.get(request.fault());
+    if (kind == null) {
+      throw UsageException.unknownName(
+          "fault of pods", request.fault(), List.copyOf(kinds.keySet()));
+    } else if (!request.attributes().isEmpty()) {
+      throw new UsageException(
+          "%s is refused: faults of pods have no attributes.".formatted(request));
+    }
+    List<FaultTarget> offered =
+        Stream.of(Role.values()).flatMap(Role::targets).filter(kind::reaches).toList();
+    return new PodFault(request.fault(), kind, request.targetAmong(offered));
+  }
+
+  /** Returns the role of the pods that it may hit. */
+  Role role() {
+    return Stream.of(Role.values())
+        .filter(role -> role.targets().anyMatch(target::equals))
+        .findAny()
+        .orElseThrow();
+  }
+
+  /** Returns the catalogue's traits. A fault that rolls is recorded pod by pod, and worded so. */
+  FaultTraits traits() {
+    FaultTraits traits = kind.fault.traits(Map.of());
+    return kind.rolls() ? traits.worded("The fault {fault} replaced {nodes} {at}.") : traits;
   }
 
   @Override
   public String toString() {
-    return kind + ":" + target;
+    return new FaultRequest(name, target).toString();
   }
 }

@@ -27,7 +27,6 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.kubernetes.audit.Installation.Role;
 import org.ordeal.kubernetes.audit.Installation.Server;
 import org.ordeal.kubernetes.audit.PodFault.Kind;
-import org.ordeal.kubernetes.audit.PodFault.Target;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.live.audit.Injector;
@@ -92,7 +91,7 @@ public final class PodInjector implements Injector {
     @Override
     public void check(List<Member> brokers) {
       for (Member broker : brokers) {
-        if (fault.target().role == Role.BROKER && !names.containsValue(broker.name())) {
+        if (fault.role() == Role.BROKER && !names.containsValue(broker.name())) {
           throw new UsageException(
               "%s is refused, since no pod of the namespace is the broker at %s."
                   .formatted(fault, broker.address()));
@@ -102,7 +101,7 @@ public final class PodInjector implements Injector {
                   .formatted(fault, broker.name()));
         }
       }
-      if (fault.target() == Target.FOLLOWER && brokers.stream().allMatch(Member::leads)) {
+      if (fault.target() == FaultTarget.FOLLOWER && brokers.stream().allMatch(Member::leads)) {
         throw new UsageException("%s hits nobody: every broker is a master.".formatted(fault));
       }
     }
@@ -111,12 +110,12 @@ public final class PodInjector implements Injector {
     public void inject(List<Member> brokers, Recorder recorder) throws InterruptedException {
       PodMain.awaitCommand(); // Whoever has killed the command wants no further fault.
       Installation now = Installation.find(namespace, plan.selector());
-      List<Server> victims = victims(fault.target(), now, brokers);
+      List<Server> victims = victims(fault, now, brokers);
       if (fault.kind().rolls()) {
         roll(fault, victims, recorder);
         return;
       }
-      Hit hit = begin(fault, fault.target().recorded, victims, recorder);
+      Hit hit = begin(fault, fault.target(), victims, recorder);
       switch (fault.kind()) {
         case KILL -> kill(victims, hit);
         case PARTITION -> partition(victims.getFirst(), now, brokers, hit);
@@ -135,7 +134,7 @@ public final class PodInjector implements Injector {
   private static Hit begin(
       PodFault fault, FaultTarget target, List<Server> victims, Recorder recorder) {
     List<String> nodes = victims.stream().map(Server::name).toList();
-    return recorder.begin(fault.kind().toString(), fault.kind().traits, target, nodes);
+    return recorder.begin(fault.name(), fault.traits(), target, nodes);
   }
 
   /** Returns the other brokers of a broker's group. */
@@ -148,20 +147,22 @@ public final class PodInjector implements Injector {
   }
 
   /** Chooses pods. Brokers of other clusters in the namespace are never among them. */
-  static List<Server> victims(Target target, Installation now, List<Member> brokers) {
+  static List<Server> victims(PodFault fault, Installation now, List<Member> brokers) {
+    FaultTarget target = fault.target();
     List<String> members =
         brokers.stream()
-            .filter(broker -> target != (broker.leads() ? Target.FOLLOWER : Target.LEADER))
+            .filter(
+                broker -> target != (broker.leads() ? FaultTarget.FOLLOWER : FaultTarget.LEADER))
             .map(Member::name)
             .toList();
     List<Server> servers =
-        now.of(target.role).stream()
-            .filter(server -> target.role != Role.BROKER || members.contains(server.name()))
+        now.of(fault.role()).stream()
+            .filter(server -> fault.role() != Role.BROKER || members.contains(server.name()))
             .toList();
     if (servers.isEmpty()) {
       throw new EnvironmentException("no such pod runs.");
     }
-    return target.all
+    return target.selectsAll()
         ? servers
         : List.of(servers.get(ThreadLocalRandom.current().nextInt(servers.size())));
   }

@@ -45,8 +45,7 @@ public final class Survey {
     for (PodFault fault : plan.faults()) {
       if (candidates(fault).isEmpty()) {
         throw new UsageException(
-            "%s hits nobody: the namespace has no %s."
-                .formatted(fault, fault.target().role.plural));
+            "%s hits nobody: the namespace has no %s.".formatted(fault, fault.role().plural));
       }
       for (Server server : candidates(fault)) {
         Optional<String> why = refusal(fault.kind(), server);
@@ -59,7 +58,7 @@ public final class Survey {
   }
 
   private List<Server> candidates(PodFault fault) {
-    return found.of(fault.target().role);
+    return found.of(fault.role());
   }
 
   private Optional<String> refusal(Kind kind, Server server) {
@@ -114,7 +113,7 @@ public final class Survey {
           "%s hits %s %s%s"
               .formatted(
                   fault,
-                  fault.target().all ? "each of" : "one of",
+                  fault.target().selectsAll() ? "each of" : "one of",
                   Installation.names(candidates(fault)),
                   lasting));
     }

@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.ordeal.kubernetes.audit.PodFault.Target;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.live.audit.Injector.Member;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init") // the extension sets the fields
@@ -44,7 +44,7 @@ class SurveyTest {
 
   private FaultPlan plan(String... faults) {
     return new FaultPlan(
-        Stream.of(faults).map(PodFault::parse).toList(),
+        FaultRequest.parse(List.of(faults)).stream().map(PodFault::of).toList(),
         null,
         "busybox",
         List.of(faults).contains("upgrade") ? "new" : null,
@@ -178,11 +178,17 @@ class SurveyTest {
     List<Member> brokers =
         List.of(new Member("b-0", "g", "x:1", false), new Member("b-1", "g", "y:1", true));
 
-    assertThat(Installation.names(PodInjector.victims(Target.ALL, now, brokers)))
+    assertThat(
+            Installation.names(
+                PodInjector.victims(plan("kill:all").faults().getFirst(), now, brokers)))
         .isEqualTo("b-0, b-1");
-    assertThat(Installation.names(PodInjector.victims(Target.LEADER, now, brokers)))
+    assertThat(
+            Installation.names(
+                PodInjector.victims(plan("kill:leader").faults().getFirst(), now, brokers)))
         .isEqualTo("b-1");
-    assertThat(Installation.names(PodInjector.victims(Target.FOLLOWER, now, brokers)))
+    assertThat(
+            Installation.names(
+                PodInjector.victims(plan("kill:follower").faults().getFirst(), now, brokers)))
         .isEqualTo("b-0");
   }
 

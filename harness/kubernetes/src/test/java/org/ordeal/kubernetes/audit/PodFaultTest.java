@@ -1,0 +1,60 @@
+package org.ordeal.kubernetes.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.runner.plan.FaultCatalogue;
+
+class PodFaultTest {
+  private static PodFault fault(String text) {
+    return PodFault.of(FaultRequest.parse(List.of(text)).getFirst());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill:master, kill:leader, KILL, BROKER",
+    "partition:slave, partition:follower, PARTITION, BROKER",
+    "delete-pod, delete-pod:leader, DELETE_POD, BROKER",
+    "restart:nameserver, restart:nameserver, DELETE_POD, NAMESERVER",
+    "upgrade, upgrade:all, UPGRADE, BROKER",
+    "kill:proxies, kill:proxies, KILL, PROXY",
+    "rolling-restart:controllers, rolling-restart:controllers, ROLLING_RESTART, CONTROLLER"
+  })
+  void shouldReadAFaultAsARunDoes(
+      String text, String meant, PodFault.Kind kind, Installation.Role role) {
+    assertThat(fault(text))
+        .hasToString(meant)
+        .returns(kind, PodFault::kind)
+        .returns(role, PodFault::role);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "power-loss, fault of pods",
+    "mixed, fault of pods",
+    "kill:majority, target of kill",
+    "kill:told, target of kill",
+    "rolling-restart:master, target of rolling-restart",
+    "disk-loss:controller, target of disk-loss",
+    "kill:, is not a fault",
+    "kill@operation=sync, no attributes"
+  })
+  void shouldRefuseWhatPodsCannotHave(String text, String why) {
+    assertThatThrownBy(() -> fault(text))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining(why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"restart", "kill", "partition", "rolling-restart", "upgrade", "disk-loss"})
+  void shouldHaveTheEffectsThatTheCatalogueDeclares(String name) {
+    assertThat(fault(name).traits().effects())
+        .isEqualTo(FaultCatalogue.ofClassPath().named(name).traits(Map.of()).effects());
+  }
+}
