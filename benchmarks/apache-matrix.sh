@@ -38,5 +38,4 @@ done
 rm -rf "$published/entries"
 mkdir "$published/entries"
 cp "$store"/*/matrix/entries/*.json "$published/entries/"
-"$root/ordeal" matrix --dir "$published" --page "$published/README.md"
 "$root/ordeal" matrix --dir "$published" --page "$store/grid.html" # docs/images/grid.png is a picture of it

@@ -23,8 +23,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.coverage.Coverage;
-import org.ordeal.campaigns.coverage.Situation;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
@@ -67,7 +65,6 @@ public final class Gate {
    * @param comparedWith the builds of the baseline
    * @param findings what stands against builds and single runs, then every demand
    * @param lacking the commands that make what is missing, in the order in which to run them
-   * @param coverage how much the judged runs have tested
    */
   public record Decision(
       String policy,
@@ -77,8 +74,7 @@ public final class Gate {
       List<Build> leftOut,
       List<Build> comparedWith,
       List<Finding> findings,
-      List<Work> lacking,
-      Coverage coverage) {}
+      List<Work> lacking) {}
 
   /**
    * Systems whose present files tell the builds.
@@ -208,8 +204,7 @@ public final class Gate {
             .distinct()
             .toList(),
         List.copyOf(findings),
-        List.copyOf(lacking),
-        Coverage.of(runs.stream().flatMap(run -> situations(run).stream()).toList()));
+        List.copyOf(lacking));
   }
 
   /** Returns the build that a demand on a system is judged by. */
@@ -257,10 +252,6 @@ public final class Gate {
 
   private Results judge(StoredRun run) {
     return judged.computeIfAbsent(run, _ -> judge.apply(new RunDirectory(run.path())));
-  }
-
-  private static List<Situation> situations(JudgedRun run) {
-    return Situation.of(new RunDirectory(run.stored().path()), run.info(), run.results());
   }
 
   /** Returns a number with its noun, such as {@code 1 run} or {@code 2 runs}. */

@@ -102,4 +102,9 @@ public record MatrixEntry(
         failedOver,
         findings);
   }
+
+  /** Returns whether the run passed or failed. Others are repeated when the matrix resumes. */
+  boolean conclusive() {
+    return verdict == Verdict.PASS || verdict == Verdict.FAIL;
+  }
 }

@@ -8,12 +8,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.ordeal.campaigns.Output;
-import org.ordeal.campaigns.coverage.Coverage;
-import org.ordeal.campaigns.coverage.Situation;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
-import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.MatrixReport;
 
 /**
@@ -116,13 +113,7 @@ public record MatrixSession(
                     cell.note()));
       }
     }
-    output.say(
-        Coverage.of(
-                matrix.runs().stream()
-                    .filter(run -> Files.exists(run.resolve("results.json")))
-                    .flatMap(run -> Situation.of(new RunDirectory(run)).stream())
-                    .toList())
-            .sentence());
+
     output.result(
         json
             ? Files.readString(matrix.path().resolve("matrix.json")).stripTrailing()

@@ -5,17 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.reports.MatrixReport;
 import org.ordeal.reports.MatrixReport.Cell;
@@ -28,6 +27,23 @@ public final class MatrixSummary {
   static final List<String> FILES = List.of("matrix.json", "junit.xml", "matrix.html");
 
   private static final double CONFIDENCE = 0.95;
+
+  /** Titles of the usual faults, from the mildest event to the worst. */
+  private static final List<Map.Entry<String, String>> EVENTS =
+      List.of(
+          Map.entry("master killed", "kill:leaders?"),
+          Map.entry("master cut off", "partition:(leader|leader-site|(to|from)-controllers)"),
+          Map.entry("master loses power", "power-loss:leader"),
+          Map.entry("all lose power", "power-loss:all"),
+          Map.entry("master loses disk", "disk-loss:leader"));
+
+  /** Order of the grid's rows; those with further properties come last. */
+  private static final Comparator<MatrixEntry> BY_ROW =
+      Comparator.comparing((MatrixEntry entry) -> entry.settings().contains("="))
+          .thenComparing(MatrixEntry::system, Comparator.reverseOrder())
+          .thenComparing(entry -> entry.cell().topology().label())
+          .thenComparing(entry -> entry.cell().flush())
+          .thenComparing(MatrixEntry::settings);
 
   private MatrixSummary() {}
 
@@ -76,51 +92,58 @@ public final class MatrixSummary {
   /**
    * Returns a page with one grid over all entries of a directory, of whichever system, settings and
    * build.
+   *
+   * @throws UsageException if no run in it had a verdict
    */
   public static String grid(MatrixDirectory directory) throws IOException {
-    Map<String, List<MatrixEntry>> systems = ConfigurationGuide.bySystem(directory);
+    List<MatrixEntry> all = directory.allEntries();
+    if (all.stream().noneMatch(MatrixEntry::conclusive)) {
+      throw new UsageException(
+          "%s has no run with a verdict: run 'ordeal matrix' first.".formatted(directory.path()));
+    }
     List<String> faults =
-        FaultColumn.of(
-                new TreeSet<>(
-                    directory.allEntries().stream()
-                        .filter(e -> e.verdict() != null)
-                        .map(e -> e.cell().fault())
-                        .toList()))
-            .stream()
-            .flatMap(column -> column.faults().stream().sorted())
+        all.stream()
+            .filter(entry -> entry.verdict() != null)
+            .map(entry -> entry.cell().fault())
+            .distinct()
+            .sorted()
+            .sorted(Comparator.comparingInt(MatrixSummary::event))
             .toList();
+    Map<MatrixEntry, List<MatrixEntry>> byRow = new TreeMap<>(BY_ROW);
+    all.forEach(entry -> byRow.computeIfAbsent(entry, _ -> new ArrayList<>()).add(entry));
     List<MatrixReport.Row> rows = new ArrayList<>();
-    systems.forEach(
-        (system, entries) ->
-            ConfigurationGuide.byChoice(entries)
-                .forEach(
-                    (row, runs) -> {
-                      List<Cell> cells =
-                          faults.stream()
-                              .map(
-                                  fault ->
-                                      runs.stream()
-                                          .filter(run -> run.cell().fault().equals(fault))
-                                          .toList())
-                              .map(own -> cell(own.size(), own))
-                              .toList();
-                      rows.add(
-                          new MatrixReport.Row(
-                              system, row.topology(), row.flush(), row.settings(), cells));
-                    }));
-    rows.sort(Comparator.comparing(row -> row.settings().contains("=")));
-    return new MatrixReport(String.join(", ", systems.keySet()), "", "", 0, faults, rows)
+    byRow.forEach(
+        (row, runs) -> {
+          List<Cell> cells =
+              faults.stream()
+                  .map(
+                      fault ->
+                          runs.stream().filter(run -> run.cell().fault().equals(fault)).toList())
+                  .map(own -> cell(own.size(), own))
+                  .toList();
+          rows.add(
+              new MatrixReport.Row(
+                  row.system(),
+                  row.cell().topology().label(),
+                  row.cell().flush().label(),
+                  row.settings(),
+                  cells));
+        });
+    List<String> systems = rows.stream().map(MatrixReport.Row::system).distinct().toList();
+    return new MatrixReport(String.join(", ", systems), "", "", 0, faults, rows)
         .page(events(faults));
   }
 
+  /** Returns the position of a fault in {@link #EVENTS}, or the length of that list. */
+  private static int event(String fault) {
+    return (int)
+        EVENTS.stream().takeWhile(one -> !fault.matches(one.getValue() + "(@[^+]*)?")).count();
+  }
+
   private static Map<String, String> events(List<String> faults) {
-    Map<String, String> events = new HashMap<>();
-    for (FaultColumn column : FaultColumn.of(Set.copyOf(faults))) {
-      if (!column.title().startsWith("`")) {
-        column.faults().forEach(fault -> events.put(fault, column.title()));
-      }
-    }
-    return events;
+    return faults.stream()
+        .filter(fault -> event(fault) < EVENTS.size())
+        .collect(Collectors.toMap(fault -> fault, fault -> EVENTS.get(event(fault)).getKey()));
   }
 
   private static Cell cell(long planned, List<MatrixEntry> entries) {

@@ -2,6 +2,7 @@ package org.ordeal.campaigns.reproduce;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.run.Invocation;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -50,7 +52,11 @@ public record KnownBug(
    * @param id area and name of the case
    * @param properties of the broker
    */
-  public record WrongAnswer(String id, Map<String, String> properties) implements Symptom {}
+  public record WrongAnswer(String id, Map<String, String> properties) implements Symptom {
+    public WrongAnswer {
+      properties = properties == null ? Map.of() : Map.copyOf(properties);
+    }
+  }
 
   /** Returns all known bugs, in the order of the file. */
   public static List<KnownBug> all() {
@@ -76,9 +82,9 @@ public record KnownBug(
         bug.has("run")
             ? new FailedRun(
                 withUsualStore(
-                    Documents.overlay(RunSpec.of("durability"), bug.get("run"), RunSpec.class)),
+                    SpecFile.parse(FILE, (ObjectNode) bug.get("run"), RunSpec.of("durability"))),
                 bug.get("anomaly").asText())
-            : Documents.overlay(new WrongAnswer("", Map.of()), bug.get("case"), WrongAnswer.class);
+            : Documents.strict(FILE, bug.get("case"), WrongAnswer.class);
     return new KnownBug(
         bug.get("name").asText(),
         bug.get("summary").asText(),

@@ -94,13 +94,6 @@ class GateTest {
   }
 
   @Test
-  void shouldSayHowMuchTheRunsHaveTested() throws IOException {
-    run().faults("pause").writeTo(store);
-    // kill with sync, power-loss with async, pause with sync: these share some of their ten pairs.
-    assertThat(decide(POLICY).coverage().tested()).isEqualTo(10 + 7 + 4);
-  }
-
-  @Test
   void shouldOpenWhenEveryDemandIsShown() throws IOException {
     Gate.Decision decision = decide(POLICY);
 

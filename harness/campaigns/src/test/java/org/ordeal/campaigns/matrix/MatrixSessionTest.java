@@ -66,7 +66,6 @@ class MatrixSessionTest {
     assertThat(whole.resolve("matrix.json"))
         .content()
         .contains("\"ordeal matrix --system rocketmq:5.1.0\"");
-    assertThat(lines.toString()).contains("0 of ").contains("pairs of workload, fault, role");
   }
 
   @Test

@@ -284,9 +284,7 @@ public final class GateCommand extends Subcommand {
     decision.findings().stream()
         .sorted(Comparator.comparing(Gate.Finding::status))
         .forEach(finding -> lines.add(line(finding)));
-    if (decision.runs() > 0) {
-      lines.add(decision.coverage().sentence());
-    }
+
     if (!decision.lacking().isEmpty()) {
       lines.add("These commands make what is lacking; --run runs them:");
       decision.lacking().forEach(work -> lines.add("  " + work.command(store.path())));

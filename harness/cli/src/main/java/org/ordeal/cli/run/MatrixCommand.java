@@ -13,7 +13,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Trials;
-import org.ordeal.campaigns.matrix.ConfigurationGuide;
 import org.ordeal.campaigns.matrix.MatrixCell;
 import org.ordeal.campaigns.matrix.MatrixDirectory;
 import org.ordeal.campaigns.matrix.MatrixPlan;
@@ -59,7 +58,7 @@ import picocli.CommandLine.Parameters;
       "  ordeal matrix --system rocketmq:5.5.1 --kubernetes ordeal --shards 8",
       "  ordeal matrix --shard 2/4 --store shard2",
       "  ordeal matrix --merge shard1,shard2,shard3,shard4 --store whole",
-      "  ordeal matrix --store whole --page choosing.md"
+      "  ordeal matrix --store whole --page grid.html"
     })
 public final class MatrixCommand extends Subcommand {
 
@@ -171,7 +170,7 @@ public final class MatrixCommand extends Subcommand {
       names = "--page",
       paramLabel = "FILE",
       description =
-          "Run nothing: compare all configurations measured in --store, as tables (FILE.md) or as a coloured grid (FILE.html).")
+          "Run nothing: compare all configurations measured in --store, as a coloured grid in HTML.")
   private @Nullable Path page;
 
   @Mixin private ShardOptions kubernetes;
@@ -187,9 +186,7 @@ public final class MatrixCommand extends Subcommand {
         new MatrixSession(console, new MatrixDirectory(directory), json, Instant.now());
     boolean asJob = kubernetes.asked(spec);
     if (page != null) {
-      MatrixDirectory all = new MatrixDirectory(directory);
-      boolean grid = page.toString().endsWith(".html");
-      Documents.saveText(page, grid ? MatrixSummary.grid(all) : ConfigurationGuide.of(all));
+      Documents.saveText(page, MatrixSummary.grid(new MatrixDirectory(directory)));
       return ExitCode.PASS.number();
     }
     if (!merge.isEmpty()) {

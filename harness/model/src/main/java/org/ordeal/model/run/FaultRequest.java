@@ -1,5 +1,6 @@
 package org.ordeal.model.run;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,12 +24,20 @@ public record FaultRequest(
   public static final FaultRequest MIXED = new FaultRequest("mixed", null);
 
   public FaultRequest {
-    attributes = Map.copyOf(attributes);
+    attributes = attributes == null ? Map.of() : Map.copyOf(attributes); // optional in files
   }
 
   /** Creates a request with the fault's default settings. */
   public FaultRequest(String fault, @Nullable FaultTarget target) {
     this(fault, target, Map.of());
+  }
+
+  /** Reads the short form in a file, such as {@code "kill:leader"}. */
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static FaultRequest fromJson(String text) {
+    return parse(List.of(text)).stream()
+        .findFirst()
+        .orElseThrow(() -> new UsageException("For a run without faults, write an empty list."));
   }
 
   /** Returns the same request with one more setting. */

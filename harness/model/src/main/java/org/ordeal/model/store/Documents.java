@@ -4,20 +4,26 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.HexFormat;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 
@@ -33,12 +39,21 @@ public final class Documents {
           .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .addModule(
               new SimpleModule()
                   .addSerializer(Duration.class, new StdDelegatingSerializer(new ToMillis()))
                   .addDeserializer(
                       Duration.class, new StdDelegatingDeserializer<>(new FromMillis())))
           .build();
+
+  /** For files that people write, in which an unknown field or a fraction is a mistake. */
+  private static final ObjectReader STRICT =
+      JSON.reader()
+          .with(
+              DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+              DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
 
   private Documents() {}
 
@@ -57,19 +72,35 @@ public final class Documents {
    * @throws IllegalArgumentException where it is none of that type
    */
   static <T> T convert(JsonNode part, Class<T> type) {
-    return JSON.convertValue(part, type);
+    return DocumentErrors.requireComplete(JSON.convertValue(part, type));
   }
 
   /**
-   * Returns a document in which some values, at any depth, are replaced.
+   * Converts a document that a person has written.
    *
-   * @throws IllegalArgumentException where the result is no document of that type
+   * @param source names the document in messages
+   * @throws UsageException naming the field that is unknown, missing or wrong
    */
-  public static <T> T overlay(T document, JsonNode changes, Class<T> type) {
+  public static <T> T strict(String source, JsonNode document, Class<T> type) {
     try {
-      return convert(JSON.updateValue(JSON.<JsonNode>valueToTree(document), changes), type);
-    } catch (JsonProcessingException unfit) {
-      throw new IllegalArgumentException(unfit);
+      return DocumentErrors.requireComplete(STRICT.treeToValue(document, type));
+    } catch (JsonProcessingException | IllegalArgumentException wrong) {
+      throw new UsageException("%s: %s".formatted(source, DocumentErrors.describe(wrong)), wrong);
+    }
+  }
+
+  /** Returns a record as a JSON object. */
+  public static ObjectNode tree(Record document) {
+    return JSON.valueToTree(document);
+  }
+
+  /** Returns the SHA-256 of a document's text, in hexadecimal. */
+  public static String digest(Object document) {
+    try {
+      byte[] bytes = text(document).getBytes(StandardCharsets.UTF_8);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
     }
   }
 
@@ -112,7 +143,8 @@ public final class Documents {
   /**
    * Reads a document.
    *
-   * @throws UsageException where it is missing, unreadable or corrupt
+   * @throws UsageException where it is missing, unreadable or corrupt, or lacks a field that may
+   *     not be null
    */
   public static <T> T read(Path file, Class<T> type) {
     try {
@@ -120,13 +152,16 @@ public final class Documents {
       if (document == null) {
         throw new UsageException("%s holds null, not a document.".formatted(file));
       }
-      return document;
+      return DocumentErrors.requireComplete(document);
+    } catch (IllegalArgumentException incomplete) {
+      throw new UsageException(
+          "%s is corrupt: %s".formatted(file, incomplete.getMessage()), incomplete);
     } catch (NoSuchFileException missing) {
       throw new UsageException("There is no %s.".formatted(file), missing);
     } catch (JsonProcessingException corrupt) {
       int line = corrupt.getLocation() == null ? 0 : corrupt.getLocation().getLineNr();
       throw new UsageException(
-          "%s:%d is corrupt: %s".formatted(file, line, corrupt.getOriginalMessage()), corrupt);
+          "%s:%d is corrupt: %s".formatted(file, line, DocumentErrors.describe(corrupt)), corrupt);
     } catch (IOException unreadable) {
       throw new UsageException(
           "%s cannot be read: %s".formatted(file, unreadable.getMessage()), unreadable);

@@ -27,6 +27,7 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.ClientLaunch;
 import org.ordeal.runner.load.Fleet;
@@ -147,6 +148,7 @@ public final class Run {
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
     try {
       run.write(info); // without it, not even a run that broke off can be judged
+      SpecFile.write(run.file(SpecFile.NAME), plan.request());
     } catch (IOException unwritable) {
       throw new EnvironmentException(
           "The run could not be described in %s: %s. Free some room, or give another --store."

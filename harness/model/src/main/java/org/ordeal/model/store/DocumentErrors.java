@@ -1,0 +1,110 @@
+package org.ordeal.model.store;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.failure.Suggestions;
+
+/** Finds what is wrong with a document, and describes it by its fields instead of our classes. */
+final class DocumentErrors {
+  private DocumentErrors() {}
+
+  /**
+   * Returns a document after checking that only {@link Nullable} components of its records are
+   * null. Jackson passes null for every absent field, which would fail far from the file.
+   *
+   * @throws IllegalArgumentException naming the first missing field
+   */
+  static <T> T requireComplete(T document) {
+    check(document, "");
+    return document;
+  }
+
+  private static void check(@Nullable Object value, String path) {
+    switch (value) {
+      case null -> throw new IllegalArgumentException(name(path) + " is missing.");
+      case Object[] array -> check(Arrays.asList(array), path);
+      case Collection<?> all -> all.forEach(each -> check(each, path + "[]"));
+      case Map<?, ?> map -> map.forEach((key, each) -> check(each, path + "." + key));
+      case Record parts -> {
+        for (RecordComponent part : parts.getClass().getRecordComponents()) {
+          Object field = get(parts, part);
+          boolean optional = part.getAnnotatedType().toString().contains(Nullable.class.getName());
+          boolean untyped = part.getGenericType().getTypeName().contains(Object.class.getName());
+          if (field == null ? !optional : !untyped) {
+            check(field, path + "." + part.getName());
+          }
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private static @Nullable Object get(Record parts, RecordComponent part) {
+    try {
+      part.getAccessor().setAccessible(true);
+      return part.getAccessor().invoke(parts);
+    } catch (ReflectiveOperationException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  /** Returns the message for an exception of Jackson or of {@link #requireComplete}. */
+  static String describe(Exception wrong) {
+    if (!(wrong instanceof JsonMappingException mapping)) {
+      return wrong instanceof JsonProcessingException syntax
+          ? syntax.getOriginalMessage()
+          : String.valueOf(wrong.getMessage());
+    }
+    String field =
+        name(
+            mapping.getPath().stream()
+                .map(
+                    step ->
+                        step.getIndex() < 0
+                            ? "." + step.getFieldName()
+                            : "[" + step.getIndex() + "]")
+                .collect(Collectors.joining()));
+    if (mapping instanceof UnrecognizedPropertyException unknown) {
+      List<String> known =
+          unknown.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();
+      return "%s is unknown. %s"
+          .formatted(field, Suggestions.sentence(unknown.getPropertyName(), known));
+    }
+    if (mapping instanceof MismatchedInputException other && other.getTargetType() != null) {
+      return "%s must be %s.".formatted(field, expected(other.getTargetType()));
+    }
+    return switch (mapping.getCause()) {
+      case null -> mapping.getOriginalMessage();
+      case NullPointerException _ -> field + " lacks a required field.";
+      case Throwable cause -> "%s is invalid: %s".formatted(field, cause.getMessage());
+    };
+  }
+
+  private static String name(String path) {
+    return path.isEmpty() ? "The document" : "The field " + path.replaceFirst("^\\.", "");
+  }
+
+  private static String expected(Class<?> type) {
+    if (type.isEnum()) {
+      return "one of " + Documents.text(type.getEnumConstants());
+    }
+    return switch (type.getSimpleName().toLowerCase(Locale.ROOT)) {
+      case "int", "integer", "long" -> "a whole number";
+      case "double" -> "a number";
+      case "boolean" -> "true or false";
+      case "string" -> "a string";
+      default ->
+          type.isArray() || Collection.class.isAssignableFrom(type) ? "a list" : "one object";
+    };
+  }
+}

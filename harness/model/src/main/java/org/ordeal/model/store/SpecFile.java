@@ -1,0 +1,95 @@
+package org.ordeal.model.store;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.util.List;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunSpec;
+
+/**
+ * A {@link RunSpec} as a JSON file, described by {@code docs/schemas/spec.schema.json}. Ordeal
+ * writes every field; a person may omit any. No file that Ordeal writes has a secret. Thread-safe.
+ */
+public final class SpecFile {
+  /** Name of the file in a run directory. */
+  public static final String NAME = "spec.json";
+
+  private SpecFile() {}
+
+  /** Returns the run that {@code ordeal run --seed 1} makes without further options. */
+  public static RunSpec defaults() {
+    RunSpec plain = RunSpec.of("application");
+    return plain.withFaults(
+        new RunSpec.Faults(
+            List.of(FaultRequest.MIXED),
+            null,
+            plain.faults().recovery(),
+            RunSpec.Pace.PLANNED,
+            List.of()));
+  }
+
+  /**
+   * Reads a file; without a seed it has the seed 1.
+   *
+   * @throws UsageException where it is missing, or naming the field that is wrong
+   */
+  public static RunSpec read(Path file) {
+    return parse(file.toString(), Documents.read(file, ObjectNode.class), defaults());
+  }
+
+  /**
+   * Converts a specification that may omit fields. With a schedule, the defaults change: no faults
+   * are generated, the pace is eager, and the seed is the schedule's.
+   *
+   * @param source names the document in messages
+   * @param defaults gives the fields that are absent or null
+   * @throws UsageException naming the field that is wrong
+   */
+  public static RunSpec parse(String source, ObjectNode document, RunSpec defaults) {
+    ObjectNode all = Documents.tree(defaults);
+    if (document.at("/faults/schedule") instanceof ObjectNode schedule) {
+      all.withObject("/faults").put("pace", "eager").putArray("requests");
+      all.put("seed", schedule.path("seed").asLong(defaults.seed()));
+    }
+    merge(all, document);
+    all.remove("$schema");
+    RunSpec spec = Documents.strict(source, all, RunSpec.class);
+    return spec.withSystem(spec.system().replaceFirst("^\\d+\\.[.\\d]+$", "rocketmq:$0"));
+  }
+
+  /** Merges objects field by field; any other value, a list too, replaces the default. */
+  private static void merge(ObjectNode target, ObjectNode changes) {
+    changes.forEachEntry(
+        (name, value) -> {
+          if (target.get(name) instanceof ObjectNode inner && value instanceof ObjectNode changed) {
+            merge(inner, changed);
+          } else if (!value.isNull()) {
+            target.set(name, value);
+          }
+        });
+  }
+
+  /**
+   * Writes a file atomically, with {@link Secrets#HIDDEN} for the value of each secret property.
+   *
+   * @throws org.ordeal.model.failure.EnvironmentException where it cannot be written
+   */
+  public static void write(Path file, RunSpec spec) {
+    Documents.save(file, withoutSecrets(spec));
+  }
+
+  /**
+   * Returns the SHA-256 of a specification, in hexadecimal. It covers neither the values of secrets
+   * nor the name of the system: one build has many names, and is identified by a digest of its own.
+   */
+  public static String digest(RunSpec spec) {
+    return Documents.digest(withoutSecrets(spec).withSystem(""));
+  }
+
+  /** Returns a specification that may be stored or printed. */
+  public static RunSpec withoutSecrets(RunSpec spec) {
+    return spec.withCluster(
+        spec.cluster().withProperties(Secrets.hidden(spec.cluster().properties())));
+  }
+}
