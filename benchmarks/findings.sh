@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the commands of docs/findings.md, and says whether each ends with the id of its finding.
-# A report that names its finding replaces the one in docs/findings. Timing varies: a finding may not show.
+# Timing varies: a finding may not show.
 #
 #   benchmarks/findings.sh [ID...]     default: all that have a command; about 45 minutes on two cores
 #
@@ -24,10 +24,7 @@ while read -r id _ command; do
   fi
   report="$(grep -rlE --include=report.html "(findings |\()$id" "$place" | head -n 1 || true)"
   if [ -n "$report" ] && grep -qF "($id)" "$place/log"; then
-    echo "$id: shown$(! grep -q 'New: ' "$place/log" || echo ', beside a new failure'); $place/log"
-    # The files of the run are not published, nor the paths of this machine.
-    sed -e 's|<a href="\./[^"]*"|<a|g' -e "s|$place/||g" -e "s|$root/||g" -e "s|$HOME/|~/|g" \
-      "$report" >"$root/docs/findings/$id.html"
+    echo "$id: shown$(! grep -q 'New: ' "$place/log" || echo ', beside a new failure'); $report"
   else
     echo "$id: NOT shown; $place/log"
     missed=1

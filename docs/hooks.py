@@ -1,4 +1,4 @@
-"""Hooks of MkDocs: links that leave docs/ lead to the repository at ORDEAL_URL."""
+"""Hooks of MkDocs: links that leave docs/ lead to a generated page, or to the repository at ORDEAL_URL."""
 
 import logging
 import os
@@ -6,6 +6,11 @@ import re
 from pathlib import Path
 
 LINK = re.compile(r"\[([^\]]+)\]\((\.\./[^)#\s]+)(#[^)]*)?\)")
+# The sources from which docs/build writes pages. In a clone, a link leads to the source.
+GENERATED = {
+    r"harness/verdict/src/test/findings/([\w.-]+)": r"findings/\1.html",
+    r"harness/conformance/src/main/resources/org/ordeal/conformance/cases": "developers/protocol/README.md",
+}
 log = logging.getLogger("mkdocs.hooks")
 
 
@@ -24,6 +29,9 @@ def on_page_markdown(markdown, page, config, files):
         path = target.relative_to(docs.parent).as_posix()
         if not target.exists():
             log.warning("%s links to %s, which does not exist.", page.file.src_uri, path)
+        for source, generated in GENERATED.items():
+            if match := re.fullmatch(source, path):
+                return f"[{link[1]}]({'../' * page.file.src_uri.count('/')}{match.expand(generated)})"
         if not config.repo_url:
             return f"{link[1]} (`{path}`)"
         return f"[{link[1]}]({config.repo_url}/blob/main/{path}{link[3] or ''})"

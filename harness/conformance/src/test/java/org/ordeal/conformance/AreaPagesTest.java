@@ -2,21 +2,30 @@ package org.ordeal.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Compares the pages of the documentation with the cases and the recorded answers. */
+/** The pages that the site's build writes from the cases and the recorded answers. */
 class AreaPagesTest {
 
+  private static final Map<String, String> PAGES = ConformanceSuite.pages();
+
   @Test
-  void shouldStandInTheDocumentationAsItIsInTheCases() throws Exception {
-    for (Map.Entry<String, String> page : ConformanceSuite.pages().entrySet()) {
-      Path file = Path.of("../../docs/developers/protocol").resolve(page.getKey());
-      assertThat(Files.readString(file))
-          .as("%s is out of date: ordeal dev protocol docs/developers/protocol", file)
-          .isEqualTo(page.getValue());
+  void shouldLinkAPageForEachArea() {
+    for (String area : ConformanceSuite.areaNames()) {
+      assertThat(PAGES.get("README.md")).contains("(" + area + ".md)");
+      assertThat(PAGES.get(area + ".md")).contains("--area " + area);
     }
+  }
+
+  @Test
+  void shouldShowTheCodesAndWhereBrokersDiffer() {
+    assertThat(PAGES.get("reply.md"))
+        .containsSubsequence(
+            "| reply-refused |",
+            "[326, 1]",
+            "## Where 5.1.0 and 5.5.0 differ",
+            "| `code` | 1 | 29 | reply-field-missing-topic |",
+            "## Where the reference broker differs");
   }
 }

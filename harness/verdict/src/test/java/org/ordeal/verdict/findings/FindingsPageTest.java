@@ -85,13 +85,14 @@ class FindingsPageTest {
 
     String section(Finding finding) {
       Map<String, String> texts = texts(finding);
-      String report = "findings/%s.html".formatted(finding.id());
+      // On the site, docs/hooks.py turns this into a link to the report of the run.
+      String run = "../harness/verdict/src/test/findings/" + finding.id();
       Integer issue = finding.analysis().issue();
       String story =
           String.join(space, texts.get("effect"), texts.get("cause"), texts.get("seen"))
               + (issue == null ? "" : " (apache/rocketmq#%d)".formatted(issue))
-              + (Files.exists(Path.of("../../docs", report))
-                  ? " [%s](%s)".formatted(this == CHINESE ? "报告" : "Report", report)
+              + (Files.exists(Path.of("../../docs", run))
+                  ? " [%s](%s)".formatted(this == CHINESE ? "运行记录" : "Run", run)
                   : "");
       return """
 
