@@ -222,7 +222,7 @@ final class Bench implements AutoCloseable {
     onDisks(disks -> disks.unmount(disk));
     FileTree.delete(scratch.resolve(disk + "-durable"));
     Recording recording =
-        outcome.sound() ? new Recording(DiskRecord.read(file), system.layout(), first) : null;
+        outcome.passed() ? new Recording(DiskRecord.read(file), system.layout(), first) : null;
     Files.delete(file);
     return new Search.Recorded(outcome, recording);
   }

@@ -3,10 +3,10 @@ package org.ordeal.explore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.ordeal.explore.check.Symptom;
 import org.ordeal.explore.results.ExplorationResults.Effort;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Verdict;
 
@@ -25,7 +25,7 @@ record Conclusion(Verdict verdict, String reason) {
    */
   static Conclusion of(Effort effort, List<FailureGroup> groups, List<String> doubts) {
     if (groups.stream()
-        .anyMatch(g -> g.fails() && g.finding().symptom() == Symptom.STORED_ELSEWHERE)) {
+        .anyMatch(g -> g.fails() && g.finding().kind() == AnomalyKind.STORED_ELSEWHERE)) {
       return new Conclusion(
           Verdict.UNKNOWN,
           "The broker keeps messages outside storePathRootDir, so the images are not its store.");
@@ -38,7 +38,7 @@ record Conclusion(Verdict verdict, String reason) {
     }
     List<String> open = new ArrayList<>(doubts);
     groups.stream()
-        .filter(group -> group.standing() == Standing.PROPOSED && !group.finding().permitted())
+        .filter(group -> group.standing() == Standing.PROPOSED && !group.finding().waived())
         .forEach(group -> open.add("No process has tried this proposal: " + group.sentence()));
     long served =
         effort
@@ -53,12 +53,12 @@ record Conclusion(Verdict verdict, String reason) {
     if (!open.isEmpty()) {
       return new Conclusion(Verdict.UNKNOWN, open.getFirst());
     }
-    boolean lost = groups.stream().anyMatch(group -> group.finding().permitted());
+    boolean lost = groups.stream().anyMatch(group -> group.finding().waived());
     return new Conclusion(
         Verdict.PASS,
         String.format(
             Locale.ROOT,
-            "The broker kept its promises in %,d different stores that a power loss could leave%s.",
+            "The broker kept its guarantees in %,d different stores that a power loss could leave%s.",
             effort.images(),
             lost ? "; it lost only what it may lose" : ""));
   }

@@ -22,13 +22,12 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.process.ProcessRuntime;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.Inspection;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.Load;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Outcome.Finding;
-import org.ordeal.explore.check.Symptom;
 import org.ordeal.explore.check.Terms;
 import org.ordeal.explore.recovery.BrokerProcess;
 import org.ordeal.explore.recovery.HelperJvm;
@@ -46,6 +45,7 @@ import org.ordeal.explore.search.Search;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.crash.DiskEvent;
 import org.ordeal.faults.disk.crash.DiskRecord;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Secrets;
@@ -57,6 +57,7 @@ import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.run.Progress;
+import org.ordeal.verdict.findings.ImageEvidence;
 
 /**
  * One exploration, or the repetition of one of its images. For one use, by one thread; an interrupt
@@ -235,13 +236,13 @@ public final class Exploration {
   private Ledger calibrated(Ledger ledger, ClusterNode broker, Bench bench)
       throws InterruptedException {
     Outcome intact = process(broker, ledger, bench).inspect(Moment.END);
-    Set<Symptom> lacking =
+    Set<AnomalyKind> lacking =
         traits.lineage() == SystemTraits.Lineage.REFERENCE ? Set.of() : intact.lackingFeatures();
-    for (Finding finding : intact.findings()) {
-      if (!lacking.contains(finding.symptom())) {
+    for (ImageAnomaly finding : intact.findings()) {
+      if (!lacking.contains(finding.kind())) {
         doubts.add(
             "Even without a crash, %s. %s Try 'ordeal run' and 'ordeal conformance'."
-                .formatted(finding.symptom().clause(), finding.example()));
+                .formatted(finding.clause(), finding.example()));
       }
     }
 
@@ -266,11 +267,9 @@ public final class Exploration {
     }
     ledger.untested().stream()
         .sorted()
-        .forEach(
-            symptom ->
-                notes.add(
-                    "Not tested, since it is so even without a crash: %s."
-                        .formatted(symptom.clause())));
+        .map(ImageAnomaly::clause)
+        .map("Not tested, since it is so even without a crash: %s."::formatted)
+        .forEach(notes::add);
     for (Ledger.Action action : Ledger.Action.values()) {
       if (acknowledged.stream().noneMatch(entry -> entry.request().action() == action)) {
         notes.add("Not tested, since the broker refused every such request: %s.".formatted(action));
@@ -282,16 +281,14 @@ public final class Exploration {
    * Returns whether the helper gets on with this system: it must pass a store that lost nothing.
    */
   private boolean works(HelperJvm helper, Image intact) throws IOException, InterruptedException {
-    List<Finding> findings = helper.recover(intact, intact.moment()).findings();
-    Optional<Finding> broken =
-        findings.stream()
-            .filter(finding -> !finding.permitted() && !finding.symptom().optional())
-            .findFirst();
+    List<ImageAnomaly> findings = helper.recover(intact, intact.moment()).findings();
+    Optional<ImageAnomaly> broken =
+        findings.stream().filter(ImageAnomaly::breaksPlainMessages).findFirst();
     broken.ifPresent(
         finding -> {
           notes.add(
               "Every image went to a process, since in the helper JVM, with no write lost, %s. %s"
-                  .formatted(finding.symptom().clause(), finding.example()));
+                  .formatted(finding.clause(), finding.example()));
           progress.say(notes.getLast());
         });
     return broken.isEmpty();
@@ -310,7 +307,9 @@ public final class Exploration {
           Files.find(
               store, Integer.MAX_VALUE, (_, file) -> file.isRegularFile() && file.size() == 0)) {
         List<String> names = empty.map(file -> store.relativize(file).toString()).toList();
-        groups.add(kept.group().recognised(traits, spec.configuration(), names));
+        var evidence =
+            new ImageEvidence(kept.image().kinds(), kept.image().firstLostWrites(), names);
+        groups.add(kept.group().recognised(traits, spec.configuration(), evidence));
       }
     }
     Conclusion conclusion = Conclusion.of(effort, groups, doubts);

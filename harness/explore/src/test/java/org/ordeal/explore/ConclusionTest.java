@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.explore.check.Outcome.Finding;
-import org.ordeal.explore.check.Symptom;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.ExplorationPage;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationResults.Effort;
@@ -19,8 +18,10 @@ import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Standing;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.faults.disk.MetadataMode;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
@@ -36,11 +37,11 @@ class ConclusionTest {
     return new Effort(images, byProcess, 1000, List.of(), met);
   }
 
-  private static FailureGroup group(Symptom symptom, boolean permitted, Standing standing) {
+  private static FailureGroup group(AnomalyKind kind, boolean waived, Standing standing) {
     Timeline timeline = new Timeline(0, 1, 0, List.of(new Timeline.Row(HOSTILE, List.of())));
     FailureGroup.Story story = new FailureGroup.Story(HOSTILE, List.of(HOSTILE), timeline);
     return new FailureGroup(
-        new Finding(symptom, permitted, HOSTILE, -1),
+        new ImageAnomaly(kind, waived, HOSTILE, -1, AnomalyDetails.NONE),
         standing,
         List.of(),
         1,
@@ -56,11 +57,11 @@ class ConclusionTest {
 
   @Test
   void shouldFailOnlyByABrokenPromiseThatAProcessConfirmed() {
-    assertThat(verdict(ENOUGH, group(Symptom.LOST, false, Standing.CONFIRMED)))
+    assertThat(verdict(ENOUGH, group(AnomalyKind.LOST, false, Standing.CONFIRMED)))
         .isEqualTo(Verdict.FAIL);
-    assertThat(verdict(ENOUGH, group(Symptom.LOST, true, Standing.CONFIRMED)))
+    assertThat(verdict(ENOUGH, group(AnomalyKind.LOST, true, Standing.CONFIRMED)))
         .isEqualTo(Verdict.PASS);
-    assertThat(verdict(ENOUGH, group(Symptom.LOST, false, Standing.NOT_CONFIRMED)))
+    assertThat(verdict(ENOUGH, group(AnomalyKind.LOST, false, Standing.NOT_CONFIRMED)))
         .isEqualTo(Verdict.PASS);
   }
 
@@ -71,8 +72,8 @@ class ConclusionTest {
                 verdict(effort(5, 3, 50_000)),
                 verdict(effort(500, 0, 50_000)),
                 verdict(effort(500, 3, 0)),
-                verdict(ENOUGH, group(Symptom.LOST, false, Standing.PROPOSED)),
-                verdict(ENOUGH, group(Symptom.STORED_ELSEWHERE, false, Standing.CONFIRMED)),
+                verdict(ENOUGH, group(AnomalyKind.LOST, false, Standing.PROPOSED)),
+                verdict(ENOUGH, group(AnomalyKind.STORED_ELSEWHERE, false, Standing.CONFIRMED)),
                 Conclusion.of(ENOUGH, List.of(), List.of("Interrupted.")).verdict()))
         .containsOnly(Verdict.UNKNOWN);
   }
@@ -87,7 +88,7 @@ class ConclusionTest {
             Requirement.DOCUMENTED,
             Duration.ofSeconds(1),
             1);
-    List<FailureGroup> groups = List.of(group(Symptom.LOST, false, Standing.CONFIRMED));
+    List<FailureGroup> groups = List.of(group(AnomalyKind.LOST, false, Standing.CONFIRMED));
     ExplorationResults results =
         new ExplorationResults(
             Verdict.FAIL,

@@ -2,26 +2,38 @@ package org.ordeal.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.explore.check.Outcome.Finding;
-import org.ordeal.explore.check.Symptom;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Standing;
 import org.ordeal.explore.results.Timeline;
+import org.ordeal.faults.disk.FileClass;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.LostWrite;
+import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.store.Documents;
+import org.ordeal.verdict.findings.ImageEvidence;
 import org.ordeal.verdict.findings.KnownFindings;
 
 /** The known cases are groups of real explorations of 5.5.1; the new ones are near misses. */
 class KnownImagesTest {
 
+  private static final JsonMapper JSON = new JsonMapper();
   private static final SystemTraits APACHE = SystemTraits.apache("Apache", "5.5.1");
 
   @ParameterizedTest
@@ -29,63 +41,110 @@ class KnownImagesTest {
       delimiter = '|',
       textBlock =
           """
-          empty-dledger-file  | DLEDGER | DOES_NOT_START    |                | It ends with exit code 255: | | dledger-n0/index/000
-          new                 | DLEDGER | DOES_NOT_START    |                | It ends with exit code 255: | | abort.bak
-          dledger-unsynced    | DLEDGER | LOST              | the commit log | The first is m70. | page 14 of dledger-n0/data/000 was lost, page 13 was not |
-          dledger-unsynced    | DLEDGER | TIMER_LOST        | the commit log | The first is delayed-5. | page 5 of dledger-n0/data/131072 was lost |
-          new                 | SINGLE  | LOST              | the commit log | The first is m2. | page 6 of commitlog/000 was lost |
-          new                 | DLEDGER | LOST              |                | The first is m2. | |
-          torn-queue-entry    | DLEDGER | LOST              | a queue        | The first is m137. | page 0 of consumequeue/Explored/0/000 was torn: only its bytes 2048 to 4095 were written |
-          new                 | SINGLE  | LOST              | a queue        | The first is m137. | page 1 of consumequeue/Explored/0/000 was lost |
-          torn-queue-entry    | SINGLE  | SKIPPED_BY_TAG    | a queue        | The first is m274. | page 1 of consumequeue/Explored/0/000 was lost, page 0 was not |
-          new                 | SINGLE  | SKIPPED_BY_TAG    |                | The first is m274. | |
-          stale-queue-entries | DLEDGER | NEW_MESSAGE_FAILS |                | it does not serve the message that it acknowledged at offset 8 | |
-          new                 | SINGLE  | NEW_MESSAGE_FAILS |                | it does not serve the message that it acknowledged at offset 8 | |
-          torn-message        | SINGLE  | NOT_AS_SENT       | the commit log | it differs from what was sent in its properties. | |
-          new                 | SINGLE  | NOT_AS_SENT       | the commit log | it differs from what was sent in its body, properties. | |
-          new                 | SINGLE  | NOT_AS_SENT       | a queue        | it differs from what was sent in its keys. | |
-          epoch-file          | CONTROLLER | DOES_NOT_START | a file of epochs or identity | java.lang.NumberFormatException | | epochFileCheckpoint
-          epoch-file          | CONTROLLER | DOES_NOT_START |                | java.lang.NumberFormatException | | epochFileCheckpoint
-          new                 | CONTROLLER | DOES_NOT_START |                | java.lang.NumberFormatException | | brokerIdentity
-          new                 | CONTROLLER | DOES_NOT_START |                | java.lang.NullPointerException | | epochFileCheckpoint
-          forgotten-keys      | SINGLE  | NOT_FOUND_BY_KEY  |                | The first is m0. | |
-          new                 | SINGLE  | NOT_FOUND_BY_KEY  | an index       | The first is m0. | |
+          empty-dledger-file | DLEDGER | DOES_NOT_START | | {"exitCode":255} | | dledger-n0/index/000
+          new | DLEDGER | DOES_NOT_START | | {"exitCode":255} | | abort.bak
+          dledger-unsynced | DLEDGER | LOST | commit-log | {} | LOST_BESIDE_WRITTEN dledger-n0/data/000 |
+          dledger-unsynced | DLEDGER | NEVER_DELIVERED | commit-log | {} | LOST dledger-n0/data/131072 |
+          new | SINGLE | LOST | commit-log | {} | LOST commitlog/000 |
+          new | DLEDGER | LOST | | {} | |
+          torn-queue-entry | DLEDGER | LOST | queue | {} | TORN_HEAD consumequeue/Explored/0/000 |
+          new | SINGLE | LOST | queue | {} | LOST consumequeue/Explored/0/000 |
+          torn-queue-entry | SINGLE | SKIPPED_BY_TAG | queue | {} | LOST_BESIDE_WRITTEN consumequeue/Explored/0/000 |
+          new | SINGLE | SKIPPED_BY_TAG | | {} | |
+          stale-queue-entries | DLEDGER | NOT_SERVING | | {"observed":"absent"} | |
+          new | SINGLE | NOT_SERVING | | {"observed":"absent"} | |
+          torn-message | SINGLE | UNEXPECTED | commit-log | {"value":"m differs in properties"} | |
+          new | SINGLE | UNEXPECTED | commit-log | {"value":"m differs in body, properties"} | |
+          new | SINGLE | UNEXPECTED | queue | {"value":"m differs in keys"} | |
+          epoch-file | CONTROLLER | DOES_NOT_START | epoch | {"logLine":"java.lang.NumberFormatException"} | | epochFileCheckpoint
+          epoch-file | CONTROLLER | DOES_NOT_START | | {"logLine":"java.lang.NumberFormatException"} | | epochFileCheckpoint
+          new | CONTROLLER | DOES_NOT_START | | {"logLine":"java.lang.NumberFormatException"} | | brokerIdentity
+          new | CONTROLLER | DOES_NOT_START | | {"logLine":"java.lang.NullPointerException"} | | epochFileCheckpoint
+          new | DLEDGER | LOST | queue | {} | TORN_TAIL consumequeue/Explored/0/000 |
+          new | SINGLE | SKIPPED_BY_TAG | queue | {} | LOST consumequeue/Explored/0/000 |
+          new | DLEDGER | NOT_SERVING | | {} | |
+          new | DLEDGER | DOES_NOT_START | | {"exitCode":1} | | dledger-n0/index/000
+          forgotten-keys | SINGLE | NOT_FOUND_BY_KEY | | {} | |
+          new | SINGLE | NOT_FOUND_BY_KEY | index | {} | |
           """)
   void shouldRecogniseOnlyTheImagesOfApachesDefects(
       String id,
       Topology topology,
-      Symptom symptom,
+      AnomalyKind kind,
       String page,
-      String example,
+      String details,
       String loss,
-      String empty) {
+      String empty)
+      throws IOException {
     FailureGroup group =
         new FailureGroup(
-            new Finding(symptom, false, example, -1),
+            new ImageAnomaly(
+                kind, false, "Any words.", -1, JSON.readValue(details, AnomalyDetails.class)),
             Standing.CONFIRMED,
-            Stream.ofNullable(page).map(file -> "a page of " + file).toList(),
+            List.of(),
             1,
             true,
-            new FailureGroup.Story(
-                "", Stream.ofNullable(loss).toList(), new Timeline(0, 1, 0, List.of())),
+            new FailureGroup.Story("", List.of(), new Timeline(0, 1, 0, List.of())),
             "",
             null);
     Configuration member = new Configuration(topology, Flush.SYNC, Map.of());
-    List<String> emptyFiles = Stream.ofNullable(empty).toList();
+    ImageEvidence image =
+        new ImageEvidence(
+            Stream.ofNullable(page).map("page:"::concat).toList(),
+            Stream.ofNullable(loss)
+                .map(write -> write.split(" "))
+                .map(write -> new LostWrite(write[1], WriteDamage.valueOf(write[0]), "Any words."))
+                .toList(),
+            Stream.ofNullable(empty).toList());
 
-    FailureGroup ofApache = group.recognised(APACHE, member, emptyFiles);
+    FailureGroup ofApache = group.recognised(APACHE, member, image);
 
     assertThat(ofApache.fails()).isTrue();
     assertThat(ofApache.recognition()).contains(id.equals("new") ? "New: " : "(" + id + ")");
-    assertThat(group.recognised(SystemTraits.reference("mutant"), member, emptyFiles).recognition())
+    assertThat(group.recognised(SystemTraits.reference("mutant"), member, image).recognition())
         .startsWith("New: ");
   }
 
   @Test
-  void shouldSpellTheSymptomsOfAllSignatures() {
+  void shouldSpellTheAnomaliesAndFilesOfAllSignatures() {
+    List<String> files = Stream.of(FileClass.values()).map(FileClass::label).toList();
     assertThat(KnownFindings.all())
         .flatMap(finding -> finding.signatures().images())
-        .flatMap(image -> image.symptoms())
-        .isSubsetOf(Stream.of(Symptom.values()).map(Symptom::label).toList());
+        .allSatisfy(
+            image -> {
+              assertThat(image.anomalies()).doesNotContain(AnomalyKind.OTHER);
+              assertThat(image.lacks())
+                  .allMatch(
+                      kind ->
+                          kind.matches("(page|metadata):(%s)".formatted(String.join("|", files))));
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "new-message-fails, NOT_SERVING",
+    "not-as-sent, UNEXPECTED",
+    "timer-lost, NEVER_DELIVERED",
+    "timer-early, EARLY_DELIVERY",
+    "half-lost, COMMITTED_MISSING",
+    "half-exposed, UNCOMMITTED_VISIBLE",
+    "topic-lost, VANISHED",
+    "offset-invented, GROUP_OFFSET_REGRESSION",
+    "offset-rewound, GROUP_OFFSET_REGRESSION",
+    "does-not-start, DOES_NOT_START",
+    "hangs, HANGS",
+    "lost, LOST",
+    "skipped-by-tag, SKIPPED_BY_TAG",
+    "not-found-by-key, NOT_FOUND_BY_KEY",
+    "stored-elsewhere, STORED_ELSEWHERE"
+  })
+  void shouldReadTheNamesInStoredExplorations(
+      String name, AnomalyKind kind, @TempDir Path directory) throws IOException {
+    String stored =
+        "{'symptom':'%s','permitted':true,'example':'','acknowledged':7}".formatted(name);
+    Path file = Files.writeString(directory.resolve("finding.json"), stored.replace('\'', '"'));
+
+    assertThat(Documents.read(file, ImageAnomaly.class))
+        .isEqualTo(new ImageAnomaly(kind, true, "", 7, AnomalyDetails.NONE));
   }
 }

@@ -114,6 +114,13 @@ public enum AnomalyKind {
   /** Found by the verdict itself, in every workload. */
   NOT_SERVING(
       "not-serving", "With no fault in force, sends were refused for long, or a server ended."),
+  /** Found in crash images only, as are the next two. */
+  DOES_NOT_START("does-not-start", "A broker ends when it is started on a crash image."),
+  HANGS("hangs", "A broker that was started on a crash image does not answer."),
+  /** No fault of the broker's recovery: the images are not its whole store. */
+  STORED_ELSEWHERE(
+      "stored-elsewhere",
+      "A broker on a crash image serves a message that was sent after the crash."),
   /** An anomaly of a check that is no part of Ordeal; its summary says what it is. */
   OTHER("other", "An anomaly of a plug-in's own.");
 
@@ -177,7 +184,7 @@ public enum AnomalyKind {
       case UNSERVED_READS -> check.equals("read-availability");
       case SKIPPED_BY_TAG -> check.equals("tags");
       case NOT_FOUND, NOT_FOUND_BY_KEY, GONE_AFTER_RESTART, FORGOTTEN -> check.equals("inspection");
-      case NOT_SERVING, OTHER -> false;
+      case NOT_SERVING, DOES_NOT_START, HANGS, STORED_ELSEWHERE, OTHER -> false;
     };
   }
 
@@ -209,8 +216,8 @@ public enum AnomalyKind {
       case VANISHED, RESURRECTED -> List.of("how slaves receive topics and groups");
       case FORGOTTEN -> List.of("what checkpoints and snapshots leave out");
       case UNSERVED_READS -> List.of("slaveReadEnable");
-      case NOT_SERVING -> List.of("the server's log");
-      case DUPLICATE_BY_CLIENT, OTHER -> List.of();
+      case NOT_SERVING, DOES_NOT_START, HANGS -> List.of("the server's log");
+      case DUPLICATE_BY_CLIENT, STORED_ELSEWHERE, OTHER -> List.of();
     };
   }
 
@@ -219,9 +226,20 @@ public enum AnomalyKind {
     return Arrays.stream(values()).filter(kind -> kind.id.equals(id)).findFirst();
   }
 
+  /** Reads a name, also those that stored explorations have for the same anomalies. */
   @JsonCreator
   static AnomalyKind read(String id) {
-    return named(id).orElse(OTHER);
+    return switch (id) {
+      case "new-message-fails" -> NOT_SERVING;
+      case "not-as-sent" -> UNEXPECTED;
+      case "timer-lost" -> NEVER_DELIVERED;
+      case "timer-early" -> EARLY_DELIVERY;
+      case "half-lost" -> COMMITTED_MISSING;
+      case "half-exposed" -> UNCOMMITTED_VISIBLE;
+      case "topic-lost" -> VANISHED;
+      case "offset-invented", "offset-rewound" -> GROUP_OFFSET_REGRESSION;
+      default -> named(id).orElse(OTHER);
+    };
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +32,8 @@ import org.ordeal.faults.disk.trace.DiskState.Version;
 import org.ordeal.faults.disk.trace.Page;
 import org.ordeal.faults.disk.volume.PowerCut;
 import org.ordeal.faults.disk.volume.Volume;
+import org.ordeal.history.anomaly.LostWrite;
+import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 
 /**
  * A recorded disk at one point: its unsynced writes, and the store that is left without any of
@@ -211,26 +214,37 @@ public final class CrashPoint {
   }
 
   /** Describes an image, in one sentence without a full stop for each write that it names. */
-  public List<String> describe(CrashImage image) {
+  public List<LostWrite> describe(CrashImage image) {
     BitSet lost = new Outcome(image).lost;
-    List<String> sentences = new ArrayList<>();
+    List<LostWrite> described = new ArrayList<>();
     for (int write : image.lost()) {
       // A tear tells the fate of its page.
       String what = writes.get(write).description();
       if (lost.get(write)
           && image.torn().stream()
               .noneMatch(tear -> writes.get(tear.write()).description().equals(what))) {
-        sentences.add(subject(write, lost) + " was lost" + neighbour(write, lost));
+        Optional<Long> neighbour = neighbour(write, lost);
+        described.add(
+            new LostWrite(
+                writes.get(write).path(),
+                neighbour.isPresent() ? WriteDamage.LOST_BESIDE_WRITTEN : WriteDamage.LOST,
+                subject(write, lost)
+                    + " was lost"
+                    + neighbour.map(", page %d was not"::formatted).orElse("")));
       }
     }
     for (Tear tear : image.torn()) {
       if (lost.get(tear.write())) {
-        sentences.add(
-            "%s was torn: only its bytes %d to %d were written"
-                .formatted(writes.get(tear.write()).description(), tear.from(), tear.to() - 1));
+        described.add(
+            new LostWrite(
+                writes.get(tear.write()).path(),
+                tear.from() > 0 ? WriteDamage.TORN_HEAD : WriteDamage.TORN_TAIL,
+                "%s was torn: only its bytes %d to %d were written"
+                    .formatted(
+                        writes.get(tear.write()).description(), tear.from(), tear.to() - 1)));
       }
     }
-    return sentences;
+    return described;
   }
 
   private String subject(int index, BitSet lost) {
@@ -239,16 +253,15 @@ public final class CrashPoint {
     return (partly ? "a later write to " : "") + write.description();
   }
 
-  /** Names an adjacent page of the same file that was written in full. */
-  private String neighbour(int index, BitSet lost) {
+  /** Returns an adjacent page of the same file that was written in full. */
+  private Optional<Long> neighbour(int index, BitSet lost) {
     UnsyncedWrite write = writes.get(index);
     return pages.stream()
         .filter(page -> write.kind() == Kind.PAGE && Math.abs(page.number() - write.page()) == 1)
         .filter(page -> writes.get(page.firstWrite()).path().equals(write.path()))
         .filter(page -> !lost.get(page.firstWrite() + page.versions().size() - 1))
-        .map(page -> ", page " + page.number() + " was not")
-        .findFirst()
-        .orElse("");
+        .map(page -> page.number())
+        .findFirst();
   }
 
   /** The names and contents after one image. */

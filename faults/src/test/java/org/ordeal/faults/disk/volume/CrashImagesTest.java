@@ -34,6 +34,8 @@ import org.ordeal.faults.disk.crash.UnsyncedWrite;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.trace.Operation;
+import org.ordeal.history.anomaly.LostWrite;
+import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 
 /** The images of a record, against live power losses of the same operations. */
 class CrashImagesTest {
@@ -286,7 +288,11 @@ class CrashImagesTest {
 
     assertThat(List.of(queue[0], queue[PAGE])).containsExactly((byte) 2, (byte) 1);
     assertThat(point.describe(image))
-        .containsExactly("a later write to page 1 of queue was lost, page 0 was not");
+        .containsExactly(
+            new LostWrite(
+                "queue",
+                WriteDamage.LOST_BESIDE_WRITTEN,
+                "a later write to page 1 of queue was lost, page 0 was not"));
     assertThat(point.lost(point.losing(List.of(2)))).containsExactly(2, 3);
     ObjectMapper json = new ObjectMapper();
     assertThat(json.readValue(json.writeValueAsString(image), CrashImage.class)).isEqualTo(image);

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.Finding;
-import org.ordeal.explore.check.Symptom;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Results;
@@ -33,8 +33,8 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
           Doubt.Kind.UNDECIDED_CHECK,
           Doubt.Kind.FAULT_WITHOUT_EVIDENCE);
 
-  private static final Set<Symptom> LOSSES =
-      Set.of(Symptom.LOST, Symptom.TIMER_LOST, Symptom.HALF_LOST);
+  private static final Set<AnomalyKind> LOSSES =
+      Set.of(AnomalyKind.LOST, AnomalyKind.NEVER_DELIVERED, AnomalyKind.COMMITTED_MISSING);
 
   /** Returns what stands against the release, and its accepted failures. */
   List<Finding> review() {
@@ -110,11 +110,11 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
       // An image does not count its messages; a loss costs at least one.
       boolean lost =
           explored.groups().stream()
-              .anyMatch(group -> group.fails() && LOSSES.contains(group.finding().symptom()));
+              .anyMatch(group -> group.fails() && LOSSES.contains(group.finding().kind()));
       List<String> against = new ArrayList<>(objections(defects, lost ? 1 : 0, 0));
       against.addAll(explored.doubts());
       explored.groups().stream()
-          .filter(group -> group.standing() == Standing.PROPOSED && !group.finding().permitted())
+          .filter(group -> group.standing() == Standing.PROPOSED && !group.finding().waived())
           .forEach(group -> against.add("no process has tried this proposal: " + group.sentence()));
       return Optional.of(
           against.isEmpty()

@@ -25,8 +25,7 @@ import org.ordeal.campaigns.matrix.MatrixDirectory;
 import org.ordeal.campaigns.matrix.MatrixEntry;
 import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
-import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Symptom;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
@@ -134,10 +133,10 @@ class GateTest {
   }
 
   private static FailureGroup group(
-      Symptom symptom, Standing standing, @Nullable KnownDefect known) {
+      AnomalyKind symptom, Standing standing, @Nullable KnownDefect known) {
     var story = new FailureGroup.Story("", List.of(), new Timeline(0, 0, 0, List.of()));
     return new FailureGroup(
-        new Outcome.Finding(symptom, false, "", -1),
+        new ImageAnomaly(symptom, false, "", -1, AnomalyDetails.NONE),
         standing,
         List.of(),
         1,
@@ -151,12 +150,13 @@ class GateTest {
   void shouldAcceptOfAnExplorationNoMoreThanIsKnown() throws IOException {
     String known = POLICY + "known: [{finding: dledger-unsynced, messages: 1}]";
     var defect = new KnownDefect("dledger-unsynced", "", "", Map.of());
-    FailureGroup loss = group(Symptom.LOST, Standing.CONFIRMED, defect);
-    explored("aa11", Verdict.FAIL, 500, loss, group(Symptom.HANGS, Standing.NOT_CONFIRMED, null));
+    FailureGroup loss = group(AnomalyKind.LOST, Standing.CONFIRMED, defect);
+    explored(
+        "aa11", Verdict.FAIL, 500, loss, group(AnomalyKind.HANGS, Standing.NOT_CONFIRMED, null));
     assertThat(refusals(known)).isEmpty();
     assertThat(refusals(known.replace(", messages: 1", ""))).hasSize(1);
 
-    explored("aa11", Verdict.FAIL, 500, loss, group(Symptom.HANGS, Standing.PROPOSED, null));
+    explored("aa11", Verdict.FAIL, 500, loss, group(AnomalyKind.HANGS, Standing.PROPOSED, null));
     assertThat(refusals(known)).singleElement().matches(f -> f.sentence().contains("hangs"));
   }
 
@@ -164,7 +164,7 @@ class GateTest {
   void shouldNotAcceptAKnownFailureOfAnExplorationInDoubt() throws IOException {
     var defect = new KnownDefect("torn-message", "", "", Map.of());
     doubts = List.of("The exploration was interrupted.");
-    explored("aa11", Verdict.FAIL, 500, group(Symptom.HANGS, Standing.CONFIRMED, defect));
+    explored("aa11", Verdict.FAIL, 500, group(AnomalyKind.HANGS, Standing.CONFIRMED, defect));
     assertThat(refusals(POLICY + "known: [{finding: torn-message}]"))
         .singleElement()
         .matches(f -> f.sentence().contains("interrupted"));

@@ -232,19 +232,12 @@ public final class ExploreCommand extends Subcommand {
   private Verdict repeat(Console console, Exploration exploration, Path kept)
       throws IOException, ClusterException, InterruptedException {
     Outcome outcome = exploration.repeat(kept);
-    Verdict verdict = outcome.sound() ? Verdict.PASS : Verdict.FAIL;
+    Verdict verdict = outcome.passed() ? Verdict.PASS : Verdict.FAIL;
     console.verdict(
         verdict,
         "The broker %s on this image."
-            .formatted(outcome.sound() ? "keeps its promises" : "breaks a promise"));
-    for (Outcome.Finding finding : outcome.findings()) {
-      console.summary(
-          "%s: %s. %s"
-              .formatted(
-                  finding.permitted() ? "permitted" : "broken",
-                  finding.symptom().clause(),
-                  finding.example()));
-    }
+            .formatted(outcome.passed() ? "keeps its guarantees" : "violates a guarantee"));
+    outcome.findings().forEach(anomaly -> console.summary(anomaly.describe()));
     console.summary("logs " + exploration.directory().resolve("nodes"));
     if (json) {
       console.result(Documents.text(outcome));

@@ -22,9 +22,9 @@ final class Deliveries {
    * One message that was served.
    *
    * @param name the message that it is, whole; empty if it is none
-   * @param damage how it differs from all that was sent, as a clause; empty if it is whole
+   * @param damage the parts in which it differs from what was sent; empty if it is intact
    */
-  record Delivery(String name, int queue, long offset, String damage) {}
+  record Delivery(String name, int queue, long offset, List<String> damage) {}
 
   /** The bytes of a message. Its header alone is hashed: that has its offset and its position. */
   @SuppressWarnings("ArrayRecordComponent") // compared by content
@@ -60,7 +60,7 @@ final class Deliveries {
       int left = body.length - at;
       int size = left < Integer.BYTES ? 0 : all.getInt(at);
       if (size < Integer.BYTES || size > left) {
-        deliveries.add(new Delivery("", -1, -1, "it has the length " + size));
+        deliveries.add(new Delivery("", -1, -1, List.of("length (%d)".formatted(size))));
         break;
       }
       Key key = new Key(body, at, at + size);
@@ -81,7 +81,7 @@ final class Deliveries {
   private Delivery decode(ByteBuffer bytes) {
     MessageExt message = MessageDecoder.decode(bytes);
     if (message == null) {
-      return new Delivery("", -1, -1, "Apache's client cannot decode it");
+      return new Delivery("", -1, -1, List.of("encoding"));
     }
     Map<String, String> properties = Objects.requireNonNullElse(message.getProperties(), Map.of());
     Request request = sent.get(properties.getOrDefault("KEYS", "").split(" ", 2)[0]);
@@ -102,11 +102,7 @@ final class Deliveries {
         wrong.add("topic or queue");
       }
     }
-    boolean whole = request != null && wrong.isEmpty();
-    return new Delivery(
-        request != null && whole ? request.name() : "",
-        message.getQueueId(),
-        message.getQueueOffset(),
-        whole ? "" : "it differs from what was sent in its " + String.join(", ", wrong));
+    String name = request != null && wrong.isEmpty() ? request.name() : "";
+    return new Delivery(name, message.getQueueId(), message.getQueueOffset(), wrong);
   }
 }

@@ -16,10 +16,12 @@ import org.ordeal.explore.check.Ledger.Receipt;
 import org.ordeal.explore.check.Ledger.Request;
 import org.ordeal.explore.check.MessageAccess.Broker;
 import org.ordeal.explore.check.MessageAccess.Refusal;
-import org.ordeal.explore.check.Outcome.Finding;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Count;
 import org.ordeal.history.Obligations.State;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.workloads.client.WholeMessage;
 
 /**
@@ -91,13 +93,13 @@ public final class Inspection {
     return new Visit(store, crash).outcome(patience);
   }
 
-  /** The inspection of one store. */
+  /** The inspection of one store. A read that the broker refuses shows as what is then missing. */
   private final class Visit {
     private final MessageAccess store;
     private final Moment crash;
     private final List<Entry> owed;
     private final long crashMillis;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<ImageAnomaly> findings = new ArrayList<>();
     private final List<Count> counts = new ArrayList<>();
 
     Visit(MessageAccess store, Moment crash) {
@@ -115,12 +117,12 @@ public final class Inspection {
         }
         newMessages(patience);
       } catch (Refusal refusal) {
-        report(Symptom.NEW_MESSAGE_FAILS, "The broker refuses: " + refusal.getMessage() + ".");
+        report(AnomalyKind.NOT_SERVING, "The broker refuses: " + refusal.getMessage() + ".");
       }
       // A helper only proposes, so it need not wait for the index.
       plainMessages(store instanceof Broker ? patience.dividedBy(16) : Duration.ZERO);
       // A broker that has failed is not waited for: that would make shrinking slow.
-      boolean failed = findings.stream().anyMatch(f -> !f.permitted() && !f.symptom().optional());
+      boolean failed = findings.stream().anyMatch(ImageAnomaly::breaksPlainMessages);
       if (store instanceof Broker broker && !failed) {
         offsets(broker);
         halfMessages(broker, patience);
@@ -138,12 +140,12 @@ public final class Inspection {
 
     private void topics(Broker broker, Duration patience) throws IOException, InterruptedException {
       Set<String> topics = new HashSet<>();
-      answered(() -> topics.addAll(broker.topics()));
+      Patience.accepted(() -> topics.addAll(broker.topics()));
       for (Entry entry : owed(Action.TOPIC)) {
-        settle(entry, topics.contains(entry.request().name()), Symptom.TOPIC_LOST);
+        settle(entry, topics.contains(entry.request().name()), AnomalyKind.VANISHED);
       }
       if (!topics.contains(Ledger.TOPIC)) {
-        // Its messages are a promise of their own.
+        // Its messages are a guarantee of their own.
         Patience.retry(patience, () -> broker.createTopic(Ledger.TOPIC));
       }
     }
@@ -155,17 +157,19 @@ public final class Inspection {
       }
       for (Request probe : PROBES) {
         long offset = receipts.get(probe.queue()).offset();
-        Delivery wanted = new Delivery(probe.name(), probe.queue(), offset, "");
-        Patience.retry(
-            patience,
-            () -> {
-              byte[] served = store.pull(probe.queue(), offset, "*").messages();
-              if (!deliveries.of(served).contains(wanted)) {
-                throw new Refusal(
-                    "it does not serve the message that it acknowledged at offset %d of queue %d"
-                        .formatted(offset, probe.queue()));
-              }
-            });
+        Delivery wanted = new Delivery(probe.name(), probe.queue(), offset, List.of());
+        List<Delivery> served = new ArrayList<>();
+        Patience.Attempt pull =
+            () -> served.addAll(deliveries.of(store.pull(probe.queue(), offset, "*").messages()));
+        if (!Patience.until(patience, () -> Patience.accepted(pull) && served.contains(wanted))) {
+          pull.run(); // A broker that refuses the pull is reported for that.
+          report(
+              AnomalyKind.NOT_SERVING,
+              "It does not serve the message that it acknowledged at offset %d of queue %d."
+                  .formatted(offset, probe.queue()),
+              AnomalyDetails.of(probe.name()).offset(offset).observed(ObservedState.ABSENT));
+          return;
+        }
       }
     }
 
@@ -183,15 +187,16 @@ public final class Inspection {
       Set<String> byKey =
           byKey(
               byOffset,
-              ledger.untested().contains(Symptom.NOT_FOUND_BY_KEY) ? Duration.ZERO : indexLag);
+              ledger.untested().contains(AnomalyKind.NOT_FOUND_BY_KEY) ? Duration.ZERO : indexLag);
       for (Entry entry : owed(Action.SEND)) {
         String name = entry.request().name();
         if (!byOffset.contains(name)) {
-          settle(entry, false, Symptom.LOST);
+          settle(entry, false, AnomalyKind.LOST);
         } else if (!byTag.contains(name)) {
-          breach(entry, Symptom.SKIPPED_BY_TAG, false);
-        } else if (!byKey.contains(name) && !ledger.untested().contains(Symptom.NOT_FOUND_BY_KEY)) {
-          breach(entry, Symptom.NOT_FOUND_BY_KEY, false);
+          breach(entry, AnomalyKind.SKIPPED_BY_TAG, false);
+        } else if (!byKey.contains(name)
+            && !ledger.untested().contains(AnomalyKind.NOT_FOUND_BY_KEY)) {
+          breach(entry, AnomalyKind.NOT_FOUND_BY_KEY, false);
         } else {
           count(entry, State.MET, "");
         }
@@ -207,17 +212,16 @@ public final class Inspection {
               .map(Entry::request)
               .filter(send -> served.contains(send.name()))
               .toList();
-      Patience.Attempt all =
+      Patience.until(
+          lag,
           () -> {
             for (String key : wanted.stream().map(Request::sharedKey).distinct().toList()) {
               // Clients drop what has another key, so the index may return more.
-              answered(() -> deliveries.of(store.query(key)).forEach(one -> found.add(one.name())));
+              Patience.accepted(
+                  () -> deliveries.of(store.query(key)).forEach(one -> found.add(one.name())));
             }
-            if (!wanted.stream().map(Request::name).allMatch(found::contains)) {
-              throw new Refusal("not yet");
-            }
-          };
-      answered(() -> Patience.retry(lag, all));
+            return wanted.stream().map(Request::name).allMatch(found::contains);
+          });
       return found;
     }
 
@@ -225,7 +229,7 @@ public final class Inspection {
     private Set<String> read(int queue, String subscription)
         throws IOException, InterruptedException {
       Set<String> names = new HashSet<>();
-      answered(
+      Patience.accepted(
           () -> {
             long from = 0;
             for (int pulls = 0; pulls < MOST_PULLS; pulls++) {
@@ -250,35 +254,44 @@ public final class Inspection {
     private boolean asSent(Delivery delivery, int queue, long offset) {
       Entry entry = messages.get(delivery.name());
       if (entry != null && entry.invoked() > crash.point()) {
-        report(Symptom.STORED_ELSEWHERE, "It serves %s.".formatted(delivery.name()));
+        report(AnomalyKind.STORED_ELSEWHERE, "It serves %s.".formatted(delivery.name()));
         return false;
       }
       boolean placed =
           entry != null && entry.request().action() == Action.SEND && entry.receipt().offset() >= 0;
       long own = entry != null && placed ? entry.receipt().offset() : offset;
-      String wrong = delivery.damage();
-      if (wrong.isEmpty() && (delivery.queue() != queue || own != offset)) {
-        wrong = "it is %s of queue %d, offset %d".formatted(delivery.name(), delivery.queue(), own);
+      String parts = String.join(", ", delivery.damage());
+      if (parts.isEmpty() && delivery.queue() == queue && own == offset) {
+        return true;
       }
-      if (!wrong.isEmpty()) {
-        report(Symptom.NOT_AS_SENT, "Queue %d, offset %d: %s.".formatted(queue, offset, wrong));
-      }
-      return wrong.isEmpty();
+      String value =
+          parts.isEmpty() ? delivery.name() : "message" + AnomalyDetails.DIFFERS_IN + parts;
+      String wrong =
+          parts.isEmpty()
+              ? "it is %s of queue %d, offset %d".formatted(value, delivery.queue(), own)
+              : "it differs from what was sent in its " + parts;
+      report(
+          AnomalyKind.UNEXPECTED,
+          "Queue %d, offset %d: %s.".formatted(queue, offset, wrong),
+          AnomalyDetails.of(value).offset(offset));
+      return false;
     }
 
     /** The load commits rising offsets of one queue, one after the other. */
     private void offsets(Broker broker) throws IOException, InterruptedException {
       long[] found = {0};
-      answered(() -> found[0] = broker.offset(1));
+      Patience.accepted(() -> found[0] = broker.offset(1));
       boolean committed =
           ledger.entries().stream()
               .filter(entry -> entry.request().action() == Action.OFFSET)
               .anyMatch(e -> e.request().number() == found[0] && e.invoked() <= crash.point());
       if (!committed && found[0] != 0) {
-        report(Symptom.OFFSET_INVENTED, "The offset of queue 1 is %d.".formatted(found[0]));
+        report(
+            AnomalyKind.GROUP_OFFSET_REGRESSION,
+            "The offset of queue 1 is %d, which nobody committed.".formatted(found[0]));
       }
       for (Entry entry : owed(Action.OFFSET)) {
-        settle(entry, found[0] >= entry.request().number(), Symptom.OFFSET_REWOUND);
+        settle(entry, found[0] >= entry.request().number(), AnomalyKind.GROUP_OFFSET_REGRESSION);
       }
     }
 
@@ -291,7 +304,7 @@ public final class Inspection {
       Set<String> visible = read(Ledger.HALF_QUEUE, "*");
       for (String name : visible) {
         if (!decided(name, Action.COMMIT)) {
-          report(Symptom.HALF_EXPOSED, "It serves %s.".formatted(name));
+          report(AnomalyKind.UNCOMMITTED_VISIBLE, "It serves %s.".formatted(name));
         }
       }
       List<Entry> open = new ArrayList<>();
@@ -303,10 +316,10 @@ public final class Inspection {
         }
         open.add(half);
         if (!visible.contains(name)) {
-          answered(() -> broker.decide(name, half.receipt(), true));
+          Patience.accepted(() -> broker.decide(name, half.receipt(), true));
         }
       }
-      await(Ledger.HALF_QUEUE, open, patience, Symptom.HALF_LOST);
+      await(Ledger.HALF_QUEUE, open, patience, AnomalyKind.COMMITTED_MISSING);
     }
 
     private boolean decided(String name, Action how) {
@@ -329,11 +342,11 @@ public final class Inspection {
           (left < TIMER_SOON_MILLIS ? due : later).add(entry);
         }
       }
-      Set<String> visible = await(Ledger.DELAYED_QUEUE, due, patience, Symptom.TIMER_LOST);
+      Set<String> visible = await(Ledger.DELAYED_QUEUE, due, patience, AnomalyKind.NEVER_DELIVERED);
       for (Entry entry : later) {
         if (visible.contains(entry.request().name())
             && entry.request().number() - System.currentTimeMillis() > TIMER_PRECISION_MILLIS) {
-          breach(entry, Symptom.TIMER_EARLY, false);
+          breach(entry, AnomalyKind.EARLY_DELIVERY, false);
         } else {
           count(entry, State.UNTESTED, "not due");
         }
@@ -341,41 +354,27 @@ public final class Inspection {
     }
 
     /** Reads a queue until it has these messages, and returns what it has. */
-    private Set<String> await(int queue, List<Entry> wanted, Duration patience, Symptom missing)
+    private Set<String> await(int queue, List<Entry> wanted, Duration patience, AnomalyKind missing)
         throws IOException, InterruptedException {
       // A broker is given less time for what it may have lost.
       boolean promised = wanted.stream().anyMatch(e -> !terms.permitsLoss(e, crash, crashMillis));
       Duration bound = promised ? patience : patience.dividedBy(16);
       Set<String> visible = new HashSet<>();
-      answered(
-          () ->
-              Patience.retry(
-                  ledger.untested().contains(missing) ? Duration.ZERO : bound,
-                  () -> {
-                    visible.addAll(read(queue, "*"));
-                    if (!wanted.stream().allMatch(e -> visible.contains(e.request().name()))) {
-                      throw new Refusal("not yet");
-                    }
-                  }));
+      Patience.until(
+          ledger.untested().contains(missing) ? Duration.ZERO : bound,
+          () -> {
+            visible.addAll(read(queue, "*"));
+            return wanted.stream().allMatch(e -> visible.contains(e.request().name()));
+          });
       wanted.forEach(entry -> settle(entry, visible.contains(entry.request().name()), missing));
       return visible;
-    }
-
-    /** Makes a request whose refusal shows as what is then missing. */
-    private static void answered(Patience.Attempt request)
-        throws IOException, InterruptedException {
-      try {
-        request.run();
-      } catch (Refusal refusal) {
-        // The caller judges what it has got.
-      }
     }
 
     private List<Entry> owed(Action action) {
       return owed.stream().filter(entry -> entry.request().action() == action).toList();
     }
 
-    private void settle(Entry entry, boolean kept, Symptom loss) {
+    private void settle(Entry entry, boolean kept, AnomalyKind loss) {
       if (kept) {
         count(entry, State.MET, "");
       } else {
@@ -383,31 +382,30 @@ public final class Inspection {
       }
     }
 
-    private void breach(Entry entry, Symptom symptom, boolean permitted) {
-      State state = permitted ? State.WAIVED : State.BROKEN;
-      count(entry, ledger.untested().contains(symptom) ? State.UNTESTED : state, symptom.label());
+    private void breach(Entry entry, AnomalyKind kind, boolean waived) {
+      State state = waived ? State.WAIVED : State.BROKEN;
+      count(entry, ledger.untested().contains(kind) ? State.UNTESTED : state, kind.id());
       Request request = entry.request();
       String place =
           request.action() == Action.SEND
-              ? ", acknowledged at offset "
-                  + entry.receipt().offset()
-                  + " of queue "
-                  + request.queue()
+              ? ", acknowledged at offset %d of queue %d"
+                  .formatted(entry.receipt().offset(), request.queue())
               : "";
-      add(
-          new Finding(
-              symptom,
-              permitted,
-              "The first is " + request.name() + place + ".",
-              entry.acknowledged()));
+      String example = "The first is " + request.name() + place + ".";
+      AnomalyDetails details = AnomalyDetails.of(request.name());
+      add(new ImageAnomaly(kind, waived, example, entry.acknowledged(), details));
     }
 
-    private void report(Symptom symptom, String example) {
-      add(new Finding(symptom, false, example, -1));
+    private void report(AnomalyKind kind, String example) {
+      report(kind, example, AnomalyDetails.NONE);
     }
 
-    private void add(Finding finding) {
-      if (!ledger.untested().contains(finding.symptom())
+    private void report(AnomalyKind kind, String example, AnomalyDetails details) {
+      add(new ImageAnomaly(kind, false, example, -1, details));
+    }
+
+    private void add(ImageAnomaly finding) {
+      if (!ledger.untested().contains(finding.kind())
           && findings.stream().noneMatch(finding::resembles)) {
         findings.add(finding);
       }

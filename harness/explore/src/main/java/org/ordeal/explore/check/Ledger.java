@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
@@ -15,10 +16,10 @@ import org.ordeal.workloads.client.WholeMessage;
  * number of its events that have happened. Immutable.
  *
  * @param entries in order of their answers
- * @param untested the symptoms that the broker showed without any crash: it lacks the feature
+ * @param untested the anomalies that the broker showed without any crash: it lacks the feature
  * @param form a hash of the messages as they were sent; the ledger has only their names
  */
-public record Ledger(List<Entry> entries, Set<Symptom> untested, int form) {
+public record Ledger(List<Entry> entries, Set<AnomalyKind> untested, int form) {
 
   /** The point of an acknowledgement that never came, or of a write that was not lost. */
   public static final int NEVER = Integer.MAX_VALUE;
@@ -106,7 +107,7 @@ public record Ledger(List<Entry> entries, Set<Symptom> untested, int form) {
     untested = Set.copyOf(untested);
   }
 
-  public Ledger(List<Entry> entries, Set<Symptom> untested) {
+  public Ledger(List<Entry> entries, Set<AnomalyKind> untested) {
     this(entries, untested, form(entries));
   }
 

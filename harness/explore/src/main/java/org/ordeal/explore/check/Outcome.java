@@ -4,66 +4,60 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * The result of recovering one image. Immutable.
  *
- * @param findings at most one of each symptom that is permitted, and one that is not
+ * @param findings at most one of each anomaly that is waived, and one that is not
  * @param obligations how the acknowledgements before the crash ended
  */
-public record Outcome(List<Finding> findings, Obligations obligations) {
-
-  /**
-   * One symptom of one image.
-   *
-   * @param permitted whether the broker promised no better
-   * @param example the first case, as a sentence
-   * @param acknowledged the point of the record at which the example was acknowledged; -1 for none
-   */
-  public record Finding(Symptom symptom, boolean permitted, String example, int acknowledged) {
-    /** Returns whether both have the same symptom and the same standing. */
-    public boolean resembles(Finding other) {
-      return symptom == other.symptom && permitted == other.permitted;
-    }
-  }
+public record Outcome(List<ImageAnomaly> findings, Obligations obligations) {
 
   public Outcome {
     findings = List.copyOf(findings);
   }
 
   /** Returns the outcome of a broker that could not be asked. */
-  public static Outcome failure(Symptom symptom, String example) {
-    return new Outcome(List.of(new Finding(symptom, false, example, -1)), Obligations.NONE);
+  public static Outcome failure(AnomalyKind kind, String example) {
+    return failure(kind, example, AnomalyDetails.NONE);
+  }
+
+  /** Returns the same with the details of its end. */
+  public static Outcome failure(AnomalyKind kind, String example, AnomalyDetails details) {
+    return new Outcome(
+        List.of(new ImageAnomaly(kind, false, example, -1, details)), Obligations.NONE);
   }
 
   /** Returns its finding that resembles another one. */
-  public Optional<Finding> like(Finding other) {
+  public Optional<ImageAnomaly> like(ImageAnomaly other) {
     return findings.stream().filter(other::resembles).findFirst();
   }
 
-  /** Returns whether it has no finding but permitted ones. */
-  public boolean sound() {
-    return findings.stream().allMatch(Finding::permitted);
+  /** Returns whether it has no finding but waived ones. */
+  public boolean passed() {
+    return findings.stream().allMatch(ImageAnomaly::waived);
   }
 
   /**
-   * Returns the symptoms of a broker without a crash that only mean that it lacks a feature: it
+   * Returns the anomalies of a broker without a crash that only mean that it lacks a feature: it
    * takes timers or half messages for plain ones, or finds no message at all by its key.
    */
-  public Set<Symptom> lackingFeatures() {
+  public Set<AnomalyKind> lackingFeatures() {
     boolean noKeys =
         obligations
                 .only(count -> count.kind() == Obligations.Kind.SEND)
                 .count(Obligations.State.MET)
             == 0;
     return findings.stream()
-        .map(Finding::symptom)
+        .map(ImageAnomaly::kind)
         .filter(
-            symptom ->
-                symptom == Symptom.TIMER_EARLY
-                    || symptom == Symptom.HALF_EXPOSED
-                    || (symptom == Symptom.NOT_FOUND_BY_KEY && noKeys))
+            kind ->
+                kind == AnomalyKind.EARLY_DELIVERY
+                    || kind == AnomalyKind.UNCOMMITTED_VISIBLE
+                    || (kind == AnomalyKind.NOT_FOUND_BY_KEY && noKeys))
         .collect(Collectors.toSet());
   }
 }

@@ -13,25 +13,44 @@ final class Patience {
     void run() throws IOException, InterruptedException;
   }
 
+  /** A condition that takes requests to a broker. */
+  interface BrokerCondition {
+    boolean holds() throws IOException, InterruptedException;
+  }
+
   private Patience() {}
+
+  /** Polls a condition with growing pauses, and returns whether it held within the timeout. */
+  static boolean until(Duration timeout, BrokerCondition condition)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    for (long pause = 1; !condition.holds(); pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+      if (System.nanoTime() - deadline >= 0) {
+        return false;
+      }
+      Thread.sleep(pause);
+    }
+    return true;
+  }
+
+  /** Makes an attempt, and returns false if the broker refuses it. */
+  static boolean accepted(Attempt attempt) throws IOException, InterruptedException {
+    try {
+      attempt.run();
+      return true;
+    } catch (MessageAccess.Refusal refusal) {
+      return false;
+    }
+  }
 
   /**
    * Repeats an attempt, with growing pauses, until it is not refused.
    *
    * @throws MessageAccess.Refusal the last refusal, when the time is over
    */
-  static void retry(Duration atMost, Attempt attempt) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + atMost.toNanos();
-    for (long pause = 1; true; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
-      try {
-        attempt.run();
-        return;
-      } catch (MessageAccess.Refusal refusal) {
-        if (System.nanoTime() - deadline >= 0) {
-          throw refusal;
-        }
-      }
-      Thread.sleep(pause);
+  static void retry(Duration timeout, Attempt attempt) throws IOException, InterruptedException {
+    if (!until(timeout, () -> accepted(attempt))) {
+      attempt.run();
     }
   }
 }

@@ -12,9 +12,9 @@ import org.ordeal.verdict.promise.Promises;
 /**
  * The promises that one broker must keep on its own when it loses power.
  *
- * @param losses which losses of acknowledged requests are permitted
+ * @param losses which losses of acknowledged requests are waived
  * @param offsetsPromised whether the offsets of groups are as durable as messages
- * @param windowMillis no permitted loss is older than this at the crash
+ * @param windowMillis no waived loss is older than this at the crash
  */
 public record Terms(Losses losses, boolean offsetsPromised, long windowMillis) {
 

@@ -14,10 +14,11 @@ import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.explore.check.Inspection;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Symptom;
 import org.ordeal.explore.check.WireBroker;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.store.FileTree;
 
 /**
@@ -90,20 +91,16 @@ public record BrokerProcess(ClusterNode node, Inspection inspection, Path direct
 
   private Outcome silent(String how) {
     if (node.state() != NodeState.GONE) {
-      return Outcome.failure(Symptom.HANGS, how);
+      return Outcome.failure(AnomalyKind.HANGS, how);
     }
     String _ = node.stateEvidence(); // waits for the exit code
     List<String> lines = node.lastLogLines(LOG_LINES);
+    String error = lines.stream().filter(ERROR.asPredicate()).findFirst().orElse(null);
+    int code = node.exitCode().orElse(-1);
     return Outcome.failure(
-        Symptom.DOES_NOT_START,
-        "It ends with exit code %d%s"
-            .formatted(
-                node.exitCode().orElse(-1),
-                lines.stream()
-                    .filter(line -> ERROR.matcher(line).find())
-                    .findFirst()
-                    .map(line -> ": " + line.strip())
-                    .orElse(".")));
+        AnomalyKind.DOES_NOT_START,
+        "It ends with exit code " + code + (error == null ? "." : ": " + error.strip()),
+        AnomalyDetails.NONE.ended(code, error));
   }
 
   /** Kills the broker, if it runs. */

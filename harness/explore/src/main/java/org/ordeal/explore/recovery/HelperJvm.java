@@ -26,7 +26,7 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Symptom;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
 
@@ -90,7 +90,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
         turn.unlock();
       }
     }
-    return Outcome.failure(Symptom.DOES_NOT_START, "The helper JVM ends.");
+    return Outcome.failure(AnomalyKind.DOES_NOT_START, "The helper JVM ends.");
   }
 
   private Outcome attempt(Store store, Moment crash)
@@ -105,7 +105,8 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
           .get(BOUND.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException e) {
       present.end();
-      return Outcome.failure(Symptom.HANGS, "No result after %d s.".formatted(BOUND.toSeconds()));
+      return Outcome.failure(
+          AnomalyKind.HANGS, "No result after %d s.".formatted(BOUND.toSeconds()));
     } finally {
       // A thread of the store may have outlived it. The whole directory is deleted at the end.
       FileTree.discard(image);

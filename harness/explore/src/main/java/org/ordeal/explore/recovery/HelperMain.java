@@ -24,8 +24,8 @@ import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.MessageAccess;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Symptom;
 import org.ordeal.explore.check.Terms;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.store.Documents;
 
@@ -137,13 +137,13 @@ public final class HelperMain {
     properties.put("storePathCommitLog", Path.of(question.store, "commitlog").toString());
     properties.put("bindAddress", "127.0.0.1");
     properties.put("brokerIP1", "127.0.0.1");
-    Symptom symptom = Symptom.DOES_NOT_START;
+    AnomalyKind kind = AnomalyKind.DOES_NOT_START;
     try (OpenStore store =
         setup.lineage == Lineage.REFERENCE
             ? new ReferenceBroker(loader)
             : new ApacheStore(loader)) {
       MessageAccess access = store.open(properties);
-      symptom = Symptom.HANGS;
+      kind = AnomalyKind.HANGS;
       // The inspection uses the client of the harness, whose logging looks for services.
       Thread.currentThread().setContextClassLoader(HelperMain.class.getClassLoader());
       return inspection.of(access, question.crash, PATIENCE);
@@ -153,7 +153,7 @@ public final class HelperMain {
         cause = cause.getCause();
       }
       StackTraceElement[] trace = cause.getStackTrace();
-      return Outcome.failure(symptom, cause + (trace.length == 0 ? "" : " at " + trace[0]));
+      return Outcome.failure(kind, cause + (trace.length == 0 ? "" : " at " + trace[0]));
     }
   }
 }

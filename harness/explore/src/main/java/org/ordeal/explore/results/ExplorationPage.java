@@ -41,7 +41,7 @@ public final class ExplorationPage {
         results.groups().stream()
             .filter(FailureGroup::fails)
             .findFirst()
-            .map(worst -> "After a crash, " + worst.finding().symptom().clause())
+            .map(worst -> "After a crash, " + worst.finding().clause())
             .orElse(
                 results.verdict() == Verdict.PASS
                     ? "No crash broke a promise"

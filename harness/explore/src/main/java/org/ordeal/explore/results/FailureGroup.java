@@ -1,25 +1,25 @@
 package org.ordeal.explore.results;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.explore.check.Outcome.Finding;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.verdict.findings.ImageEvidence;
 import org.ordeal.verdict.findings.KnownFindings;
 
 /**
- * Images that show one symptom for one cause, and the smallest of them.
+ * Images that show one anomaly for one cause, and the smallest of them.
  *
  * @param cause the kinds of write that the smallest image lacks; empty if it lacks none
- * @param images the number of images that show the symptom and lack such writes
+ * @param images the number of images that show the anomaly and lack such writes
  * @param shrunk false if the time did not suffice to leave out every write that does not matter
  * @param directory of the kept image, relative to the exploration
  * @param known the defect that it was recognised as; null for a new failure, and for no failure
  */
 public record FailureGroup(
-    Finding finding,
+    ImageAnomaly finding,
     Standing standing,
     List<String> cause,
     long images,
@@ -45,29 +45,18 @@ public record FailureGroup(
    */
   public record Story(String moment, List<String> losses, Timeline timeline) {}
 
-  /** Returns whether a real broker broke a promise. */
+  /** Returns whether a real broker violated a guarantee. */
   public boolean fails() {
-    return standing == Standing.CONFIRMED && !finding.permitted();
+    return standing == Standing.CONFIRMED && !finding.waived();
   }
 
-  /**
-   * Returns the group with the known defect of a system that it shows, if it fails.
-   *
-   * @param emptyFiles the files of length 0 in its image, relative to the store
-   */
-  public FailureGroup recognised(
-      SystemTraits system, Configuration member, List<String> emptyFiles) {
-    List<String> lines = new ArrayList<>(List.of(finding.example()));
-    lines.addAll(story.losses());
-    emptyFiles.forEach(file -> lines.add("empty " + file));
+  /** Returns the group with the known defect of a system that it shows, if it fails. */
+  public FailureGroup recognised(SystemTraits system, Configuration member, ImageEvidence image) {
+    var possible = KnownFindings.of(system, member);
     KnownDefect defect =
-        KnownFindings.recognise(
-                KnownFindings.of(system, member),
-                finding.symptom().label(),
-                cause,
-                String.join("\n", lines))
-            .filter(_ -> fails())
-            .orElse(null);
+        fails()
+            ? KnownFindings.recognise(possible, finding.kind(), finding.details(), image)
+            : null;
     return new FailureGroup(finding, standing, cause, images, shrunk, story, directory, defect);
   }
 
@@ -76,22 +65,22 @@ public record FailureGroup(
     return fails() ? KnownDefect.sentence(known) : "";
   }
 
-  /** Returns the symptom and its cause, as a sentence. */
+  /** Returns the anomaly and its cause, as a sentence. */
   public String sentence() {
     if (!shrunk) {
-      return "After a power loss, %s.".formatted(finding.symptom().clause());
+      return "After a power loss, %s.".formatted(finding.clause());
     }
     return cause.isEmpty()
-        ? "After a crash that loses no recorded write, %s.".formatted(finding.symptom().clause())
+        ? "After a crash that loses no recorded write, %s.".formatted(finding.clause())
         : "After a power loss that takes %s, %s."
-            .formatted(String.join(" and ", cause), finding.symptom().clause());
+            .formatted(String.join(" and ", cause), finding.clause());
   }
 
   /** Returns its standing in a few words. */
   public String status() {
-    String kind = finding.permitted() ? "permitted" : "proposed";
+    String kind = finding.waived() ? "waived" : "proposed";
     return switch (standing) {
-      case CONFIRMED -> finding.permitted() ? "permitted" : "broken";
+      case CONFIRMED -> finding.waived() ? "waived" : "violated";
       case PROPOSED -> kind + ", not tried by a process";
       case NOT_CONFIRMED -> kind + ", not confirmed by a process";
     };

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.Moment;
-import org.ordeal.explore.check.Outcome.Finding;
 import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.explore.results.Timeline.Row;
@@ -22,6 +22,7 @@ import org.ordeal.faults.disk.crash.CrashImage;
 import org.ordeal.faults.disk.crash.CrashPoint;
 import org.ordeal.faults.disk.crash.DiskEvent;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
+import org.ordeal.history.anomaly.LostWrite;
 
 /** An image by the rules of the fault disk. */
 record Crash(Recording recording, CrashPoint point, CrashImage image) implements Image {
@@ -81,12 +82,8 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
 
   private Loss loss(int number, boolean torn) {
     UnsyncedWrite write = point.writes().get(number);
-    String part = write.kind() == UnsyncedWrite.Kind.PAGE ? "a page of " : "the name or size of ";
     return new Loss(
-        number,
-        torn,
-        write.kind() == UnsyncedWrite.Kind.METADATA,
-        part + Recording.words(recording.classOf(write.path())));
+        number, torn, write.kind() == UnsyncedWrite.Kind.METADATA, recording.classOf(write.path()));
   }
 
   @Override
@@ -110,12 +107,24 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
             image.torn().stream().filter(tear -> torn.contains(tear.write())).toList()));
   }
 
-  @Override
-  public Story story(Finding finding) {
+  private List<LostWrite> described() {
     // A tear that has written none of its page's data is a plain loss.
     CrashImage untorn = point.losing(losses().stream().map(Loss::write).toList());
     boolean same = point.store(untorn).hash() == point.store(image).hash();
-    List<String> losses = new ArrayList<>(point.describe(same ? untorn : with(losses()).image));
+    return point.describe(same ? untorn : with(losses()).image);
+  }
+
+  @Override
+  public List<LostWrite> firstLostWrites() {
+    List<LostWrite> before =
+        recording.first == null ? List.of() : recording.first.firstLostWrites();
+    return Stream.concat(described().stream().limit(MOST_TOLD), before.stream()).toList();
+  }
+
+  @Override
+  public Story story(ImageAnomaly finding) {
+    List<String> losses =
+        new ArrayList<>(described().stream().map(LostWrite::description).toList());
     if (losses.size() > MOST_TOLD) {
       int more = losses.size() - MOST_TOLD;
       losses = new ArrayList<>(losses.subList(0, MOST_TOLD));

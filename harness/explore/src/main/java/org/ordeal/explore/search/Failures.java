@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Outcome.Finding;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Standing;
@@ -20,7 +20,7 @@ import org.ordeal.explore.search.Image.Loss;
 import org.ordeal.explore.search.Shrinker.Shrunk;
 
 /**
- * The failing images, grouped by symptom and cause. The helper proposes groups, and only the
+ * The failing images, grouped by anomaly and cause. The helper proposes groups, and only the
  * process confirms one. The cause is the set of kinds of write that the shrunk image lacks.
  *
  * <p>A known cause could hide a new one in the same image. So some images are recovered again with
@@ -54,18 +54,20 @@ public final class Failures {
       this.standing = standing;
     }
 
-    Finding finding() {
+    ImageAnomaly finding() {
       return smallest.finding();
     }
 
     List<String> cause() {
-      return kinds(smallest.image());
+      return smallest.image().kinds();
     }
 
     FailureGroup told(String directory) {
       FailureGroup.Story story = smallest.image().story(finding());
+      List<String> cause =
+          smallest.image().losses().stream().map(Loss::describe).distinct().sorted().toList();
       return new FailureGroup(
-          finding(), standing, cause(), images, smallest.complete(), story, directory, null);
+          finding(), standing, cause, images, smallest.complete(), story, directory, null);
     }
   }
 
@@ -87,20 +89,14 @@ public final class Failures {
     this.news = news;
   }
 
-  private static List<String> kinds(Image image) {
-    return image.losses().stream().map(Loss::kind).distinct().sorted().toList();
-  }
-
-  /**
-   * Returns the worst broken promise and the worst permitted loss; others often follow from them.
-   */
-  private static List<Finding> worst(Outcome outcome) {
+  /** Returns the worst violation and the worst waived loss; others often follow from them. */
+  private static List<ImageAnomaly> worst(Outcome outcome) {
     return Stream.of(false, true)
         .flatMap(
-            permitted ->
+            waived ->
                 outcome.findings().stream()
-                    .filter(finding -> finding.permitted() == permitted)
-                    .min(Comparator.comparing(Finding::symptom))
+                    .filter(finding -> finding.waived() == waived)
+                    .min(Comparator.comparing(ImageAnomaly::rank))
                     .stream())
         .toList();
   }
@@ -108,16 +104,16 @@ public final class Failures {
   /** Takes an outcome of the helper, and shrinks the image with it if the cause may be new. */
   public void proposed(Recoverer helper, Image image, Outcome outcome)
       throws IOException, InterruptedException {
-    for (Finding finding : worst(outcome)) {
+    for (ImageAnomaly finding : worst(outcome)) {
       List<String> known = new ArrayList<>();
       Optional<Group> group = count(image, finding, _ -> true, known);
       if (group.isEmpty()) {
         shrink(helper, image, finding);
-      } else if (!finding.permitted() && retest(group.get())) {
+      } else if (!finding.waived() && retest(group.get())) {
         // A cause that needs no loss explains only an image that also fails without its losses.
         Predicate<Loss> stays = loss -> !known.isEmpty() && !known.contains(loss.kind());
         Image healed = image.with(image.losses().stream().filter(stays).toList());
-        Optional<Finding> still = helper.recover(healed, healed.moment()).like(finding);
+        Optional<ImageAnomaly> still = helper.recover(healed, healed.moment()).like(finding);
         if (still.isPresent() != known.isEmpty()) {
           shrink(helper, still.isPresent() ? healed : image, still.orElse(finding));
         }
@@ -131,12 +127,12 @@ public final class Failures {
 
   /** Counts an image for the first group that can explain it, and adds the causes of all. */
   private synchronized Optional<Group> count(
-      Image image, Finding finding, Predicate<Group> eligible, List<String> causes) {
-    List<String> kinds = kinds(image.expanded());
+      Image image, ImageAnomaly finding, Predicate<Group> eligible, List<String> causes) {
+    List<String> kinds = image.expanded().kinds();
     List<Group> matching =
         groups.stream()
             .filter(group -> group.finding().resembles(finding) && eligible.test(group))
-            .filter(g -> finding.permitted() || g.awaitsShrinking || kinds.containsAll(g.cause()))
+            .filter(g -> finding.waived() || g.awaitsShrinking || kinds.containsAll(g.cause()))
             .toList();
     matching.forEach(group -> causes.addAll(group.cause()));
     Optional<Group> first = matching.stream().findFirst();
@@ -151,10 +147,10 @@ public final class Failures {
     }
   }
 
-  private void shrink(Recoverer helper, Image image, Finding finding)
+  private void shrink(Recoverer helper, Image image, ImageAnomaly finding)
       throws IOException, InterruptedException {
     // Many lanes meet a common failure at once; one of them shrinks it.
-    Object key = List.of(finding.symptom(), finding.permitted());
+    Object key = List.of(finding.kind(), finding.waived());
     synchronized (this) {
       if (!shrinking.add(key)) {
         return;
@@ -173,7 +169,7 @@ public final class Failures {
     }
   }
 
-  /** Adds a group, or merges it into that of the same symptom and cause. */
+  /** Adds a group, or merges it into that of the same anomaly and cause. */
   private synchronized void add(Group group) {
     for (Group same : groups) {
       if (same.finding().resembles(group.finding()) && same.cause().equals(group.cause())) {
@@ -194,25 +190,16 @@ public final class Failures {
 
   /** Takes an outcome of the process. Shrinking is left to {@link #work}. */
   public synchronized void shown(Image image, Outcome outcome) {
-    for (Finding finding : worst(outcome)) {
+    for (ImageAnomaly finding : worst(outcome)) {
       if (count(image, finding, g -> g.standing == Standing.CONFIRMED, new ArrayList<>())
           .isEmpty()) {
         Group group =
             new Group(new Shrunk(image, finding, image.losses().isEmpty()), Standing.CONFIRMED);
-        group.awaitsShrinking = !finding.permitted();
+        group.awaitsShrinking = !finding.waived();
         add(group);
-        announce(finding);
+        news.accept(finding.describe());
       }
     }
-  }
-
-  private void announce(Finding finding) {
-    news.accept(
-        "%s: %s. %s"
-            .formatted(
-                finding.permitted() ? "permitted" : "found",
-                finding.symptom().clause(),
-                finding.example()));
   }
 
   /**
@@ -248,8 +235,8 @@ public final class Failures {
   }
 
   private static Comparator<Group> order() {
-    return Comparator.comparing((Group group) -> group.finding().permitted())
-        .thenComparing(group -> group.finding().symptom());
+    return Comparator.comparing((Group group) -> group.finding().waived())
+        .thenComparing(group -> group.finding().rank());
   }
 
   private void confirm(Group group) throws IOException, InterruptedException {
@@ -259,22 +246,22 @@ public final class Failures {
       group.tries++;
     }
     Outcome outcome = process.recover(image, image.moment());
-    Optional<Finding> shown = outcome.like(group.finding());
+    Optional<ImageAnomaly> shown = outcome.like(group.finding());
     synchronized (this) {
       group.standing = shown.isPresent() ? Standing.CONFIRMED : Standing.NOT_CONFIRMED;
       if (shown.isPresent()) {
         boolean shrunk = group.tries == 1 && group.smallest.complete();
         group.smallest = new Shrunk(image, shown.get(), shrunk);
-        group.awaitsShrinking = !shrunk && !shown.get().permitted();
+        group.awaitsShrinking = !shrunk && !shown.get().waived();
         group.untried.clear();
-        announce(shown.get());
+        news.accept(shown.get().describe());
       }
-      List<Finding> others = new ArrayList<>(outcome.findings());
+      List<ImageAnomaly> others = new ArrayList<>(outcome.findings());
       others.removeIf(
           finding ->
               shown.isPresent()
-                  && finding.permitted() == shown.get().permitted()
-                  && finding.symptom().compareTo(shown.get().symptom()) >= 0);
+                  && finding.waived() == shown.get().waived()
+                  && finding.rank() >= shown.get().rank());
       shown(image, new Outcome(others, outcome.obligations()));
     }
   }
@@ -286,8 +273,7 @@ public final class Failures {
         groups.stream()
             .sorted(Comparator.comparing((Group group) -> group.standing).thenComparing(order()))
             .toList()) {
-      String directory =
-          "images/%d-%s".formatted(kept.size() + 1, group.finding().symptom().label());
+      String directory = "images/%d-%s".formatted(kept.size() + 1, group.finding().kind().id());
       kept.add(new Kept(group.told(directory), group.smallest.image()));
     }
     return kept;

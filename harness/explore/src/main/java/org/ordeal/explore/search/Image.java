@@ -1,10 +1,12 @@
 package org.ordeal.explore.search;
 
 import java.util.List;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.Moment;
-import org.ordeal.explore.check.Outcome.Finding;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.faults.disk.FileClass;
+import org.ordeal.history.anomaly.LostWrite;
 
 /** A store that a power loss could leave. Immutable. */
 public interface Image extends Recoverer.Store {
@@ -13,13 +15,32 @@ public interface Image extends Recoverer.Store {
    * A write that the image lacks, with all that depend on it.
    *
    * @param write its number among the unsynced writes
-   * @param kind a noun phrase that equal causes share, such as {@code a page of a queue}
+   * @param files the class of its file
    */
-  record Loss(int write, boolean torn, boolean metadata, String kind) {}
+  record Loss(int write, boolean torn, boolean metadata, FileClass files) {
+
+    /** Returns the name that equal causes share, such as {@code page:queue}. */
+    String kind() {
+      return (metadata ? "metadata:" : "page:") + files.label();
+    }
+
+    /** Returns its kind as a noun phrase, such as {@code a page of a queue}. */
+    String describe() {
+      return (metadata ? "the name or size of " : "a page of ") + Recording.words(files);
+    }
+  }
 
   Moment moment();
 
   List<Loss> losses();
+
+  /** Returns the distinct kinds of its losses, sorted. */
+  default List<String> kinds() {
+    return losses().stream().map(Loss::kind).distinct().sorted().toList();
+  }
+
+  /** Returns the lost writes that its story names. */
+  List<LostWrite> firstLostWrites();
 
   /** Returns the same store, with the writes that depend on its losses as losses of their own. */
   Image expanded();
@@ -28,5 +49,5 @@ public interface Image extends Recoverer.Store {
   Image with(List<Loss> losses);
 
   /** Tells how the crash led to a finding. */
-  FailureGroup.Story story(Finding finding);
+  FailureGroup.Story story(ImageAnomaly finding);
 }

@@ -238,7 +238,7 @@ public final class Search {
   private synchronized void count(Images.Drawn drawn, Outcome outcome, boolean byProcess) {
     images.judged(drawn, byProcess);
     millis = (System.nanoTime() - begun) / 1_000_000;
-    failing.addAndGet(outcome.sound() ? 0 : 1);
+    failing.addAndGet(outcome.passed() ? 0 : 1);
     List<Obligations.Count> counts = new ArrayList<>(obligations.counts());
     counts.addAll(outcome.obligations().counts());
     obligations = new Obligations(counts);

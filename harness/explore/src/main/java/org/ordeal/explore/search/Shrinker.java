@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.ordeal.explore.check.Outcome.Finding;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.search.Image.Loss;
 
@@ -21,15 +21,15 @@ final class Shrinker {
    *
    * @param complete whether it needs each of its losses
    */
-  record Shrunk(Image image, Finding finding, boolean complete) {}
+  record Shrunk(Image image, ImageAnomaly finding, boolean complete) {}
 
   private final Recoverer recoverer;
   private final BooleanSupplier inTime;
   private Image image;
-  private Finding finding;
+  private ImageAnomaly finding;
   private boolean complete = true;
 
-  Shrinker(Recoverer recoverer, BooleanSupplier inTime, Image image, Finding finding) {
+  Shrinker(Recoverer recoverer, BooleanSupplier inTime, Image image, ImageAnomaly finding) {
     this.recoverer = recoverer;
     this.inTime = inTime;
     this.image = image.expanded();
@@ -80,7 +80,7 @@ final class Shrinker {
       return;
     }
     Image smaller = image.with(rest);
-    Optional<Finding> shown = recoverer.recover(smaller, smaller.moment()).like(finding);
+    Optional<ImageAnomaly> shown = recoverer.recover(smaller, smaller.moment()).like(finding);
     if (shown.isPresent()) {
       image = smaller;
       finding = shown.get();

@@ -21,6 +21,7 @@ import org.ordeal.explore.check.Ledger.Entry;
 import org.ordeal.explore.check.Ledger.Receipt;
 import org.ordeal.explore.check.Ledger.Request;
 import org.ordeal.explore.check.Terms.Losses;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations.State;
 
 class InspectionTest {
@@ -149,17 +150,17 @@ class InspectionTest {
   }
 
   private Outcome inspect(
-      Terms terms, Moment crash, Set<Symptom> untested, Consumer<FakeBroker> spoil)
+      Terms terms, Moment crash, Set<AnomalyKind> untested, Consumer<FakeBroker> spoil)
       throws Exception {
     FakeBroker broker = new FakeBroker();
     spoil.accept(broker);
     return new Inspection(new Ledger(entries, untested), terms).of(broker, crash, Duration.ZERO);
   }
 
-  private void assertBroken(Symptom symptom, Consumer<FakeBroker> spoil) throws Exception {
+  private void assertBroken(AnomalyKind kind, Consumer<FakeBroker> spoil) throws Exception {
     assertThat(inspect(SYNC, KILL, Set.of(), spoil).findings())
-        .as(symptom.label())
-        .anyMatch(finding -> finding.symptom() == symptom && !finding.permitted());
+        .as(kind.id())
+        .anyMatch(finding -> finding.kind() == kind && !finding.waived());
   }
 
   @Test
@@ -172,40 +173,41 @@ class InspectionTest {
 
   @Test
   void shouldCatchEachSymptom() throws Exception {
-    assertBroken(Symptom.LOST, broker -> broker.queues.getFirst().removeLast());
-    assertBroken(Symptom.SKIPPED_BY_TAG, broker -> broker.tags = false);
-    assertBroken(Symptom.NOT_FOUND_BY_KEY, broker -> broker.index = false);
-    assertBroken(Symptom.NEW_MESSAGE_FAILS, broker -> broker.writable = false);
-    assertBroken(Symptom.NOT_AS_SENT, broker -> broker.queues.getFirst().getLast().getBody()[9]++);
-    assertBroken(Symptom.NOT_AS_SENT, broker -> broker.queues.getFirst().getLast().setTags("x"));
-    assertBroken(Symptom.NOT_AS_SENT, broker -> broker.store(first));
-    assertBroken(Symptom.STORED_ELSEWHERE, broker -> broker.store(afterCrash));
-    assertBroken(Symptom.TIMER_LOST, broker -> broker.queues.get(2).clear());
-    assertBroken(Symptom.TIMER_EARLY, broker -> broker.store(far));
-    assertBroken(Symptom.HALF_LOST, broker -> broker.halves = false);
-    assertBroken(Symptom.HALF_EXPOSED, broker -> broker.store(half));
-    assertBroken(Symptom.TOPIC_LOST, broker -> broker.topics.clear());
-    assertBroken(Symptom.OFFSET_REWOUND, broker -> broker.offset = 0);
-    assertBroken(Symptom.OFFSET_INVENTED, broker -> broker.offset = 8);
+    assertBroken(AnomalyKind.LOST, broker -> broker.queues.getFirst().removeLast());
+    assertBroken(AnomalyKind.SKIPPED_BY_TAG, broker -> broker.tags = false);
+    assertBroken(AnomalyKind.NOT_FOUND_BY_KEY, broker -> broker.index = false);
+    assertBroken(AnomalyKind.NOT_SERVING, broker -> broker.writable = false);
+    assertBroken(
+        AnomalyKind.UNEXPECTED, broker -> broker.queues.getFirst().getLast().getBody()[9]++);
+    assertBroken(AnomalyKind.UNEXPECTED, broker -> broker.queues.getFirst().getLast().setTags("x"));
+    assertBroken(AnomalyKind.UNEXPECTED, broker -> broker.store(first));
+    assertBroken(AnomalyKind.STORED_ELSEWHERE, broker -> broker.store(afterCrash));
+    assertBroken(AnomalyKind.NEVER_DELIVERED, broker -> broker.queues.get(2).clear());
+    assertBroken(AnomalyKind.EARLY_DELIVERY, broker -> broker.store(far));
+    assertBroken(AnomalyKind.COMMITTED_MISSING, broker -> broker.halves = false);
+    assertBroken(AnomalyKind.UNCOMMITTED_VISIBLE, broker -> broker.store(half));
+    assertBroken(AnomalyKind.VANISHED, broker -> broker.topics.clear());
+    assertBroken(AnomalyKind.GROUP_OFFSET_REGRESSION, broker -> broker.offset = 0);
+    assertBroken(AnomalyKind.GROUP_OFFSET_REGRESSION, broker -> broker.offset = 8);
   }
 
   @Test
   void shouldPermitOnlyTheLossOfWhatAnImageLacks() throws Exception {
     Consumer<FakeBroker> lose = broker -> broker.queues.getFirst().removeLast();
     Moment lacksIt = new Moment(100, 18, 18);
-    Outcome permitted = inspect(ASYNC, lacksIt, Set.of(), lose);
-    assertThat(permitted.sound()).isTrue();
-    assertThat(permitted.obligations().count(State.WAIVED)).isEqualTo(1);
+    Outcome waived = inspect(ASYNC, lacksIt, Set.of(), lose);
+    assertThat(waived.passed()).isTrue();
+    assertThat(waived.obligations().count(State.WAIVED)).isEqualTo(1);
 
-    assertThat(inspect(SYNC, lacksIt, Set.of(), lose).sound()).isFalse();
-    assertThat(inspect(ASYNC, KILL, Set.of(), lose).sound()).isFalse();
-    assertThat(inspect(ASYNC, new Moment(100, 25, 25), Set.of(), lose).sound())
+    assertThat(inspect(SYNC, lacksIt, Set.of(), lose).passed()).isFalse();
+    assertThat(inspect(ASYNC, KILL, Set.of(), lose).passed()).isFalse();
+    assertThat(inspect(ASYNC, new Moment(100, 25, 25), Set.of(), lose).passed())
         .as("a later write")
         .isFalse();
-    assertThat(inspect(ASYNC, new Moment(100, 18, Ledger.NEVER), Set.of(), lose).sound())
+    assertThat(inspect(ASYNC, new Moment(100, 18, Ledger.NEVER), Set.of(), lose).passed())
         .as("another file")
         .isFalse();
-    assertThat(inspect(new Terms(Losses.UNSYNCED, true, 100), lacksIt, Set.of(), lose).sound())
+    assertThat(inspect(new Terms(Losses.UNSYNCED, true, 100), lacksIt, Set.of(), lose).passed())
         .as("too old")
         .isFalse();
   }
@@ -213,24 +215,25 @@ class InspectionTest {
   @Test
   void shouldAskForNoMoreThanIsPromised() throws Exception {
     Terms apache = new Terms(Losses.NONE, false, 15_000);
-    assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 0).sound()).isTrue();
-    assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 8).sound()).isFalse();
+    assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 0).passed()).isTrue();
+    assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 8).passed()).isFalse();
     Outcome withoutIndex =
-        inspect(SYNC, KILL, Set.of(Symptom.NOT_FOUND_BY_KEY), b -> b.index = false);
+        inspect(SYNC, KILL, Set.of(AnomalyKind.NOT_FOUND_BY_KEY), b -> b.index = false);
     assertThat(withoutIndex.findings()).isEmpty();
   }
 
   @Test
   void shouldTakeOnlyAFeatureThatIsWhollyAbsentForLacking() throws Exception {
-    assertThat(lacking(broker -> broker.index = false)).containsExactly(Symptom.NOT_FOUND_BY_KEY);
-    assertThat(lacking(broker -> broker.store(far))).containsExactly(Symptom.TIMER_EARLY);
+    assertThat(lacking(broker -> broker.index = false))
+        .containsExactly(AnomalyKind.NOT_FOUND_BY_KEY);
+    assertThat(lacking(broker -> broker.store(far))).containsExactly(AnomalyKind.EARLY_DELIVERY);
 
     assertThat(lacking(broker -> broker.offset = 99)).isEmpty();
     assertThat(lacking(broker -> broker.topics.clear())).isEmpty();
     assertThat(lacking(broker -> broker.queues.get(2).clear())).isEmpty();
   }
 
-  private Set<Symptom> lacking(Consumer<FakeBroker> spoil) throws Exception {
+  private Set<AnomalyKind> lacking(Consumer<FakeBroker> spoil) throws Exception {
     return inspect(SYNC, KILL, Set.of(), spoil).lackingFeatures();
   }
 }

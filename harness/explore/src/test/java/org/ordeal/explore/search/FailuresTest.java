@@ -8,26 +8,37 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Symptom;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Standing;
 import org.ordeal.explore.results.Timeline;
+import org.ordeal.faults.disk.FileClass;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.LostWrite;
 
 class FailuresTest {
 
   private static final int[] ALL = IntStream.range(0, 30).toArray();
 
-  /** Writes 0 to 9 are of the kind "0", 10 to 19 of the kind "1", and so on. */
+  /** Writes 0 to 9 are to the commit log, 10 to 19 to a queue, and so on. */
   private record FakeImage(List<Loss> losses) implements Image {
     static Image losing(int... writes) {
       return new FakeImage(
           Arrays.stream(writes)
-              .mapToObj(write -> new Loss(write, false, write >= 100, "" + write / 10))
+              .mapToObj(
+                  write ->
+                      new Loss(write, false, write >= 100, FileClass.values()[write / 10 % 10]))
               .toList());
+    }
+
+    @Override
+    public List<LostWrite> firstLostWrites() {
+      return List.of();
     }
 
     @Override
@@ -49,7 +60,7 @@ class FailuresTest {
     }
 
     @Override
-    public FailureGroup.Story story(Outcome.Finding finding) {
+    public FailureGroup.Story story(ImageAnomaly finding) {
       List<String> writes = losses.stream().map(loss -> "" + loss.write()).toList();
       return new FailureGroup.Story("", writes, new Timeline(0, 0, 0, List.of()));
     }
@@ -61,7 +72,7 @@ class FailuresTest {
   private static Recoverer losesIf(Predicate<List<Integer>> lost) {
     return (store, _) ->
         lost.test(((Image) store).expanded().losses().stream().map(Image.Loss::write).toList())
-            ? Outcome.failure(Symptom.LOST, "")
+            ? Outcome.failure(AnomalyKind.LOST, "")
             : new Outcome(List.of(), Obligations.NONE);
   }
 
@@ -99,7 +110,8 @@ class FailuresTest {
     Recoverer broker = losesIf(lost -> lost.contains(3) || lost.contains(27));
     assertThat(groups(propose(broker, broker, FakeImage.losing(3), FakeImage.losing(ALL))))
         .extracting(FailureGroup::cause)
-        .containsExactlyInAnyOrder(List.of("0"), List.of("2"));
+        .containsExactlyInAnyOrder(
+            List.of("a page of the commit log"), List.of("a page of an index"));
   }
 
   @Test
@@ -110,7 +122,7 @@ class FailuresTest {
     failures.proposed(broker, later, broker.recover(later, later.moment()));
     assertThat(groups(failures))
         .extracting(FailureGroup::cause)
-        .containsExactlyInAnyOrder(List.of(), List.of("2"));
+        .containsExactlyInAnyOrder(List.of(), List.of("a page of an index"));
   }
 
   @Test
@@ -147,10 +159,11 @@ class FailuresTest {
 
   @Test
   void shouldLetNoPermittedLossHideABrokenPromise() throws Exception {
-    Outcome.Finding permitted = new Outcome.Finding(Symptom.LOST, true, "", -1);
-    Outcome.Finding broken = new Outcome.Finding(Symptom.HALF_EXPOSED, false, "", -1);
-    Recoverer helper = (_, _) -> new Outcome(List.of(permitted), Obligations.NONE);
-    Recoverer process = (_, _) -> new Outcome(List.of(permitted, broken), Obligations.NONE);
+    ImageAnomaly waived = new ImageAnomaly(AnomalyKind.LOST, true, "", -1, AnomalyDetails.NONE);
+    ImageAnomaly broken =
+        new ImageAnomaly(AnomalyKind.UNCOMMITTED_VISIBLE, false, "", -1, AnomalyDetails.NONE);
+    Recoverer helper = (_, _) -> new Outcome(List.of(waived), Obligations.NONE);
+    Recoverer process = (_, _) -> new Outcome(List.of(waived, broken), Obligations.NONE);
 
     assertThat(groups(propose(helper, process, FakeImage.losing(3))))
         .extracting(FailureGroup::fails)

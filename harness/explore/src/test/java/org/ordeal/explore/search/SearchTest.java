@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Symptom;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.StoreLayout;
@@ -26,7 +26,9 @@ import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.faults.disk.trace.Operation;
 import org.ordeal.faults.disk.trace.Recorder;
 import org.ordeal.faults.disk.volume.Volume;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.runner.run.Progress;
 
 /** Searches the record of a synced log, one unsynced write to it, and an unsynced new file. */
@@ -84,7 +86,7 @@ class SearchTest {
   private String writtenFrom(int from) {
     var tear = new CrashImage.Tear(lastWriteTo("commitlog/0"), from, 4096);
     return new Crash(load, end, new CrashImage(load.events().size(), List.of(), List.of(tear)))
-        .story(new Outcome.Finding(Symptom.LOST, false, "", -1))
+        .story(new ImageAnomaly(AnomalyKind.LOST, false, "", -1, AnomalyDetails.NONE))
         .losses()
         .getFirst();
   }
@@ -102,7 +104,7 @@ class SearchTest {
             },
             _ -> {
               recorded.set(true);
-              return new Search.Recorded(Outcome.failure(Symptom.LOST, ""), null);
+              return new Search.Recorded(Outcome.failure(AnomalyKind.LOST, ""), null);
             });
 
     assertThatThrownBy(() -> search.run(null, 0)).hasMessage("ends the search");

@@ -185,6 +185,21 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     return with("earlyMillis", millis);
   }
 
+  /** Returns the exit code of a broker that ended. */
+  public @Nullable Long exitCode() {
+    return number("exitCode");
+  }
+
+  /** Returns the first error in the log of a broker that ended. */
+  public @Nullable String logLine() {
+    return text("logLine");
+  }
+
+  /** Sets the exit code and the log line. */
+  public AnomalyDetails ended(long exitCode, @Nullable String logLine) {
+    return with("exitCode", exitCode).with("logLine", logLine);
+  }
+
   /**
    * Returns a copy with a further fact for readers. A fact that decides anything needs an accessor.
    *

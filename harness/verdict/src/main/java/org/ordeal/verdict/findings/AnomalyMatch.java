@@ -17,6 +17,7 @@ import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
  * @param groups the consumer group is one of these
  * @param damaged the message is damaged, and the name of each damaged part matches this pattern
  * @param maxEarlyMillis the message was seen at most this long before it was due
+ * @param log is found in the first error that the broker logged
  */
 public record AnomalyMatch(
     @Nullable AnomalyKind anomaly,
@@ -26,7 +27,9 @@ public record AnomalyMatch(
     @Nullable Set<String> groups,
     @Nullable Boolean misplaced,
     @Nullable Pattern damaged,
-    @Nullable Long maxEarlyMillis) {
+    @Nullable Long maxEarlyMillis,
+    @Nullable Long exitCode,
+    @Nullable Pattern log) {
 
   boolean matches(AnomalyKind kind, AnomalyDetails fields) {
     Long early = fields.earlyMillis();
@@ -39,6 +42,8 @@ public record AnomalyMatch(
         && (misplaced == null || misplaced == fields.misplaced())
         && (damaged == null
             || (!parts.isEmpty() && parts.stream().allMatch(damaged.asMatchPredicate())))
-        && (maxEarlyMillis == null || (early != null && early <= maxEarlyMillis));
+        && (maxEarlyMillis == null || (early != null && early <= maxEarlyMillis))
+        && (exitCode == null || exitCode.equals(fields.exitCode()))
+        && (log == null || (fields.logLine() != null && log.matcher(fields.logLine()).find()));
   }
 }

@@ -4,14 +4,15 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.KnownDefect;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.RunEvidence;
@@ -94,19 +95,10 @@ public final class KnownFindings {
    * Recognises a failing crash image.
    *
    * @param possible the defects of the explored broker
-   * @param symptom its label
-   * @param lacking the kinds of write that the image lacks
-   * @param description the example, the lost writes and {@code empty FILE} for each empty file, a
-   *     line each
+   * @return null for a new failure
    */
-  public static Optional<KnownDefect> recognise(
-      List<Finding> possible, String symptom, Collection<String> lacking, String description) {
-    return possible.stream()
-        .filter(
-            one ->
-                one.signatures().images().stream()
-                    .anyMatch(image -> image.fits(symptom, lacking, description)))
-        .findFirst()
-        .map(Finding::known);
+  public static @Nullable KnownDefect recognise(
+      List<Finding> possible, AnomalyKind kind, AnomalyDetails details, ImageEvidence image) {
+    return first(possible, Signatures::images, one -> one.fits(kind, details, image));
   }
 }

@@ -3,7 +3,6 @@ package org.ordeal.verdict.findings;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,9 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.LostWrite;
+import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
@@ -286,14 +288,32 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
   /**
    * A failing crash image of an exploration.
    *
-   * @param symptoms labels, one of which is the image's
-   * @param lacks the image lacks no other kinds of write
-   * @param shows is found in the description of the image
+   * @param anomalies one of them is the image's
+   * @param match the anomaly satisfies it
+   * @param lacks the image lacks no other kinds of write; see {@link ImageEvidence}
+   * @param file matches the path of a lost write
+   * @param damage one of these is the damage of that write
+   * @param emptyFile matches the path of an empty file
    */
-  public record OfImage(Set<String> symptoms, Set<String> lacks, @Nullable Pattern shows) {
+  public record OfImage(
+      Set<AnomalyKind> anomalies,
+      @Nullable AnomalyMatch match,
+      Set<String> lacks,
+      @Nullable Pattern file,
+      @Nullable Set<WriteDamage> damage,
+      @Nullable Pattern emptyFile) {
 
-    boolean fits(String symptom, Collection<String> lacking, String description) {
-      return symptoms.contains(symptom) && lacks.containsAll(lacking) && finds(shows, description);
+    boolean fits(AnomalyKind kind, AnomalyDetails details, ImageEvidence image) {
+      Stream<String> lost =
+          image.writes().stream()
+              .filter(write -> damage == null || damage.contains(write.damage()))
+              .map(LostWrite::path);
+      return anomalies.contains(kind)
+          && (match == null || match.matches(kind, details))
+          && lacks.containsAll(image.lacks())
+          && (file == null || lost.anyMatch(file.asMatchPredicate()))
+          && (emptyFile == null
+              || image.emptyFiles().stream().anyMatch(emptyFile.asMatchPredicate()));
     }
   }
 

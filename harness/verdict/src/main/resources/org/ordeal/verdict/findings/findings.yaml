@@ -46,9 +46,9 @@
       - anomalies: [lost, consumed-then-lost]
         fault: {effects: [drops-unsynced, reboots-when-healed], hits: GROUP, lostSinceSeconds: 10}
     images:
-      - symptoms: [lost, timer-lost, half-lost]
-        lacks: [a page of the commit log]
-        shows: dledger-\w+/(data|index)/\d+ was (lost|torn)
+      - anomalies: [lost, never-delivered, committed-missing]
+        lacks: ['page:commit-log']
+        file: dledger-\w+/(data|index)/\d+
   remedy:
     text: No remedy is known. Give each broker its own power supply.
   analysis:
@@ -399,12 +399,14 @@
         most: 20
         fault: {effects: [drops-unsynced], hits: BROKER}
     images:
-      - symptoms: [skipped-by-tag]
-        lacks: [a page of a queue]
-        shows: consumequeue/\S+ was (lost, page|torn)
-      - symptoms: [lost]
-        lacks: [a page of a queue]
-        shows: "consumequeue/\\S+ was torn: only its bytes [1-9]"
+      - anomalies: [skipped-by-tag]
+        lacks: ['page:queue']
+        file: consumequeue/.+
+        damage: [lost-beside-written, torn-head, torn-tail]
+      - anomalies: [lost]
+        lacks: ['page:queue']
+        file: consumequeue/.+
+        damage: [torn-head]
   remedy:
     text: Subscribe to * and filter in the consumer.
     trial: Such consumers got the message.
@@ -578,9 +580,9 @@
   configuration: {topologies: [dledger]}
   signatures:
     images:
-      - symptoms: [new-message-fails]
-        lacks: [a page of the commit log]
-        shows: does not serve the message that it acknowledged
+      - anomalies: [not-serving]
+        lacks: ['page:commit-log']
+        match: {observed: absent}
   remedy:
     text: No remedy is known.
   analysis:
@@ -639,9 +641,10 @@
         log: (?s)NumberFormatException.*CheckpointFile\.read
         fault: {effects: [drops-unsynced], hits: BROKER}
     images:
-      - symptoms: [does-not-start]
-        lacks: [a page of a file of epochs or identity, the name or size of a file of epochs or identity]
-        shows: (?sm)NumberFormatException.*^empty epochFileCheckpoint$
+      - anomalies: [does-not-start]
+        lacks: ['page:epoch', 'metadata:epoch']
+        match: {log: NumberFormatException}
+        emptyFile: epochFileCheckpoint
   remedy:
     text: Run sync on a broker's machine after it has joined.
     trial: Brokers then restarted in 6 of 6 runs.
@@ -668,9 +671,10 @@
   configuration: {topologies: [dledger]}
   signatures:
     images:
-      - symptoms: [does-not-start]
-        lacks: [the name or size of the commit log]
-        shows: (?s)exit code 255.*empty dledger-\w+/(data|index)/\d+
+      - anomalies: [does-not-start]
+        lacks: ['metadata:commit-log']
+        match: {exitCode: 255}
+        emptyFile: dledger-\w+/(data|index)/\d+
   remedy:
     text: Delete the empty file in DLedger's folder data or index.
     trial: One such store then kept everything.
@@ -788,9 +792,9 @@
         most: 10
         fault: {effects: [drops-unsynced], hits: BROKER}
     images:
-      - symptoms: [not-as-sent]
-        lacks: [a page of the commit log]
-        shows: (?m)was sent in its (keys|properties)\.$
+      - anomalies: [unexpected]
+        lacks: ['page:commit-log']
+        match: {damaged: keys|properties}
   remedy:
     text: From 5.2.0, set enabledAppendPropCRC=true. Add forceVerifyPropCRC=true only after all older messages have expired, or a recovery cuts the log at them.
     properties: {enabledAppendPropCRC: "true", forceVerifyPropCRC: "true"}
@@ -821,7 +825,7 @@
       - anomalies: [not-found-by-key]
         fault: {effects: [ends-process], hits: BROKER}
     images:
-      - symptoms: [not-found-by-key]
+      - anomalies: [not-found-by-key]
         lacks: []
   remedy:
     text: Set messageIndexSafe=true.

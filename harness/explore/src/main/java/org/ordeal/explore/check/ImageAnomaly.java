@@ -1,0 +1,81 @@
+package org.ordeal.explore.check;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.anomaly.AnomalyDetails;
+
+/**
+ * The first occurrence of an anomaly in one crash image. Immutable.
+ *
+ * @param waived whether a waiver covers it
+ * @param example the occurrence, as a sentence for people
+ * @param acknowledged the point of the record at which its request was acknowledged; -1 for none
+ */
+public record ImageAnomaly(
+    @JsonProperty("symptom") AnomalyKind kind,
+    @JsonProperty("permitted") boolean waived,
+    String example,
+    int acknowledged,
+    AnomalyDetails details) {
+
+  /** The anomalies that an image can show, the worst first, each with its effect as a clause. */
+  private static final Map<AnomalyKind, String> EFFECTS = new LinkedHashMap<>();
+
+  static {
+    EFFECTS.put(AnomalyKind.DOES_NOT_START, "the broker does not start");
+    EFFECTS.put(AnomalyKind.HANGS, "the broker hangs");
+    EFFECTS.put(AnomalyKind.LOST, "an acknowledged message is lost");
+    EFFECTS.put(AnomalyKind.NOT_SERVING, "a new message is not stored and served");
+    EFFECTS.put(AnomalyKind.SKIPPED_BY_TAG, "a tag filter skips an acknowledged message");
+    EFFECTS.put(AnomalyKind.UNEXPECTED, "a message is served that was not sent like this");
+    EFFECTS.put(AnomalyKind.NEVER_DELIVERED, "an acknowledged delayed message is never delivered");
+    EFFECTS.put(AnomalyKind.EARLY_DELIVERY, "a delayed message is delivered before its time");
+    EFFECTS.put(AnomalyKind.COMMITTED_MISSING, "an acknowledged half message cannot be committed");
+    EFFECTS.put(AnomalyKind.UNCOMMITTED_VISIBLE, "an uncommitted half message is delivered");
+    EFFECTS.put(AnomalyKind.VANISHED, "a topic is gone whose creation was acknowledged");
+    EFFECTS.put(AnomalyKind.GROUP_OFFSET_REGRESSION, "a group's offset is not the committed one");
+    EFFECTS.put(AnomalyKind.NOT_FOUND_BY_KEY, "an acknowledged message is not found by its key");
+    EFFECTS.put(AnomalyKind.STORED_ELSEWHERE, "a message is served that was sent after the crash");
+  }
+
+  private static final List<AnomalyKind> WORST_FIRST = List.copyOf(EFFECTS.keySet());
+
+  public ImageAnomaly {
+    details = Objects.requireNonNullElse(details, AnomalyDetails.NONE);
+  }
+
+  /** Returns the effect of an anomaly as a clause, such as {@code the broker hangs}. */
+  public static String clause(AnomalyKind kind) {
+    return EFFECTS.getOrDefault(kind, kind.id());
+  }
+
+  public String clause() {
+    return clause(kind);
+  }
+
+  /** Returns its position among the anomalies of an image; 0 for the worst. */
+  public int rank() {
+    return WORST_FIRST.indexOf(kind);
+  }
+
+  /** Returns whether the broker fails to store or serve plain messages, without a waiver. */
+  public boolean breaksPlainMessages() {
+    return !waived
+        && (rank() <= WORST_FIRST.indexOf(AnomalyKind.UNEXPECTED)
+            || kind == AnomalyKind.STORED_ELSEWHERE);
+  }
+
+  /** Returns whether both are of one kind, and both or neither is waived. */
+  public boolean resembles(ImageAnomaly other) {
+    return kind == other.kind && waived == other.waived;
+  }
+
+  /** Returns one line for the console. */
+  public String describe() {
+    return "%s: %s. %s".formatted(waived ? "waived" : "violated", clause(), example);
+  }
+}

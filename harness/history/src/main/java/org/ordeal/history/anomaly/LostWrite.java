@@ -1,0 +1,22 @@
+package org.ordeal.history.anomaly;
+
+/**
+ * A write that a crash image lacks. Immutable.
+ *
+ * @param path its file, relative to the store
+ * @param description for people, such as "page 2 of queue/0 was lost, page 1 was not"
+ */
+public record LostWrite(String path, WriteDamage damage, String description) {
+
+  /** The part of a write that is missing. */
+  public enum WriteDamage implements AnomalyDetails.FieldValue {
+    /** All of it. */
+    LOST,
+    /** All of a page, while an adjacent page was written in full. */
+    LOST_BESIDE_WRITTEN,
+    /** The first sectors of a page. */
+    TORN_HEAD,
+    /** Only the last sectors of a page. */
+    TORN_TAIL
+  }
+}
