@@ -56,6 +56,11 @@ public sealed interface ClusterEvent {
       attributes = Map.copyOf(attributes);
     }
 
+    /** Returns the same injection with another number. */
+    public Fault numbered(int other) {
+      return new Fault(name, other, traits, target, nodes, attributes, flushInterval);
+    }
+
     /** Returns a text that all events of this injection share, and no others. */
     public String id() {
       return name + " " + number;

@@ -56,4 +56,9 @@ public record Operation(
   public Operation withType(OperationType other) {
     return new Operation(index, time, process, other, f, value, key, node, error);
   }
+
+  /** Returns the same event of an operation with another name. */
+  public Operation withName(String other) {
+    return new Operation(index, time, process, type, other, value, key, node, error);
+  }
 }

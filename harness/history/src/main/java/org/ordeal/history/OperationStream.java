@@ -20,4 +20,27 @@ public interface OperationStream extends Iterator<Operation>, AutoCloseable {
 
   @Override
   void close() throws IOException;
+
+  /** Returns a stream of lines that are in memory. */
+  static OperationStream of(Iterator<Operation> lines, Optional<String> truncated) {
+    return new OperationStream() {
+      @Override
+      public boolean hasNext() {
+        return lines.hasNext();
+      }
+
+      @Override
+      public Operation next() {
+        return lines.next();
+      }
+
+      @Override
+      public Optional<String> truncated() {
+        return truncated;
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
 }

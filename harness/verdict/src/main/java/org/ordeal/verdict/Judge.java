@@ -27,6 +27,7 @@ import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.typed.History;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Unpromised;
@@ -55,18 +56,13 @@ public final class Judge {
 
   private final RunInfo info;
   private final RunEvidence evidence;
-  private final HistorySource history;
+  private final HistorySource source;
   private final WorkloadChecks checks;
-  private final Rounds rounds;
 
-  Judge(RunInfo info, RunEvidence evidence, HistorySource history, WorkloadChecks checks) {
+  Judge(RunInfo info, RunEvidence evidence, HistorySource source, WorkloadChecks checks) {
     this.info = info;
     this.evidence = evidence;
-    this.history =
-        evidence.rounds().isEmpty()
-            ? history
-            : RoundHistories.withoutReviews(history, evidence.rounds());
-    this.rounds = new Rounds(info, evidence, history, checks.known());
+    this.source = source;
     this.checks = checks;
   }
 
@@ -85,7 +81,7 @@ public final class Judge {
     return new Judge(
         info,
         run.evidence().orElseGet(Judge::unfinished),
-        HistorySource.remembered(run.history()),
+        HistorySource.of(run.history()),
         new WorkloadChecks(info.criteria().checks(), known));
   }
 
@@ -101,7 +97,8 @@ public final class Judge {
    */
   public Results judge(CheckBudget budget) {
     try {
-      return rounds.sum(results(budget, () -> checks.judge(history, budget)), budget);
+      Rounds rounds = read();
+      return rounds.sum(results(rounds, budget), budget);
     } catch (IOException | HistoryFormatException unreadable) {
       List<Doubt> doubts = new ArrayList<>(evidence.doubts());
       String why = "The history cannot be read: %s".formatted(unreadable.getMessage());
@@ -124,20 +121,21 @@ public final class Judge {
    * @throws HistoryFormatException or {@link IllegalArgumentException} if it is corrupt
    */
   public Results judgeOrRefuse(CheckBudget budget) throws IOException {
+    Rounds rounds = read();
+    History history = rounds.withoutRoundReads();
     Map<String, CheckResult> found = new TreeMap<>();
     for (String name : checks.names()) {
       found.put(name, checks.judge(name, history, budget));
     }
     return rounds.sum(
-        results(budget, () -> WorkloadChecks.withTags(found, history, budget)), budget);
+        results(history, budget, () -> WorkloadChecks.withTags(found, history, budget)), budget);
   }
 
   /** Returns the results of each round of a series; none of another or an unreadable run. */
   public List<Results> rounds(CheckBudget budget) {
     try {
-      return evidence.rounds().isEmpty()
-          ? List.of()
-          : rounds.each(results(budget, () -> checks.judge(history, budget)), budget);
+      Rounds rounds = evidence.rounds().isEmpty() ? null : read();
+      return rounds == null ? List.of() : rounds.each(results(rounds, budget), budget);
     } catch (IOException | HistoryFormatException unreadable) {
       return List.of();
     }
@@ -159,7 +157,18 @@ public final class Judge {
         == Verdict.PASS;
   }
 
-  private Results results(CheckBudget budget, Supplier<Map<String, CheckResult>> checking)
+  /** Reads and decodes the history. Everything else in a verdict works on the result. */
+  private Rounds read() throws IOException {
+    return new Rounds(info, evidence, History.of(source), checks.known());
+  }
+
+  private Results results(Rounds rounds, CheckBudget budget) throws IOException {
+    History history = rounds.withoutRoundReads();
+    return results(history, budget, () -> checks.judge(history, budget));
+  }
+
+  private Results results(
+      History history, CheckBudget budget, Supplier<Map<String, CheckResult>> checking)
       throws IOException {
     Service service = Service.of(history, evidence.faults());
     // If the load never began, the harness's doubts explain more than the checks could.
@@ -174,9 +183,9 @@ public final class Judge {
     accounts.add(history, found.values(), proofs);
     Inspection inspection = Inspection.of(history, excuses.promise().keeps());
     inspection.result().ifPresent(result -> found.put(result.check(), result));
-    found.replaceAll((_, result) -> withLateReads(result, excuses, budget));
+    found.replaceAll((_, result) -> withLateReads(history, result, excuses, budget));
     if (info.traits().lineage() == SystemTraits.Lineage.UNDECLARED) {
-      found.replaceAll((_, result) -> ofUndeclaredSystem(result, excuses, budget));
+      found.replaceAll((_, result) -> ofUndeclaredSystem(history, result, excuses, budget));
     }
     List<String> unrecovered = new ArrayList<>(evidence.nodes().unrecovered());
     List<Doubt> doubts = new ArrayList<>(evidence.doubts());
@@ -244,7 +253,7 @@ public final class Judge {
         messages,
         accounts.obligations(),
         proven,
-        messages.acknowledged() == 0 ? List.of() : unavailability());
+        messages.acknowledged() == 0 ? List.of() : Availability.of(history).unavailability());
   }
 
   private Results results(
@@ -330,7 +339,8 @@ public final class Judge {
    * Rechecks failed read checks if the system may return slightly stale data: anomalies that remain
    * exceed that allowance. If the recheck is undecided, stale reads alone prove no failure.
    */
-  private CheckResult withLateReads(CheckResult result, Excuses excuses, CheckBudget budget) {
+  private CheckResult withLateReads(
+      History history, CheckResult result, Excuses excuses, CheckBudget budget) {
     Unpromised entry =
         excuses.unpromised(result.check(), Unpromised.When.AFTER_ACKNOWLEDGEMENT).stream()
             .findFirst()
@@ -355,9 +365,10 @@ public final class Judge {
    * Leaves undecided what Apache RocketMQ does not promise: nobody knows whether a system without
    * declared traits promises it.
    */
-  private CheckResult ofUndeclaredSystem(CheckResult result, Excuses own, CheckBudget budget) {
+  private CheckResult ofUndeclaredSystem(
+      History history, CheckResult result, Excuses own, CheckBudget budget) {
     Excuses apaches = own.as(SystemTraits.apache("Apache RocketMQ", ""), own.required());
-    return fails(result, own) && !fails(withLateReads(result, apaches, budget), apaches)
+    return fails(result, own) && !fails(withLateReads(history, result, apaches, budget), apaches)
         ? result.with(
             Verdict.UNKNOWN,
             "%s Apache RocketMQ may do the same, and this system does not declare what it promises; --require keeps makes it a failure."
@@ -369,13 +380,5 @@ public final class Judge {
     Set<AnomalyKind> found = Causes.anomalies(result);
     return result.verdict() == Verdict.FAIL
         && (found.isEmpty() || excuses.rule(result, found).state() != Ruling.State.WAIVED);
-  }
-
-  private List<Unavailability> unavailability() throws IOException {
-    try {
-      return Availability.of(history).unavailability();
-    } catch (IllegalArgumentException malformed) {
-      return List.of(); // the availability check hits the same error, and reports it
-    }
   }
 }

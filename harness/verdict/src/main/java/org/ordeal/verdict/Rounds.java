@@ -8,8 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
@@ -22,8 +24,8 @@ import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.format.HistorySource;
-import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 
@@ -34,7 +36,7 @@ import org.ordeal.model.run.RunInfo;
  * that the judge of the whole history names. Immutable.
  */
 public record Rounds(
-    RunInfo info, RunEvidence evidence, HistorySource history, Map<String, HistoryCheck> known) {
+    RunInfo info, RunEvidence evidence, History history, Map<String, HistoryCheck> known) {
 
   /** Checks that can judge a round when it ends. */
   private static final Set<String> OF_A_ROUND = Set.of("durability", "log", "availability");
@@ -48,6 +50,16 @@ public record Rounds(
   /** Returns the results of the last round; empty if the workload's checks need the whole run. */
   public Optional<Results> last() throws IOException {
     return alone(evidence.rounds().size() - 1, CheckBudget.standard()).stream().findFirst();
+  }
+
+  /** Returns the history without the per-round reads, which only their rounds are judged by. */
+  History withoutRoundReads() {
+    long last =
+        evidence.rounds().stream()
+            .map(RunEvidence.Round::reviewedNanos)
+            .filter(Objects::nonNull)
+            .reduce(-1L, Math::max);
+    return history.only(op -> op.startNanos() > last || !RoundRange.isRoundRead(op));
   }
 
   /** Returns the sentences of the faults of a round, or else its reason. */
@@ -68,17 +80,18 @@ public record Rounds(
     }
     // Where these checks see only a part of what was acknowledged, the whole history has the floor.
     long floor = names.equals(info.criteria().checks()) ? info.criteria().floor() : 1;
-    try (RoundHistories histories = new RoundHistories(MessageType.withoutHeld(history))) {
-      for (int i = 0; i < evidence.rounds().size(); i++) {
-        RunEvidence.Round round = evidence.rounds().get(i);
-        HistorySource own = histories.next(round);
-        if (i >= from) {
-          RunInfo alone =
-              info.with(info.spec(), new RunInfo.Criteria(round.promise(), names, floor));
-          WorkloadChecks checks = new WorkloadChecks(names, known);
-          judged.add(new Judge(alone, evidence(round), own, checks).judge(budget));
-        }
+    History logs = history.withoutHeld();
+    Map<String, TreeMap<Long, IndexedMessage>> served = new HashMap<>();
+    long after = Long.MIN_VALUE;
+    for (int i = 0; i < evidence.rounds().size(); i++) {
+      RunEvidence.Round round = evidence.rounds().get(i);
+      RoundRange range = new RoundRange(logs, after, round, served);
+      if (i >= from) {
+        RunInfo alone = info.with(info.spec(), new RunInfo.Criteria(round.promise(), names, floor));
+        WorkloadChecks checks = new WorkloadChecks(names, known);
+        judged.add(new Judge(alone, evidence(round), range.asRun(), checks).judge(budget));
       }
+      after = range.untilNanos;
     }
     return judged;
   }

@@ -19,7 +19,7 @@ import org.apache.rocketmq.common.KeyBuilder;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.Filter;

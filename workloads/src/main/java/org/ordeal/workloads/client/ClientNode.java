@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.MQVersion;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.workloads.control.ClientControl;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;

@@ -10,7 +10,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.body.LockBatchRequestBody;
 import org.apache.rocketmq.remoting.protocol.body.LockBatchResponseBody;
-import org.ordeal.checks.delivery.DeliveryOperations;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.control.Layout;

@@ -24,6 +24,7 @@ import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.typed.History;
 
 /**
  * {@code delay}: a delayed message is seen after its delay, not before, and not much later.
@@ -75,7 +76,8 @@ public final class DelayCheck extends DescribedCheck {
     Pass pass = new Pass();
     return pass.result(
         name(),
-        DeliveryHistory.read(MessageType.DELAY.in(history), budget, pass.sightings, pass::take));
+        DeliveryHistory.read(
+            History.of(history).topics(MessageType.DELAY), budget, pass.sightings, pass::take));
   }
 
   private static final class Pass {

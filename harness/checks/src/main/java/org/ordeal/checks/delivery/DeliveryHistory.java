@@ -29,6 +29,7 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Subscription;
 
 /**

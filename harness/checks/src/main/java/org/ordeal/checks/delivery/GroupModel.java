@@ -16,6 +16,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.history.messaging.Subscription.Kind;

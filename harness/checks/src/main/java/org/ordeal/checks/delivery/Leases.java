@@ -13,6 +13,7 @@ import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.messaging.DeliveryOperations;
 
 /**
  * Finds locks of queues that were granted while another owner could rely on its own. Reads {@link

@@ -8,6 +8,7 @@ import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.DeliveryOperations;
 
 /** Positions in the history at which each message was sent, acknowledged and last seen. */
 final class MessageTimes {

@@ -19,7 +19,9 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.typed.History;
 
 /**
  * {@code transactions}: a transactional message is seen just if its transaction was committed.
@@ -57,7 +59,10 @@ public final class TransactionCheck extends DescribedCheck {
     return pass.result(
         name(),
         DeliveryHistory.read(
-            MessageType.TRANSACTION.in(history), budget, pass.sightings, pass::take));
+            History.of(history).topics(MessageType.TRANSACTION),
+            budget,
+            pass.sightings,
+            pass::take));
   }
 
   private static final class Pass {

@@ -5,7 +5,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.format.HistorySource;
-import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.typed.History;
 
 /**
  * {@code durability}: each queue is a log of which nothing is missing at the end. A history whose
@@ -22,6 +22,6 @@ public final class DurabilityCheck extends DescribedCheck {
 
   @Override
   public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
-    return new LogAnalysis(name(), true).run(MessageType.withoutHeld(history), budget);
+    return new LogAnalysis(name(), true).run(History.of(history).withoutHeld(), budget);
   }
 }

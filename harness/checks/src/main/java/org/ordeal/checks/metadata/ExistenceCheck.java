@@ -25,6 +25,7 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.MetadataOperations;
 
 /**
  * {@code existence}: topics and consumer groups are there from the answer to their creation to

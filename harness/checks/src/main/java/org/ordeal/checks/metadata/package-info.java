@@ -1,6 +1,6 @@
 /**
  * Checks of topics and consumer groups: created ones exist, deleted ones do not. The words of such
- * histories are in {@link org.ordeal.checks.metadata.MetadataOperations}.
+ * histories are in {@link org.ordeal.history.messaging.MetadataOperations}.
  */
 @NullMarked
 package org.ordeal.checks.metadata;

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.messaging.DeliveryOperations;
 
 /** Tests when a lock counts as granted twice; {@code a} gets it at the start. */
 class LeasesTest {

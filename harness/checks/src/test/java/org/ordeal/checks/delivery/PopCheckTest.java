@@ -17,6 +17,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.DeliveryOperations;
 
 /** Brokers that do nothing, or leave so many pops unanswered that nothing can be judged. */
 class PopCheckTest {

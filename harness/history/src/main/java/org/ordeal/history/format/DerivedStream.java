@@ -1,11 +1,8 @@
 package org.ordeal.history.format;
 
 import java.io.IOException;
-import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 
@@ -16,32 +13,6 @@ public abstract class DerivedStream implements OperationStream {
 
   protected DerivedStream(OperationStream operations) {
     this.operations = operations;
-  }
-
-  /** Returns the events of a stream that a test accepts. */
-  static OperationStream filtered(OperationStream all, Predicate<Operation> wanted) {
-    return new DerivedStream(all) {
-      private @Nullable Operation ahead;
-
-      @Override
-      public boolean hasNext() {
-        while (ahead == null && operations.hasNext()) {
-          Operation next = operations.next();
-          ahead = wanted.test(next) ? next : null;
-        }
-        return ahead != null;
-      }
-
-      @Override
-      public Operation next() {
-        Operation next = hasNext() ? ahead : null;
-        if (next == null) {
-          throw new NoSuchElementException();
-        }
-        ahead = null;
-        return next;
-      }
-    };
   }
 
   /** Returns a stream in which each operation is replaced by another, once and in order. */

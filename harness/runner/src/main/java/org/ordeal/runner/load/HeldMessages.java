@@ -10,11 +10,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**

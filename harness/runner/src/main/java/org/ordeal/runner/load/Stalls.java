@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.ordeal.checks.delivery.DeliveryOperations;
-import org.ordeal.checks.metadata.MetadataOperations;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.messaging.MetadataOperations;
 
 /**
  * The work that clients have given the brokers since some moment, and of whose kind none was done.

@@ -22,6 +22,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.typed.History;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.StoreSearch;
@@ -124,20 +125,21 @@ record DrainStage(
     Path file = run.file("rounds.jsonl");
     try {
       findings.history(startMillis).writeWithoutGroups(file); // no check of a round reads them
-      return new Rounds(run.info(), findings.evidence(), HistorySource.of(file), context.checks())
+      return new Rounds(
+              run.info(), findings.evidence(), History.of(HistorySource.of(file)), context.checks())
           .last();
     } finally {
       Files.deleteIfExists(file);
     }
   }
 
-  private HistorySource written() throws IOException {
+  private History written() throws IOException {
     try {
       findings.history(startMillis).write(run);
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }
-    return HistorySource.remembered(run.history());
+    return History.of(HistorySource.of(run.history()));
   }
 
   /** Drains and inspects the cluster, restarts all brokers, and reads once more. */
@@ -153,19 +155,20 @@ record DrainStage(
       inspect();
     }
     WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), context.checks());
-    Collection<CheckResult> results = checks.judge(written(), CheckBudget.standard()).values();
+    History history = written();
+    Collection<CheckResult> results = checks.judge(history, CheckBudget.standard()).values();
     if (results.stream().anyMatch(WorkloadChecks::missesMessages)) {
       progress.say(
           "Acknowledged messages are missing: looking into the brokers' files, restarting the brokers"
               + " and reading once more, since what is on disk and not readable is not lost.");
-      searchFiles();
+      searchFiles(history);
       recovery.restartBrokers(false); // consumers still run, and a kill would be a fault to them
       findings.recovered(recovery.await(bound));
       findings.drained(drainOnce(bound, true));
       return;
     }
     if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
-      searchFiles();
+      searchFiles(history);
     }
     if (sound && !Series.hidesDamage(plan.schedule().faults())) {
       killAndReadAgain(recovery, bound);
@@ -202,8 +205,8 @@ record DrainStage(
   }
 
   /** Searches the brokers' files for missing messages, as evidence beside the drain. */
-  private void searchFiles() throws IOException {
-    Set<String> missing = MissingMessages.in(HistorySource.of(run.history())).values();
+  private void searchFiles(History history) throws IOException {
+    Set<String> missing = MissingMessages.in(history).values();
     if (missing.isEmpty()) {
       return;
     }

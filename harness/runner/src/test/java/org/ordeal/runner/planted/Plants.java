@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.checks.delivery.DisplacementCheck;
-import org.ordeal.checks.metadata.MetadataOperations;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.messaging.MetadataOperations;
 import org.ordeal.runner.planted.SimulatedCluster.Client;
 
 /** One of each anomaly, to be planted in a quiet cluster behind the load of a workload. */

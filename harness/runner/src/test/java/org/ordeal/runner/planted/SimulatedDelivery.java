@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.runner.planted.SimulatedCluster.Answer;
 import org.ordeal.runner.planted.SimulatedCluster.Client;
 

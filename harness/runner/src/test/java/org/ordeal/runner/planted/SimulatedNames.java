@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeSet;
-import org.ordeal.checks.metadata.MetadataOperations;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.MetadataOperations;
 import org.ordeal.runner.planted.SimulatedCluster.Answer;
 import org.ordeal.runner.planted.SimulatedCluster.Client;
 

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.runner.planted.SimulatedCluster.Answer;
 import org.ordeal.runner.planted.SimulatedCluster.Client;
 

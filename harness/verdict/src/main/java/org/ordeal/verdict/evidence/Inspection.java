@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.DeliveryAnomalies;
-import org.ordeal.checks.delivery.DeliveryOperations;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
@@ -27,6 +26,7 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.DeliveryOperations;
 
 /**
  * The check of the closing inspection, which belongs to every workload: NameServers have every

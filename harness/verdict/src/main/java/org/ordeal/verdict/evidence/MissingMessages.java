@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.DeliveryOperations;
-import org.ordeal.history.LogOperations;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.TransactionDecision;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * The messages that a history acknowledges and no drain returned.
@@ -20,34 +20,21 @@ import org.ordeal.history.format.HistorySource;
  */
 public record MissingMessages(Set<String> values, Set<String> consumed) {
 
-  /** Reads the history once; memory grows with what is acknowledged and not yet drained. */
-  public static MissingMessages in(HistorySource history) throws IOException {
-    Set<String> missing = new TreeSet<>();
-    Set<String> consumed = new HashSet<>();
-    Set<String> rolledBack = new HashSet<>();
-    try (OperationStream operations = history.open()) {
-      while (operations.hasNext()) {
-        Operation operation = operations.next();
-        if (operation.byNemesis() || operation.type() != OperationType.OK) {
-          continue;
-        }
-        List<?> list = operation.value() instanceof List<?> values ? values : List.of();
-        switch (operation.f()) {
-          case LogOperations.SEND, LogOperations.APPEND -> missing.add(valueOf(operation.value()));
-          case LogOperations.POLL -> list.forEach(pair -> consumed.add(valueOf(pair)));
-          case LogOperations.DRAIN -> list.forEach(pair -> missing.remove(valueOf(pair)));
-          case DeliveryOperations.END, DeliveryOperations.ANSWER -> {
-            if (valueOf(list).equals(DeliveryOperations.ROLLBACK)) {
-              rolledBack.add(String.valueOf(list.getFirst()));
-            }
-          }
-          default -> {}
+  /** Looks them up in the message index. A message that was rolled back is not missing. */
+  public static MissingMessages in(HistorySource source) throws IOException {
+    History history = History.of(source);
+    MissingMessages missing = new MissingMessages(new TreeSet<>(), new HashSet<>());
+    for (IndexedMessage message : history.messages()) {
+      if (history.acknowledgement(message) != null
+          && !history.survived(message)
+          && message.decided(TransactionDecision.ROLLBACK).noneMatch(Op::ok)) {
+        missing.values.add(message.value());
+        if (history.sightings(message).anyMatch(Sighting::isDirect)) {
+          missing.consumed.add(message.value());
         }
       }
     }
-    missing.removeAll(rolledBack);
-    consumed.retainAll(missing);
-    return new MissingMessages(missing, consumed);
+    return missing;
   }
 
   /** Returns the value of {@code [offset, value]}; a message that is held back has no offset. */

@@ -16,8 +16,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.DeliveryOperations;
-import org.ordeal.checks.metadata.MetadataOperations;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -36,6 +34,8 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.messaging.MetadataOperations;
 
 /**
  * The service that a cluster gave in a run: which requests it answered, and which servers stayed

@@ -1,4 +1,4 @@
-package org.ordeal.checks.metadata;
+package org.ordeal.history.messaging;
 
 /**
  * The words for operations on topics and consumer groups. The key is the broker group; a name is

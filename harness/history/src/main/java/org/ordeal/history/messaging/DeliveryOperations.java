@@ -1,6 +1,4 @@
-package org.ordeal.checks.delivery;
-
-import org.ordeal.history.messaging.Subscription;
+package org.ordeal.history.messaging;
 
 /**
  * The words for operations on deliveries. The key of a consumer's operation may begin with its
