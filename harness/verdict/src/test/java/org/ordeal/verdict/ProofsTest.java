@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.Stage;
@@ -32,6 +33,8 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.HistoryWriter;
 import org.ordeal.model.run.RunEvidence;
@@ -190,13 +193,22 @@ class ProofsTest {
 
     assertThat(results.broken()).containsExactly("divergence");
     assertThat(results.reason()).contains("n1 is up, and serves other messages");
+    assertThat(results.checks().values())
+        .flatMap(check -> check.anomalies())
+        .map(Anomaly::details)
+        .contains(AnomalyDetails.NONE.node("n1").observed(ObservedState.SHORT_QUEUE));
     assertThat(results.messages().partlyServed()).isEqualTo(10);
   }
 
   @Test
   void shouldFailABrokerThatEndedByItself() throws IOException {
     history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
-    assertThat(sends(_ -> true).drained().judge().broken()).containsExactly("not-serving");
+    Results results = sends(_ -> true).drained().judge();
+    assertThat(results.broken()).containsExactly("not-serving");
+    assertThat(results.checks().values())
+        .flatMap(check -> check.anomalies())
+        .map(Anomaly::details)
+        .contains(AnomalyDetails.NONE.node("n0").observed(ObservedState.PROCESS_ENDED));
   }
 
   @Test

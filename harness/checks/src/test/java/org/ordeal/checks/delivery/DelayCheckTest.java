@@ -8,11 +8,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 
 class DelayCheckTest {
 
@@ -31,6 +35,23 @@ class DelayCheckTest {
 
   private CheckResult drained(Script script, String... values) {
     return script.at(100_000).drained(values).check(check);
+  }
+
+  @Test
+  void shouldGiveTheFieldsThatKnownDefectsMatch() {
+    AnomalyDetails timer = AnomalyDetails.of(VALUE).stage(DeliveryStage.TIMER);
+    Script inLog = sent().at(100_000).drained().done("found-in-files", null, List.of(VALUE));
+
+    assertThat(drained(seen(sent(), 900), VALUE).anomalies())
+        .map(Anomaly::details)
+        .containsExactly(timer.earlyMillis(99));
+    assertThat(drained(seen(sent(), 90_000), VALUE).anomalies())
+        .map(Anomaly::details)
+        .containsExactly(timer);
+    assertThat(drained(sent()).anomalies()).map(Anomaly::details).containsExactly(timer);
+    assertThat(inLog.check(check).anomalies())
+        .map(Anomaly::details)
+        .containsExactly(timer.observed(ObservedState.ONLY_IN_LOG));
   }
 
   @Test

@@ -112,6 +112,18 @@ class GroupsCheckTest {
         .allMatch(kind -> kind.id().equals(anomaly));
   }
 
+  @Test
+  void shouldGiveTheGroupAndTheStageOfAMessageThatNeverCame() {
+    join();
+    send(20, "a", "b", "c");
+    giveBack(20, "a");
+    consume(20.1, "b");
+    assertThat(settled().anomalies())
+        .map(Anomaly::details)
+        .map(one -> one.message() + " " + one.group() + " " + one.stage())
+        .containsExactlyInAnyOrder("a ordeal-push RETRY", "c ordeal-push FIRST_DELIVERY");
+  }
+
   @ParameterizedTest
   @CsvSource({"PUSH_POP, true,", "PUSH_POP, false, unexpected", "PUSH, true, unexpected"})
   void shouldLetOnlyAFaultUseUpTheAttemptsOfAPop(Kind kind, boolean fault, String anomaly) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,8 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 
 class LogChecksTest {
@@ -49,6 +52,26 @@ class LogChecksTest {
   private static void assertPasses(CheckResult result) {
     assertThat(anomalies(result)).isEmpty();
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void shouldGiveWhatADivergentReplicaServes() {
+    for (String served : List.of("", "1.2", "misplaced:t/1:1.2")) {
+      CheckResult result =
+          new LogHistory()
+              .sent("1.0", 0)
+              .sendUnknown("1.1")
+              .sendUnknown("1.2")
+              .drain("n0", "1.0", "1.1")
+              .drain("n1", "1.0", served)
+              .durability();
+
+      assertThat(result.anomalies())
+          .map(Anomaly::details)
+          .allMatch(one -> one.misplaced() == served.startsWith("misplaced"))
+          .map(AnomalyDetails::observed)
+          .contains(served.isEmpty() ? ObservedState.ABSENT : ObservedState.DIFFERENT);
+    }
   }
 
   @Test

@@ -210,7 +210,7 @@ final class ApacheCluster implements LiveCluster {
     Reply<Answer> reply = Objects.requireNonNull(answers.get(address));
     return reply.value() == null || reply.value().mayBeOf(group)
         ? reply
-        : new Reply<>(null, "a broker of another group has its address");
+        : new Reply<>(null, "a broker of another group has its address", false);
   }
 
   private void register(ClusterInfo told, Map<String, Set<String>> candidates) {
@@ -232,7 +232,8 @@ final class ApacheCluster implements LiveCluster {
         group,
         address,
         reply.value(),
-        reply.silence());
+        reply.silence(),
+        reply.denied());
   }
 
   private Answer ask(String address, String topic)
@@ -358,7 +359,7 @@ final class ApacheCluster implements LiveCluster {
   }
 
   /** Answer of an address: a value, or the reason why there is none. */
-  private record Reply<T>(@Nullable T value, String silence) {}
+  private record Reply<T>(@Nullable T value, String silence, boolean denied) {}
 
   /** Asks all addresses in parallel, since each may take as long as a time-out. */
   private static <T> Map<String, Reply<T>> askAll(List<String> addresses, Question<T> question)
@@ -373,11 +374,17 @@ final class ApacheCluster implements LiveCluster {
         replies.put(
             asked.next(),
             answered
-                ? new Reply<>(call.resultNow(), "")
-                : new Reply<>(null, text(call.exceptionNow())));
+                ? new Reply<>(call.resultNow(), "", false)
+                : new Reply<>(null, text(call.exceptionNow()), deniesAccess(call.exceptionNow())));
       }
     }
     return replies;
+  }
+
+  /** ACL 2.0 answers NO_PERMISSION, ACL 1.0 a system error that names its exception. */
+  static boolean deniesAccess(Throwable e) {
+    return (e instanceof MQBrokerException no && no.getResponseCode() == ResponseCode.NO_PERMISSION)
+        || String.valueOf(e.getMessage()).contains("AclException");
   }
 
   private static String text(Throwable e) {

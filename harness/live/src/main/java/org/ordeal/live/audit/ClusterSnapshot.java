@@ -37,9 +37,19 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
    * @param address where it was dialled
    * @param answer what it told; null where it did not answer
    * @param silence why it did not answer; empty where it did
+   * @param denied whether it refused to answer this account
    */
   record Broker(
-      String name, String group, String address, @Nullable Answer answer, String silence) {
+      String name,
+      String group,
+      String address,
+      @Nullable Answer answer,
+      String silence,
+      boolean denied) {
+
+    Broker(String name, String group, String address, @Nullable Answer answer, String silence) {
+      this(name, group, address, answer, silence, false);
+    }
 
     Stream<Answer> answered() {
       return Stream.ofNullable(answer);
@@ -144,11 +154,7 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
    * @throws EnvironmentException if they all do
    */
   ClusterSnapshot requireAccess() {
-    // ACL 2.0 answers NO_PERMISSION, ACL 1.0 a system error that names its exception.
-    if (!brokers.isEmpty()
-        && brokers.stream()
-            .map(Broker::silence)
-            .allMatch(words -> words.startsWith("code 16,") || words.contains("AclException"))) {
+    if (!brokers.isEmpty() && brokers.stream().allMatch(Broker::denied)) {
       throw new EnvironmentException(
           "The brokers deny access (%s): set ORDEAL_ACCESS_KEY and ORDEAL_SECRET_KEY to an account that has Get on the cluster, and Get, Pub and Sub on the topic."
               .formatted(brokers.getFirst().silence()));

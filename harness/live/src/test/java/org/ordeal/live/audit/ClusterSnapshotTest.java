@@ -7,21 +7,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.model.failure.EnvironmentException;
 
 class ClusterSnapshotTest {
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "code 16, check signature failed",
-        "code 1, org.apache.rocketmq.acl.common.AclException: No accessKey is configured"
-      })
-  void shouldNameTheVariablesOfTheAccountWhereAllBrokersDenyIt(String answer) {
-    assertThatThrownBy(look(answer, answer)::requireAccess)
+  @CsvSource({
+    "16, check signature failed",
+    "1, org.apache.rocketmq.acl.common.AclException: No accessKey is configured"
+  })
+  void shouldNameTheVariablesOfTheAccountWhereAllBrokersDenyIt(int code, String answer) {
+    Exception denial = new MQBrokerException(code, answer);
+    assertThatThrownBy(look(denial, denial)::requireAccess)
         .isInstanceOf(EnvironmentException.class)
         .hasMessageContainingAll(answer, "ORDEAL_ACCESS_KEY");
   }
@@ -38,15 +39,20 @@ class ClusterSnapshotTest {
   @Test
   void shouldWaitForBrokersThatAreSilentOrNotRegistered() {
     assertThatCode(look()::requireAccess).doesNotThrowAnyException();
-    assertThatCode(look("code 16, no", "connect failed")::requireAccess).doesNotThrowAnyException();
+    assertThatCode(
+            look(new MQBrokerException(16, "no"), new MQBrokerException(1, "busy"))::requireAccess)
+        .doesNotThrowAnyException();
   }
 
-  private static ClusterSnapshot look(String... silences) {
+  private static ClusterSnapshot look(Exception... silences) {
     return new ClusterSnapshot(
         0,
         Map.of(),
         Stream.of(silences)
-            .map(why -> new ClusterSnapshot.Broker("b", "g", "b:1", null, why))
+            .map(
+                why ->
+                    new ClusterSnapshot.Broker(
+                        "b", "g", "b:1", null, why.toString(), ApacheCluster.deniesAccess(why)))
             .toList());
   }
 }

@@ -375,7 +375,7 @@ public final class Proofs {
   /** The reason of a count is the id of an anomaly, or a clause. */
   private static String undone(Count count) {
     String reason = count.reason();
-    if (count.state() == State.WAIVED && reason.contains(" ")) {
+    if (count.state() == State.WAIVED && AnomalyKind.named(reason).isEmpty()) {
       return "excused (%s)".formatted(reason);
     }
     return (reason.equals(AnomalyKind.LOST.id()) ? "lost" : "hit by " + reason)

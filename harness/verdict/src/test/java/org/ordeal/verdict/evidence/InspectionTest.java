@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
@@ -20,12 +21,36 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 
 class InspectionTest {
 
   private final List<Operation> history = new ArrayList<>();
   private boolean keeps = true;
+
+  @Test
+  void shouldGiveTheFieldsThatKnownDefectsMatch() throws IOException {
+    add(
+        LogOperations.IDLE_STATE,
+        Map.of("the group g", "a", "the offset of the group g", "7"),
+        null);
+    add(LogOperations.IDLE_STATE, Map.of("the group g", "b"), null);
+    drainAndRestart();
+    read(LogOperations.REVIEW, 0, "ax");
+
+    AnomalyDetails absent = AnomalyDetails.NONE.node("n0").observed(ObservedState.ABSENT);
+    AnomalyDetails different = absent.observed(ObservedState.DIFFERENT);
+    assertThat(result().anomalies())
+        .map(Anomaly::details)
+        .containsExactly(
+            different.metadata(MetadataKind.GROUP),
+            absent.metadata(MetadataKind.GROUP_OFFSET),
+            different.offset(1),
+            absent.offset(2));
+  }
 
   @ParameterizedTest
   @CsvSource({
